@@ -8,6 +8,7 @@ import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.node.cluster.MemberView;
 import io.suanpan.node.config.NodeSettings;
@@ -27,12 +28,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members with HTTP servers that forward nothing. One of them lags behind while clients read from it. */
+@Tag(Campaign.SCALED)
 class FollowerReadsTest {
     private static final int MEMBERS = 3;
     private static final int BASE_PORT = 26_700;
@@ -203,5 +208,17 @@ class FollowerReadsTest {
         final Map<String, String> found = FlatJson.of(get(node(follower) + "/v1/transfers?reference=ORDER-1&min_sequence=" + third).body());
         assertEquals("ok", found.get("0.result"));
         assertEquals("ORDER-1", found.get("0.reference"));
+        assertWholeStatement(node(leader));
+    }
+
+    /** A statement that goes through the log begins with the first payment, also when that has left memory. */
+    private void assertWholeStatement(final String member) {
+        for (int id = 1_000; id < Campaign.size(3_000, 350_000); id += 1_000) {
+            write(member + "/v1/commands",
+                IntStream.range(id, id + 1_000).mapToObj(FollowerReadsTest::pay).collect(Collectors.joining(",", "[", "]")));
+        }
+        final String page = get(member + "/v1/accounts/1/transfers?limit=3&consistency=linearizable").body();
+        assertFalse(page.contains("truncated_at"), page);
+        assertEquals("ORDER-1", FlatJson.of(page).get("transfers.2.reference"), page);
     }
 }

@@ -3,8 +3,10 @@ package io.suanpan.replication.read;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameCheck;
+import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.Ledger;
@@ -21,11 +23,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
@@ -51,6 +55,8 @@ public final class LocalReads implements Submitter, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalReads.class);
     private static final long PAUSE_NS = 1_000;
+    private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long CATCH_UP_PAUSE_NS = 200_000;
     private static final int HISTORY_THREADS = 4;
 
     private final int capacity;
@@ -250,6 +256,45 @@ public final class LocalReads implements Submitter, AutoCloseable {
         } finally {
             underWay.decrementAndGet();
         }
+    }
+
+    /** Adds the rows that only the history has to an answer of the leader, and delivers it on another thread. */
+    void addOldRows(final ResultBatch ofLeader, final ResultHandler handler) {
+        if (underWay.incrementAndGet() > capacity || closed) {
+            underWay.decrementAndGet();
+            handler.onUnknown(closed ? closed() : new IllegalStateException("this member has too many open reads"));
+            return;
+        }
+        historyThreads.execute(() -> {
+            final ResultBatch whole;
+            try {
+                awaitStateOf(ofLeader);
+                whole = new PastStatements(history.get(), this::onLedger).continued(ofLeader);
+            } catch (final Throwable e) { // also an Error: the client waits for its answer
+                handler.onUnknown(e);
+                return;
+            } finally {
+                underWay.decrementAndGet();
+            }
+            handler.onResults(whole);
+        });
+    }
+
+    /** Waits until this member has applied the commands that the leader has answered. Only then its history has their past. */
+    private void awaitStateOf(final ResultBatch ofLeader) {
+        final FrameWindow frames = ofLeader.frames();
+        final long sequence = IntStream.range(0, frames.count()).mapToLong(i -> ResultFrame.sequence(frames.buffer(), frames.offset(i)))
+            .max().orElseThrow();
+        final long startNs = System.nanoTime();
+        final AtomicLong applied = new AtomicLong();
+        while (System.nanoTime() - startNs < CATCH_UP_NS) {
+            onLedger(ledger -> applied.set(ledger.sequence()));
+            if (applied.get() >= sequence) {
+                return;
+            }
+            LockSupport.parkNanos(CATCH_UP_PAUSE_NS);
+        }
+        throw new IllegalStateException("this member is too far behind the leader to complete a statement");
     }
 
     /** Runs a task on the service's thread between two messages, and returns when it is done. */
