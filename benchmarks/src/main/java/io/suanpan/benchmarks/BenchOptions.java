@@ -130,8 +130,8 @@ final class BenchOptions {
             + "postgresql, which must be installed. Each of their sessions is a thread that waits for its answers.")
     private Engine engine;
 
-    @Option(names = "--via", paramLabel = "tcp|http", arity = "0..1", fallbackValue = "",
-        description = "Measures a node in a process of its own, through the Java client (tcp) or HTTP connections. With --in-flight 1, "
+    @Option(names = "--via", paramLabel = "tcp|tls|http", arity = "0..1", fallbackValue = "",
+        description = "Measures a node in a process of its own, through the Java client (tcp, tls) or HTTP. With --in-flight 1, "
             + "each session is a thread that waits for its answers. Without a port: runs all benchmarks of the ports, as --suite does.")
     private String via;
 
@@ -248,8 +248,9 @@ final class BenchOptions {
         return switch (via == null ? "" : via) {
             case "" -> null;
             case "tcp" -> Via.TCP;
+            case "tls" -> Via.TLS;
             case "http" -> Via.HTTP;
-            default -> throw VerbException.badInput("--via: must be tcp or http");
+            default -> throw VerbException.badInput("--via: must be tcp, tls or http");
         };
     }
 

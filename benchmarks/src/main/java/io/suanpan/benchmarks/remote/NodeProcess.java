@@ -2,11 +2,15 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.local.JavaCommand;
 import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.benchmarks.run.Via;
+import io.suanpan.client.ClientBuilder;
+import io.suanpan.client.SuanpanClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +19,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
 
 /**
  * Standalone node in a process of its own, with the engine that a run in this process would have. It ends when this
  * process ends in any way.
  */
 final class NodeProcess implements AutoCloseable {
-    private static final Pattern ADDRESS = Pattern.compile("(?:tcp port +|ready at http://)([0-9.]+):([0-9]+)");
+    private static final Pattern ADDRESS = Pattern.compile("(?:tcp port +|ready at https?://)([0-9.]+):([0-9]+)");
     private static final Pattern SEQUENCE = Pattern.compile("\"sequence\":\"?([0-9]+)");
 
+    private final RunCertificate tls; // null = the ports are not encrypted
     private final Process process;
     private final InetSocketAddress tcp;
     private final InetSocketAddress http;
@@ -35,7 +41,9 @@ final class NodeProcess implements AutoCloseable {
      * @throws IOException if the node does not start
      */
     NodeProcess(final RunSettings settings) throws IOException {
-        final Path config = Files.writeString(settings.directory().resolve("node.conf"), config(settings));
+        tls = settings.via() == Via.TLS ? RunCertificate.create(settings.directory()) : null;
+        final Path config = Files.writeString(settings.directory().resolve("node.conf"),
+            config(settings) + (tls == null ? "" : tls.setting()));
         process = new ProcessBuilder(JavaCommand.of("io.suanpan.node.Main",
             List.of("serve", "--until-input-ends", "--config", config.toString()))).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         final BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
@@ -59,7 +67,7 @@ final class NodeProcess implements AutoCloseable {
     private InetSocketAddress awaitAddress(final BufferedReader lines) throws IOException {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             final Matcher address = ADDRESS.matcher(line);
-            if (address.matches()) {
+            if (address.lookingAt()) {
                 return new InetSocketAddress(address.group(1), Integer.parseInt(address.group(2)));
             }
         }
@@ -67,9 +75,10 @@ final class NodeProcess implements AutoCloseable {
         throw new IOException("the node did not start; it has printed the reason");
     }
 
-    /** Address of the binary TCP port. */
-    InetSocketAddress tcp() {
-        return tcp;
+    /** Creates a client of the binary TCP port. */
+    SuanpanClient connect() {
+        final ClientBuilder client = SuanpanClient.at(tcp.getHostString() + ':' + tcp.getPort());
+        return (tls == null ? client : client.tls(tls.trust())).connect();
     }
 
     /** Address of the HTTP port. */
@@ -88,8 +97,12 @@ final class NodeProcess implements AutoCloseable {
 
     /** Sequence of the last command that the node has applied. */
     long sequence() throws IOException {
-        final URI health = URI.create("http://" + http.getHostString() + ':' + http.getPort() + "/health/ready");
-        try (InputStream answer = health.toURL().openStream()) {
+        final String url = (tls == null ? "http://" : "https://") + http.getHostString() + ':' + http.getPort() + "/health/ready";
+        final URLConnection health = URI.create(url).toURL().openConnection();
+        if (health instanceof HttpsURLConnection encrypted) {
+            encrypted.setSSLSocketFactory(tls.trust().getSocketFactory());
+        }
+        try (InputStream answer = health.getInputStream()) {
             final Matcher sequence = SEQUENCE.matcher(new String(answer.readAllBytes(), StandardCharsets.UTF_8));
             return sequence.find() ? Long.parseLong(sequence.group(1)) : 0;
         }

@@ -48,7 +48,7 @@ final class NodeTarget implements Target {
     NodeTarget(final NodeProcess node, final RunSettings settings) {
         this.node = node;
         this.accounts = settings.population().accounts();
-        this.client = SuanpanClient.connect(node.tcp().getHostString() + ':' + node.tcp().getPort()).within(DEADLINE);
+        this.client = node.connect().within(DEADLINE);
         this.callers = settings.via() == Via.HTTP ? new Callers(() -> new HttpCaller(node.http()))
             : settings.shape().isWaiting() ? new Callers(() -> new ClientCaller(client)) : null;
     }

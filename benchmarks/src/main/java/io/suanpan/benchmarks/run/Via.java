@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum Via {
     /** The binary TCP port, through the Java client. */
     TCP,
+    /** The same with TLS. */
+    TLS,
     /** The HTTP port, through connections that stay open. */
     HTTP;
 

@@ -33,6 +33,8 @@ record SuiteRun(String name, List<String> options) {
     static final String IN_PROCESS_64 = "in-process-64-threads";
     static final String IN_PROCESS_1 = "in-process-1-thread";
     static final String TCP = "tcp";
+    static final String TLS = "tls";
+    static final String TLS_64 = "tls-64-threads";
     static final String TCP_SINGLES = "tcp-single-transfers";
     static final String TCP_64 = "tcp-64-threads";
     static final String TCP_1 = "tcp-1-thread";
@@ -99,14 +101,17 @@ record SuiteRun(String name, List<String> options) {
     static List<SuiteRun> network(final int accounts, final boolean withRivals) {
         final List<String> disk = List.of("--accounts", Integer.toString(accounts), "--durability", "disk", "--retained", "1000000");
         final List<String> tcp = join(disk, List.of("--via", "tcp"));
+        final List<String> tls = join(disk, List.of("--via", "tls"));
         final List<String> threads = List.of("--sessions", "64", "--in-flight", "1", "--batch", "1");
         final List<String> thread = List.of("--sessions", "1", "--in-flight", "1", "--batch", "1");
         final List<SuiteRun> runs = new ArrayList<>(List.of(
             new SuiteRun(IN_PROCESS, disk),
             new SuiteRun(TCP, tcp),
+            new SuiteRun(TLS, tls),
             new SuiteRun(TCP_SINGLES, join(tcp, List.of("--in-flight", "4096", "--batch", "1"))),
             new SuiteRun(IN_PROCESS_64, join(disk, threads)),
             new SuiteRun(TCP_64, join(tcp, threads)),
+            new SuiteRun(TLS_64, join(tls, threads)),
             new SuiteRun(HTTP_64, join(disk, threads, List.of("--via", "http"))),
             new SuiteRun(IN_PROCESS_1, join(disk, thread)),
             new SuiteRun(TCP_1, join(tcp, thread))));

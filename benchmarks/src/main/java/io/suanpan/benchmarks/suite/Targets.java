@@ -36,6 +36,7 @@ public final class Targets {
     private static final double UNAFFECTED = 1.5;
     private static final double HISTORY_BYTES = 160;
     private static final double TCP_SHARE = 0.7;
+    private static final double TLS_SHARE = 0.7;
     /** Single transfers a second that HTTP carried before the TCP port was measured, times 5 and times 2. */
     private static final double TCP_64_TPS = 70_000;
     private static final double HTTP_64_TPS = 28_000;
@@ -211,6 +212,8 @@ public final class Targets {
             final double here = reports.get(SuiteRun.IN_PROCESS_1).number("p50_us");
             return new Measured(format("p50 %.0f µs; in process %.0f µs", p50, here), p50 > 0 && p50 <= TCP_1_RATIO * here);
         });
+        share("TLS, one asynchronous client, batches", SuiteRun.TLS, SuiteRun.TCP, TLS_SHARE);
+        share("TLS, 64 threads, one blocking transfer each", SuiteRun.TLS_64, SuiteRun.TCP_64, TLS_SHARE);
         rate("HTTP, 64 connections, one transfer each", SuiteRun.HTTP_64, HTTP_64_TPS);
     }
 

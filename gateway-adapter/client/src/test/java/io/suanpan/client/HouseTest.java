@@ -15,7 +15,7 @@ class HouseTest extends HouseRules {
 
     @Test
     void shouldNeedOnlyJava() {
-        classes().should().onlyDependOnClassesThat().resideInAnyPackage("io.suanpan.client..", "java..")
+        classes().should().onlyDependOnClassesThat().resideInAnyPackage("io.suanpan.client..", "java..", "javax.net.ssl..")
             .check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("io.suanpan.client"));
     }
 }
