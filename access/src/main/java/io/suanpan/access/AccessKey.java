@@ -7,14 +7,18 @@ public final class AccessKey {
     private final int number;
     private final String name;
     private final Role role;
+    private final int rate;
+    private final RateLimit limit;
     private final LongAdder requests = new LongAdder();
     private final LongAdder refusals = new LongAdder();
     private volatile Refusal fault;
 
-    AccessKey(final int number, final String name, final Role role, final Refusal fault) {
+    AccessKey(final int number, final String name, final Role role, final int rate, final Refusal fault) {
         this.number = number;
         this.name = name;
         this.role = role;
+        this.rate = rate;
+        this.limit = new RateLimit(rate, System.nanoTime());
         this.fault = fault;
     }
 
@@ -29,6 +33,16 @@ public final class AccessKey {
 
     public Role role() {
         return role;
+    }
+
+    /** Most commands a second; 0 = no limit. */
+    public int rate() {
+        return rate;
+    }
+
+    /** Counts commands against the rate limit. False = they are too many. */
+    boolean take(final int commands) {
+        return rate == 0 || limit.take(commands, System.nanoTime());
     }
 
     /** Reason to refuse everything that comes with this key; null = it is valid. It can change at any time. */
@@ -57,8 +71,11 @@ public final class AccessKey {
      * @param operations the same as there
      */
     public String explain(final Refusal refusal, final int operations) {
-        return refusal != Refusal.ROLE_TOO_LOW ? refusal.detail()
-            : "the key " + name + " has the role " + role.text() + "; this needs " + Role.of(operations).text();
+        return switch (refusal) {
+            case ROLE_TOO_LOW -> "the key " + name + " has the role " + role.text() + "; this needs " + Role.of(operations).text();
+            case RATE_EXCEEDED -> "the key " + name + " may send " + rate + " commands a second; send this request again later";
+            default -> refusal.detail();
+        };
     }
 
     /** Counts a request with this key. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
  * enough: nobody can try them all.
  *
  * <pre>
- *  number name role created revoked hash
+ *  number name role created revoked hash [rate]
  * </pre>
  *
  * <p>Revoked keys stay in the file, so that no number is used twice. Each change replaces the whole file.
@@ -37,7 +38,8 @@ public final class KeyFile {
 
     private static final int MOST_KEYS = 65_535;
     private static final String HEADING = "# Change keys with `suanpan keys`. The journal has their numbers: delete no line.";
-    private static final Pattern LINE = Pattern.compile("([1-9][0-9]{0,4}) ([A-Za-z0-9._-]{1,64}) ([a-z]+) (\\S+) (\\S+) ([0-9a-f]{64})");
+    private static final Pattern LINE = Pattern.compile(
+        "([1-9][0-9]{0,4}) ([A-Za-z0-9._-]{1,64}) ([a-z]+) (\\S+) (\\S+) ([0-9a-f]{64})(?: ([1-9][0-9]{0,9}))?");
     private static final String VALID = "-";
     private static final HexFormat HEX = HexFormat.of();
 
@@ -70,7 +72,7 @@ public final class KeyFile {
                 final KeyRow row = row(text);
                 if (row == null || (!rows.isEmpty() && row.number() <= rows.get(rows.size() - 1).number())) {
                     throw new IOException(path + ", line " + line + ": must be a rising number, name, role, time of creation, time of "
-                        + "revocation or -, and hash");
+                        + "revocation or -, hash, and optionally a rate");
                 }
                 rows.add(row);
             }
@@ -82,11 +84,17 @@ public final class KeyFile {
         final var fields = LINE.matcher(text);
         try {
             return !fields.matches() ? null : new KeyRow(Integer.parseInt(fields.group(1)), fields.group(2),
-                Role.valueOf(fields.group(3).toUpperCase(Locale.ROOT)), Instant.parse(fields.group(4)),
+                Role.valueOf(fields.group(3).toUpperCase(Locale.ROOT)), fields.group(7) == null ? 0 : Integer.parseInt(fields.group(7)),
+                Instant.parse(fields.group(4)),
                 fields.group(5).equals(VALID) ? null : Instant.parse(fields.group(5)), fields.group(6));
         } catch (final IllegalArgumentException | DateTimeException e) {
             return null;
         }
+    }
+
+    /** Creates a key without a rate limit. */
+    public String create(final String name, final Role role) throws IOException {
+        return create(name, role, 0);
     }
 
     /**
@@ -94,14 +102,15 @@ public final class KeyFile {
      *
      * @param name letters, digits and {@code . _ -}; no valid key has it
      * @param role what the key may do
+     * @param rate most commands a second; 0 = no limit
      * @return the key, which is stored nowhere: 64 hexadecimal digits
      * @throws IOException              if the file cannot be read or written
      * @throws IllegalArgumentException if the name cannot be used
      */
-    public String create(final String name, final Role role) throws IOException {
+    public String create(final String name, final Role role, final int rate) throws IOException {
         final byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
-        add(name, role, hash(key));
+        change(rows -> add(rows, name, role, rate, hash(key)));
         return HEX.formatHex(key);
     }
 
@@ -110,8 +119,8 @@ public final class KeyFile {
      *
      * @param certificate what the client shows; may be signed by itself
      */
-    public void create(final String name, final Role role, final X509Certificate certificate) throws IOException {
-        add(name, role, hash(encoded(certificate)));
+    public void create(final String name, final Role role, final int rate, final X509Certificate certificate) throws IOException {
+        change(rows -> add(rows, name, role, rate, hash(encoded(certificate))));
     }
 
     static byte[] encoded(final X509Certificate certificate) {
@@ -122,10 +131,12 @@ public final class KeyFile {
         }
     }
 
-    private void add(final String name, final Role role, final byte[] hash) throws IOException {
-        final List<KeyRow> rows = read();
+    private static KeyRow add(final List<KeyRow> rows, final String name, final Role role, final int rate, final byte[] hash) {
+        if (rate < 0) {
+            throw new IllegalArgumentException("rate: must not be negative, is " + rate);
+        }
         final int number = rows.isEmpty() ? 1 : rows.get(rows.size() - 1).number() + 1;
-        final KeyRow row = new KeyRow(number, name, role, now(), null, HEX.formatHex(hash));
+        final KeyRow row = new KeyRow(number, name, role, rate, now(), null, HEX.formatHex(hash));
         if (row(text(row)) == null) {
             throw new IllegalArgumentException("name: must be 1 to 64 letters, digits, dots, dashes or underscores, is " + name);
         }
@@ -136,7 +147,7 @@ public final class KeyFile {
             throw new IllegalArgumentException("keys: a node can have " + MOST_KEYS + " in its life");
         }
         rows.add(row);
-        write(rows);
+        return row;
     }
 
     /**
@@ -148,12 +159,14 @@ public final class KeyFile {
      * @throws IllegalArgumentException if there is no such key
      */
     public KeyRow revoke(final String name) throws IOException {
-        final List<KeyRow> rows = read();
+        return change(rows -> revoke(rows, name));
+    }
+
+    private static KeyRow revoke(final List<KeyRow> rows, final String name) {
         for (int i = 0; i < rows.size(); i++) {
             final KeyRow row = rows.get(i);
             if (row.name().equals(name) && row.revokedAt() == null) {
-                rows.set(i, new KeyRow(row.number(), name, row.role(), row.createdAt(), now(), row.hash()));
-                write(rows);
+                rows.set(i, new KeyRow(row.number(), name, row.role(), row.rate(), row.createdAt(), now(), row.hash()));
                 return row;
             }
         }
@@ -165,9 +178,7 @@ public final class KeyFile {
     }
 
     /** Replaces the file. A second writer at the same time is refused, because it could lose the change of the first. */
-    private void write(final List<KeyRow> rows) throws IOException {
-        final StringBuilder text = new StringBuilder(HEADING).append('\n');
-        rows.forEach(row -> text.append(text(row)).append('\n'));
+    private KeyRow change(final Function<List<KeyRow>, KeyRow> change) throws IOException {
         Files.createDirectories(path.toAbsolutePath().getParent());
         final Path next = path.resolveSibling(path.getFileName() + ".new");
         try {
@@ -175,13 +186,24 @@ public final class KeyFile {
         } catch (final FileAlreadyExistsException e) {
             throw new IOException(next + " exists: another process changes the keys. If there is none, delete this file", e);
         }
-        Files.writeString(next, text, StandardOpenOption.SYNC);
-        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            final List<KeyRow> rows = read();
+            final KeyRow changed = change.apply(rows);
+            final StringBuilder text = new StringBuilder(HEADING).append('\n');
+            rows.forEach(row -> text.append(text(row)).append('\n'));
+            Files.writeString(next, text, StandardOpenOption.SYNC);
+            Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+            return changed;
+        } catch (final IOException | RuntimeException e) {
+            Files.delete(next);
+            throw e;
+        }
     }
 
     private static String text(final KeyRow row) {
         return row.number() + " " + row.name() + ' ' + row.role().text() + ' ' + row.createdAt() + ' '
-            + (row.revokedAt() == null ? VALID : row.revokedAt().toString()) + ' ' + row.hash();
+            + (row.revokedAt() == null ? VALID : row.revokedAt().toString()) + ' ' + row.hash()
+            + (row.rate() == 0 ? "" : " " + row.rate());
     }
 
     static byte[] hash(final byte[] key) {

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keys of a running node. Both ports use the same object. A node whose file has no key at its start needs none, until it
- * starts again. Thread-safe, except {@link #look}.
+ * Keys of a running node. Its ports and cluster sessions use the same object. A node whose file has no key at its start
+ * needs none, until it starts again. Thread-safe, except {@link #look}.
  */
 public final class Keys {
     private static final Logger LOG = LoggerFactory.getLogger(Keys.class);
@@ -27,10 +27,10 @@ public final class Keys {
 
     private final KeyFile file;
     private final boolean areNeeded;
-    private final AccessKey anyone = new AccessKey(0, "anyone", Role.OPERATE, null);
-    private final AccessKey missing = new AccessKey(0, "", Role.READ, Refusal.KEY_MISSING);
-    private final AccessKey unknown = new AccessKey(0, "", Role.READ, Refusal.KEY_UNKNOWN);
-    private final AccessKey expired = new AccessKey(0, "", Role.READ, Refusal.CERTIFICATE_EXPIRED);
+    private final AccessKey anyone = new AccessKey(0, "anyone", Role.OPERATE, 0, null);
+    private final AccessKey missing = new AccessKey(0, "", Role.READ, 0, Refusal.KEY_MISSING);
+    private final AccessKey unknown = new AccessKey(0, "", Role.READ, 0, Refusal.KEY_UNKNOWN);
+    private final AccessKey expired = new AccessKey(0, "", Role.READ, 0, Refusal.CERTIFICATE_EXPIRED);
     private final AtomicLongArray refusals = new AtomicLongArray(Refusal.values().length);
     private volatile Map<Long, Held> held = Map.of();
     private String version = "";
@@ -67,6 +67,11 @@ public final class Keys {
         held.values().forEach(one -> keys.add(one.key));
         keys.sort((a, b) -> Integer.compare(a.number(), b.number()));
         return keys;
+    }
+
+    /** Whether the key with this number may be used now. */
+    public boolean isValid(final int number) {
+        return !areNeeded || held.values().stream().anyMatch(one -> one.key.number() == number && one.key.fault() == null);
     }
 
     /** Number of refused requests and connections since the start. */
@@ -126,11 +131,7 @@ public final class Keys {
     public Refusal check(final AccessKey key, final int operations) {
         final Refusal fault = key.fault();
         final Refusal refusal = fault != null ? fault : (operations & ~key.role().operations()) != 0 ? Refusal.ROLE_TOO_LOW : null;
-        if (refusal != null) {
-            key.onRefusal();
-            onRefusal(refusal);
-        }
-        return refusal;
+        return refusal == null ? null : refuse(key, refusal);
     }
 
     /**
@@ -142,9 +143,18 @@ public final class Keys {
      */
     public Refusal check(final AccessKey key, final int operations, final CommandBatch batch) {
         final Refusal refusal = check(key, operations);
-        if (refusal == null && (operations & Role.ACTS) != 0) {
+        if (refusal != null) {
+            return refusal;
+        }
+        if ((operations & Role.ACTS) != 0) {
             batch.askedBy(key.number());
         }
+        return key.take(batch.count() - batch.references()) ? null : refuse(key, Refusal.RATE_EXCEEDED);
+    }
+
+    private Refusal refuse(final AccessKey key, final Refusal refusal) {
+        key.onRefusal();
+        onRefusal(refusal);
         return refusal;
     }
 
@@ -189,8 +199,9 @@ public final class Keys {
         for (final KeyRow row : rows) {
             final long index = index(HEX.parseHex(row.hash()));
             final Held before = held.get(index);
-            final boolean isSame = before != null && before.row.number() == row.number() && before.row.role() == row.role();
-            final AccessKey key = isSame ? before.key : new AccessKey(row.number(), row.name(), row.role(), null);
+            final boolean isSame = before != null && before.row.number() == row.number() && before.row.role() == row.role()
+                && before.row.rate() == row.rate();
+            final AccessKey key = isSame ? before.key : new AccessKey(row.number(), row.name(), row.role(), row.rate(), null);
             key.fault(row.revokedAt() == null ? null : Refusal.KEY_REVOKED);
             next.put(index, new Held(row, key));
         }

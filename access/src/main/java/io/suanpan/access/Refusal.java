@@ -15,7 +15,9 @@ public enum Refusal {
     /** The client speaks no TLS, or only versions that are too old. It sees the alert of TLS. */
     TLS_FAILED("the node and the client have no version of TLS in common"),
     /** The key is valid, but may not do this. */
-    ROLE_TOO_LOW("the key has too low a role");
+    ROLE_TOO_LOW("the key has too low a role"),
+    /** The key has sent more commands than its rate limit allows. */
+    RATE_EXCEEDED("the key has exceeded its rate limit");
 
     private final String detail;
 

@@ -2,10 +2,12 @@ package io.suanpan.access;
 
 import static io.suanpan.engine.command.Operation.ACCOUNT_BALANCES;
 import static io.suanpan.engine.command.Operation.ACCOUNT_TRANSFERS;
+import static io.suanpan.engine.command.Operation.ACT;
 import static io.suanpan.engine.command.Operation.BALANCES_AT;
 import static io.suanpan.engine.command.Operation.CAPTURE;
 import static io.suanpan.engine.command.Operation.DAY_CUT;
 import static io.suanpan.engine.command.Operation.FREEZE;
+import static io.suanpan.engine.command.Operation.GROW;
 import static io.suanpan.engine.command.Operation.HOLD;
 import static io.suanpan.engine.command.Operation.INCREMENT;
 import static io.suanpan.engine.command.Operation.LOOKUP_ACCOUNT;
@@ -33,10 +35,10 @@ public enum Role {
     /** Opens accounts and moves money. */
     TRANSACT(READ.operations | bits(OPEN_ACCOUNT, TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, REFERENCE)),
     /** Does everything. */
-    OPERATE(AUDIT.operations | TRANSACT.operations | bits(SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY, DAY_CUT));
+    OPERATE(AUDIT.operations | TRANSACT.operations | bits(SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY, DAY_CUT, GROW, ACT));
 
     /** Operations of operators, as bits. The journal has them with the number of the key. */
-    static final int ACTS = OPERATE.operations & ~(AUDIT.operations | TRANSACT.operations);
+    public static final int ACTS = OPERATE.operations & ~(AUDIT.operations | TRANSACT.operations);
 
     private final int operations;
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,9 @@ class KeysServeTest {
         }
         final String dump = new Program(home).run("journal", "dump", "--data", data).out();
         assertTrue(dump.contains("\"op\":\"day_cut\",\"book_date\":\"2026-11-11\",\"key\":1}"), dump);
+        for (final String act : List.of("key_accepted 1", "key_accepted 2", "key_revoked 2", "snapshot 1")) {
+            assertTrue(dump.contains("\"op\":\"act\",\"act\":\"" + act.replace(" ", "\",\"key\":") + "}"), dump);
+        }
         final String list = new Program(home).run("keys", "list", "--data", data).out();
         assertTrue(list.matches("(?s) *key .*\n *1  ops  .*  operate .* -\n *2  auditor  .*  audit .*Z\n"), list);
     }

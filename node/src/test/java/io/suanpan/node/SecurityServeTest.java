@@ -63,8 +63,8 @@ class SecurityServeTest {
         final Path privateKey = Files.writeString(home.resolve("node.key"), own.getPrivateKeyPEM());
         final KeyFile keys = new KeyFile(home.resolve("data/keys"));
         key = keys.create("ops", Role.OPERATE);
-        keys.create("gateway", Role.TRANSACT, valid.getCertificate());
-        keys.create("old-gateway", Role.TRANSACT, expired.getCertificate());
+        keys.create("gateway", Role.TRANSACT, 0, valid.getCertificate());
+        keys.create("old-gateway", Role.TRANSACT, 0, expired.getCertificate());
         node = new ServingNode(home, home.resolve("data"), ServingNode.SETTINGS + "http.host = \"0.0.0.0\", tcp.host = \"0.0.0.0\"\n"
             + "tls { certificate = \"" + certificate + "\", private-key = \"" + privateKey + "\" }\n");
         final Matcher port = Pattern.compile("tcp port +[0-9.]+:(\\d+)").matcher(node.out());

@@ -5,6 +5,6 @@ import io.suanpan.engine.house.HouseRules;
 /** Architecture rules of this module. */
 class HouseTest extends HouseRules {
     HouseTest() {
-        super("replication", "io.suanpan.engine..", "io.suanpan.journal..", "io.suanpan.snapshot..", "io.aeron..");
+        super("replication", "io.suanpan.engine..", "io.suanpan.access..", "io.suanpan.journal..", "io.suanpan.snapshot..", "io.aeron..");
     }
 }

@@ -6,7 +6,7 @@ import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.client.ClusterSession;
 import io.suanpan.replication.service.Caller;
 import io.suanpan.replication.service.CommandApplier;
-import io.suanpan.replication.service.Role;
+import io.suanpan.replication.service.Principal;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -46,8 +46,8 @@ final class LosableCluster implements ClusterSession.Opener, Caller {
     }
 
     @Override
-    public int roles() {
-        return Role.ALL;
+    public long principal() {
+        return Principal.ANYONE;
     }
 
     @Override

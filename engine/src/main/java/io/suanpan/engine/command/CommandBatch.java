@@ -8,7 +8,6 @@ import io.suanpan.engine.sbe.RecordCommandEncoder;
 import io.suanpan.engine.sbe.ReferenceCommandEncoder;
 import io.suanpan.engine.sbe.SizesCommandEncoder;
 import io.suanpan.engine.sbe.TransferCommandEncoder;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.BufferUtil;
@@ -284,10 +283,7 @@ public final class CommandBatch {
      */
     public void askedBy(final int key) {
         for (int i = 0; i < count; i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            if (Operation.isOfOperators(CommandFrame.operation(buffer, offset))) {
-                buffer.putShort(offset + CommandFrame.KEY, (short) key, ByteOrder.LITTLE_ENDIAN);
-            }
+            CommandFrame.key(buffer, i << CommandFrame.SHIFT, key);
         }
     }
 

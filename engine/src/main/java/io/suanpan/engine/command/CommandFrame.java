@@ -90,6 +90,13 @@ public final class CommandFrame {
         return Operation.isOfOperators(operation(buffer, offset)) ? buffer.getShort(offset + KEY, ORDER) & 0xFFFF : 0;
     }
 
+    /** Sets the number of the key that asked, if this is a command of an operator. */
+    public static void key(final UnsafeBuffer buffer, final int offset, final int key) {
+        if (Operation.isOfOperators(operation(buffer, offset))) {
+            buffer.putShort(offset + KEY, (short) key, ORDER);
+        }
+    }
+
     /** Low half of the id, unsigned. An account id has only this half. */
     public static long idLo(final UnsafeBuffer buffer, final int offset) {
         return buffer.getLong(offset + ID_LO, ORDER);

@@ -51,6 +51,8 @@ public enum Operation {
     GROW(17, Layout.SIZES),
     /** Gives an earlier command of the batch its reference, see {@link ReferenceFrames}. Has no effect on the books. */
     REFERENCE(18, Layout.REFERENCE),
+    /** Notes an {@link Act} of an operator in the journal. Has no effect on the books. The node's own. */
+    ACT(19, Layout.LOOKUP),
     /** Reads one account. */
     LOOKUP_ACCOUNT(20, Layout.LOOKUP),
     /** Reads one transfer with its current status. */
@@ -149,7 +151,7 @@ public enum Operation {
 
     /** Whether users cannot ask for the operation: only nodes use it, or it is a part of another command. */
     public boolean isOfNodes() {
-        return this == CHECKPOINT || this == RECALL || this == RECORD || this == GROW || this == REFERENCE;
+        return this == CHECKPOINT || this == RECALL || this == RECORD || this == GROW || this == REFERENCE || this == ACT;
     }
 
     /** Whether this operation is a read, which changes nothing. */

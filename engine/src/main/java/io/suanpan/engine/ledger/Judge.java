@@ -46,6 +46,7 @@ final class Judge {
     private static final int RECALL = Operation.RECALL.number();
     private static final int RECORD = Operation.RECORD.number();
     private static final int GROW = Operation.GROW.number();
+    private static final int ACT = Operation.ACT.number();
     private static final int REFERENCE = Operation.REFERENCE.number();
 
     private final Books books;
@@ -164,6 +165,9 @@ final class Judge {
         }
         if (operation == GROW) {
             books.grow(TableRows.decode(commands, command));
+            return answer(commands, command, results, result, ResultCode.OK);
+        }
+        if (operation == ACT) {
             return answer(commands, command, results, result, ResultCode.OK);
         }
         if (Reads.has(operation)) {

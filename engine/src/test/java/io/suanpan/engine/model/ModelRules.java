@@ -34,7 +34,7 @@ final class ModelRules {
             case SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY -> control(stamped);
             case DAY_CUT -> dayCut(stamped);
             case CHECKPOINT -> checkpoint(stamped);
-            case RECALL -> stamped.done();
+            case RECALL, ACT -> stamped.done();
             case GROW -> {
                 state.enlarge(stamped.command().sizes());
                 yield stamped.done();

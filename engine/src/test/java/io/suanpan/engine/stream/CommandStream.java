@@ -95,8 +95,8 @@ public final class CommandStream {
         if (sequence == 0) {
             openAccounts(batch);
         } else if (chance(2)) {
-            batch.add(new Stamped(sizes != null && random.nextBoolean() ? growth() : Command.of(Operation.CHECKPOINT).build(),
-                ++timestamp, ++sequence));
+            final Command ofNode = Command.of(sequence % 4 == 0 ? Operation.ACT : Operation.CHECKPOINT).build();
+            batch.add(new Stamped(sizes != null && random.nextBoolean() ? growth() : ofNode, ++timestamp, ++sequence));
             return batch;
         }
         final int runs = chance(60) ? 1 : 1 + random.nextInt(8);

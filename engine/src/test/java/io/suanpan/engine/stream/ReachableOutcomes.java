@@ -123,7 +123,7 @@ final class ReachableOutcomes {
     private ReachableOutcomes() {}
 
     static Set<ResultCode> of(final Operation operation) {
-        if (operation == Operation.CHECKPOINT || operation == Operation.GROW) {
+        if (operation == Operation.CHECKPOINT || operation == Operation.GROW || operation == Operation.ACT) {
             return EnumSet.of(OK);
         }
         if (operation == Operation.RECALL || operation == Operation.RECORD || operation == Operation.REFERENCE) {

@@ -1,5 +1,6 @@
 package io.suanpan.http;
 
+import io.suanpan.access.ActJournal;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Submitter;
@@ -63,7 +64,7 @@ public final class HttpDoor implements AutoCloseable {
         final Admission admission = new Admission(context.requests(), context.queuedBytes());
         final HttpMetrics metrics = new HttpMetrics(context, status, durability, admission);
         final SequenceWait sequences = new SequenceWait(status::sequence, context.sequenceTimeoutMs(), server.getScheduler(), threads);
-        final KeyCheck keys = new KeyCheck(context.keys());
+        final KeyCheck keys = new KeyCheck(context.keys(), new ActJournal(engine));
         final Commands commands = new Commands(context, keys, engine, status, sequences, threads, metrics);
         server.setErrorHandler(new ProblemPages(clients, metrics));
         final GracefulHandler graceful = new GracefulHandler(

@@ -1,5 +1,6 @@
 package io.suanpan.http;
 
+import io.suanpan.engine.command.Act;
 import java.util.function.Consumer;
 
 /** Resource of the node that the HTTP server offers at a path. A GET shows it; a POST makes it act. */
@@ -35,5 +36,10 @@ public interface HttpResource {
      */
     default void act(final String query, final Consumer<HttpAnswer> whenDone) {
         act(whenDone);
+    }
+
+    /** Act that a POST with this query asks for, for the journal; null = it changes nothing. */
+    default Act actOf(final String query) {
+        return null;
     }
 }

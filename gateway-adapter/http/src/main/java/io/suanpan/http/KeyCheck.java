@@ -1,13 +1,16 @@
 package io.suanpan.http;
 
 import io.suanpan.access.AccessKey;
+import io.suanpan.access.ActJournal;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
 import io.suanpan.access.Tls;
+import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandBatch;
 import java.security.cert.X509Certificate;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
@@ -26,9 +29,11 @@ final class KeyCheck {
     private static final String HISTORY = "/v1/cluster/history";
 
     private final Keys keys;
+    private final ActJournal acts;
 
-    KeyCheck(final Keys keys) {
+    KeyCheck(final Keys keys, final ActJournal acts) {
         this.keys = keys;
+        this.acts = acts;
     }
 
     /** Finds the key of a request. Returns why it may not use a path; null = it may. */
@@ -68,6 +73,20 @@ final class KeyCheck {
     Problem refusal(final AccessKey key, final CommandBatch batch) {
         final int operations = batch.operations();
         return explain(key, keys.check(key, operations, batch), operations);
+    }
+
+    /**
+     * Journals who asks for an act, and waits for that. If the journal cannot be reached, only the log has the act: operators
+     * must be able to act on a cluster without a leader.
+     */
+    void journal(final Act act, final AccessKey key) {
+        if (act != null && key.number() > 0) {
+            final CompletableFuture<Boolean> isJournaled = new CompletableFuture<>();
+            acts.add(act, key, isJournaled::complete);
+            if (!isJournaled.join()) {
+                LOG.warn("The journal may not have the last request of key {} ({})", key.number(), key.name());
+            }
+        }
     }
 
     private static Problem explain(final AccessKey key, final Refusal refusal, final int operations) {

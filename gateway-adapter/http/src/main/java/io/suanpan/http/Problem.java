@@ -163,6 +163,9 @@ record Problem(
 
     /** Of a request whose key is not valid, or has too low a role. */
     static Problem locked(final Refusal refusal, final String detail) {
+        if (refusal == Refusal.RATE_EXCEEDED) {
+            return new Problem(429, refusal.text(), "The key has sent too many commands", detail, Applied.NO, null, 1, null);
+        }
         return new Problem(refusal == Refusal.ROLE_TOO_LOW ? 403 : 401, refusal.text(), "The key does not allow this request", detail,
             Applied.NO, null, 0, null);
     }

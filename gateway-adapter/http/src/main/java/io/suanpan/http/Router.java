@@ -142,7 +142,7 @@ final class Router extends Handler.Abstract.NonBlocking {
     }
 
     /** A POST to a resource may have no body. If it has a type, it must be that of JSON, which no HTML form can send. */
-    private static void answer(final Exchange exchange, final HttpResource resource, final String method) {
+    private void answer(final Exchange exchange, final HttpResource resource, final String method) {
         final HttpFields headers = exchange.request().getHeaders();
         if (method.equals("POST") && headers.contains(HttpHeader.CONTENT_TYPE) && !Commands.isJson(headers)) {
             exchange.problem(Problem.unsupportedMediaType());
@@ -150,7 +150,11 @@ final class Router extends Handler.Abstract.NonBlocking {
         }
         switch (method) {
             case "GET", "HEAD" -> send(exchange, resource.look());
-            case "POST" -> resource.act(exchange.request().getHttpURI().getQuery(), answer -> send(exchange, answer));
+            case "POST" -> {
+                final String query = exchange.request().getHttpURI().getQuery();
+                keys.journal(resource.actOf(query), exchange.key());
+                resource.act(query, answer -> send(exchange, answer));
+            }
             default -> exchange.problem(Problem.methodNotAllowed(method, READ_METHODS + ", POST"));
         }
     }

@@ -228,7 +228,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         key.onRequest();
         final Refusal refusal = service.keys.check(key, operations, batch);
         if (refusal != null) {
-            return refuse(Wire.NOT_ALLOWED, number, key.explain(refusal, operations));
+            return refuse(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED : Wire.NOT_ALLOWED, number, key.explain(refusal, operations));
         }
         final long rows = batch.mostRows() * RowMemory.ROW_BYTES;
         if (rows > 0 && !admission.take(rows)) {

@@ -1,6 +1,7 @@
 package io.suanpan.tcp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
 import io.suanpan.client.Account;
+import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Outcome.Status;
@@ -27,6 +29,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Java client at a node with keys. */
 class KeysTest {
-    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final Duration SHORT = Duration.ofMillis(100);
     private static final Duration LONG = Duration.ofSeconds(Await.DEADLINE_S);
 
     @TempDir
@@ -79,8 +82,8 @@ class KeysTest {
             assertEquals(Status.SUCCEEDED, valid.within(LONG).execute(opening()).status());
             assertEquals(156, low.within(LONG).execute(Account.read(1)).ledger());
             assertNotApplied(low.within(LONG).execute(opening()), "the key reader has the role read; this needs transact");
-            assertNotApplied(none.within(SHORT).execute(opening()), "the node needs a key");
-            assertNotApplied(wrong.within(SHORT).execute(opening()), "does not know this key");
+            awaitRefusal(none, "the node needs a key");
+            awaitRefusal(wrong, "does not know this key");
             assertThrows(UnansweredException.class, () -> none.within(SHORT).execute(Account.read(1)));
         }
         assertEquals(1, keys.refused(Refusal.ROLE_TOO_LOW));
@@ -96,9 +99,32 @@ class KeysTest {
             file.revoke("gateway");
             keys.look();
             Await.until("the client has connected again, in vain", () -> keys.refused(Refusal.KEY_REVOKED) > 0);
-            assertNotApplied(client.within(SHORT).execute(opening()), "the key was revoked");
+            awaitRefusal(client, "the key was revoked");
             assertEquals(1, other.within(LONG).execute(Account.read(1)).id());
         }
+    }
+
+    @Test
+    void shouldApplyNothingBeyondTheRateOfAKey() throws IOException {
+        final String limited = file.create("limited", Role.TRANSACT, 1);
+        keys.look();
+        final Batch twoHours = new Batch();
+        IntStream.range(0, 7_200).forEach(i -> twoHours.add(opening()));
+        try (SuanpanClient client = client(limited); SuanpanClient other = client(gateway)) {
+            assertEquals(Status.SUCCEEDED, client.within(LONG).execute(twoHours).get(0).status());
+            awaitRefusal(client, "the key limited may send 1 commands a second");
+            assertEquals(Status.SUCCEEDED, other.within(LONG).execute(opening()).status());
+        }
+        assertEquals(7_201, engine.status().sequence());
+    }
+
+    /** On a slow machine the deadline of a call can pass before the node has said why. */
+    private static void awaitRefusal(final SuanpanClient client, final String why) {
+        Await.until(why, () -> {
+            final Outcome outcome = client.within(SHORT).execute(opening());
+            assertNotEquals(Status.SUCCEEDED, outcome.status());
+            return outcome.status() == Status.NOT_APPLIED && outcome.toString().contains(why);
+        });
     }
 
     private static void assertNotApplied(final Outcome outcome, final String why) {

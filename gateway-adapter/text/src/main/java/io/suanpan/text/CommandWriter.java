@@ -1,11 +1,12 @@
 package io.suanpan.text;
 
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.LedgerTable;
-import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
@@ -45,6 +46,8 @@ public final class CommandWriter {
         out.name("op").text(operation.text());
         if (ResultFormatter.namesAccount(operation)) {
             out.name(ResultFormatter.keyMember(operation)).unsigned(CommandFrame.idLo(buffer, offset));
+        } else if (operation == Operation.ACT) {
+            out.name("act").text(Act.text(CommandFrame.idLo(buffer, offset))).name("key").unsigned(CommandFrame.idHi(buffer, offset));
         } else if (operation.layout() != Operation.Layout.BOOK && operation.layout() != Operation.Layout.SIZES) {
             out.name("id").id(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset));
         }

@@ -1,15 +1,16 @@
 package io.suanpan.node.cluster;
 
 import io.suanpan.access.Tls;
+import io.suanpan.node.config.NodeSettings;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,6 @@ public final class NodeClient {
     /** Message about a node that does not accept the key. */
     static final String LOCKED = "refuses the request: set SUANPAN_KEY to a key of this node that has the role for it";
 
-    private static final String KEY = System.getenv("SUANPAN_KEY");
     private static final String CERTIFICATE = System.getenv("SUANPAN_CERTIFICATE");
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
     private static final Duration ACTION_LIMIT = Duration.ofHours(1);
@@ -71,8 +71,8 @@ public final class NodeClient {
     /** Sends a request with a time limit for the whole answer. The HTTP client's own limit covers only the headers. */
     private <T> CompletableFuture<HttpResponse<T>> send(
         final HttpRequest.Builder request, final Duration limit, final BodyHandler<T> body) {
-        if (KEY != null) {
-            request.header("Authorization", "Bearer " + KEY);
+        if (!NodeSettings.OWN_KEY.isEmpty()) {
+            request.header("Authorization", "Bearer " + NodeSettings.OWN_KEY);
         }
         return client.sendAsync(request.timeout(limit).build(), body)
             .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);

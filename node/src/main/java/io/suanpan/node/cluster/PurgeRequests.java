@@ -1,5 +1,6 @@
 package io.suanpan.node.cluster;
 
+import io.suanpan.engine.command.Act;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import io.suanpan.node.compose.MemberNode;
@@ -38,6 +39,11 @@ public final class PurgeRequests implements HttpResource {
     @Override
     public HttpAnswer look() {
         return answer(200, "counted", node.member().upkeep().logStart(), 0, null);
+    }
+
+    @Override
+    public Act actOf(final String query) {
+        return Act.PURGE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.suanpan.node.cluster;
 
+import io.suanpan.engine.command.Act;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import io.suanpan.node.compose.MemberNode;
@@ -25,6 +26,11 @@ public final class SnapshotRequests implements HttpResource {
     @Override
     public HttpAnswer look() {
         return answer(200, "counted");
+    }
+
+    @Override
+    public Act actOf(final String query) {
+        return Act.SNAPSHOT;
     }
 
     @Override

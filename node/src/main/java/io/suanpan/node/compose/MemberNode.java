@@ -1,5 +1,8 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.access.AccessKey;
+import io.suanpan.access.Keys;
+import io.suanpan.access.Role;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.RecordHistory;
@@ -14,6 +17,7 @@ import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
+import io.suanpan.replication.read.WholeStatements;
 import io.suanpan.replication.service.ReadAhead;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -42,7 +46,7 @@ public final class MemberNode implements AutoCloseable {
         this.member = member;
         this.sessions = sessions;
         this.client = client;
-        this.commands = new ReadAhead(member.service(), client);
+        this.commands = new ReadAhead(member.service(), new WholeStatements(client, member.reads()));
         this.reads = new ReadAhead(member.service(), member.reads());
     }
 
@@ -51,24 +55,35 @@ public final class MemberNode implements AutoCloseable {
      *
      * @param settings      all other settings
      * @param directory     directory for this member only
+     * @param keys          keys with which clients open sessions
      * @param onFault       called on one of the member's threads when the cluster has ended this member, or when it
      *                      cannot join
      * @return the member
      * @throws OpeningException if it cannot be started; nothing stays open
      */
-    public static MemberNode open(final NodeSettings settings, final Path directory, final Consumer<Throwable> onFault) {
+    public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault) {
+        requireOwnKey(keys);
         try {
             final LedgerContext ledger = settings.ledger(JournaledParameters.read(directory));
             HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
                 .onOutOfReach(onFault::accept).journal(settings.journal().durability(Durability.PROCESS));
-            context.service().ledger(ledger).history(history(settings, ledger, directory));
+            context.service().ledger(ledger).keys(keys).history(history(settings, ledger, directory));
             return join(context, settings.cluster());
         } catch (final DirectoryInUseException e) {
             throw new OpeningException(e.getMessage(), e);
         } catch (final UncheckedIOException e) {
             throw new OpeningException(e.getMessage() + ": " + e.getCause().getMessage(), e);
+        }
+    }
+
+    /** A member sends the commands of all its clients to the leader, so its own key must allow everything. */
+    private static void requireOwnKey(final Keys keys) {
+        final AccessKey own = keys.find(NodeSettings.OWN_KEY);
+        if (own.fault() != null || own.role() != Role.OPERATE || own.rate() > 0) {
+            throw new OpeningException("this member has keys, so it needs one itself. Set SUANPAN_KEY to a valid key with the role operate"
+                + " and no rate limit (docs/security.md)", null);
         }
     }
 

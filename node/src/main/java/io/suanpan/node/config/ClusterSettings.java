@@ -5,16 +5,11 @@ import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.client.ClusterClientContext;
 import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMemberContext;
-import io.suanpan.replication.member.Credentials;
 import io.suanpan.replication.member.DriverThreads;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.upkeep.UpkeepContext;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -24,8 +19,6 @@ import java.util.stream.Stream;
 public final class ClusterSettings {
     /** First port of a member whose address has no port. */
     public static final int DEFAULT_BASE_PORT = 9_100;
-
-    private static final byte[] NOTHING = {};
 
     private final SettingsReader reader;
 
@@ -53,7 +46,6 @@ public final class ClusterSettings {
         reader.choice("cluster.timeouts", TimeoutsName.class, name -> member.timeouts(name.timeouts()));
         reader.integer("cluster.max-sessions", member::maxSessions);
         reader.integer("cluster.local-reads", member::localReads);
-        reader.text("cluster.credentials", file -> member.credentialsFile(file.isEmpty() ? null : readable(file)));
         reader.time("cluster.checkpoint-interval", TimeUnit.NANOSECONDS, member.service()::checkpointIntervalNs);
         reader.together("cluster", member::conclude);
         return member;
@@ -131,16 +123,6 @@ public final class ClusterSettings {
         return network;
     }
 
-    /** Checks that a file of credentials can be read and is valid. */
-    private static Path readable(final String file) {
-        try {
-            Credentials.read(Path.of(file));
-        } catch (final UncheckedIOException e) {
-            throw new IllegalArgumentException("cannot be read: " + file, e);
-        }
-        return Path.of(file);
-    }
-
     /** New settings for a client of the cluster. */
     public ClusterClientContext client() {
         final ClusterClientContext client = new ClusterClientContext();
@@ -160,31 +142,13 @@ public final class ClusterSettings {
      */
     public AeronSessionContext sessions(final List<MemberAddress> members, final String replyHost) {
         final NetworkContext network = network();
-        final AeronSessionContext sessions = new AeronSessionContext().ingressEndpoints(MemberAddress.ingressEndpoints(members))
-            .udp(replyHost, network.termBytes(), network.mtuBytes(members));
-        reader.text("cluster.client.credentials", file -> sessions.credentials(file.isEmpty() ? NOTHING : nameAndPassword(file)));
-        return sessions;
+        return new AeronSessionContext().ingressEndpoints(MemberAddress.ingressEndpoints(members))
+            .udp(replyHost, network.termBytes(), network.mtuBytes(members)).key(NodeSettings.OWN_KEY);
     }
 
     /** New settings for a backup of the cluster, without members, address and directory. */
     public BackupContext backup() {
-        final BackupContext backup = new BackupContext().network(network()).upkeep(upkeep());
-        reader.text("cluster.client.credentials", file -> backup.credentials(file.isEmpty() ? NOTHING : nameAndPassword(file)));
-        return backup;
-    }
-
-    private static byte[] nameAndPassword(final String file) {
-        final String line;
-        try {
-            line = Files.readString(Path.of(file)).strip();
-        } catch (final IOException e) {
-            throw new IllegalArgumentException("cannot be read: " + file, e);
-        }
-        final int colon = line.indexOf(':');
-        if (colon < 1 || line.indexOf('\n') >= 0) {
-            throw new IllegalArgumentException("must be a file with one line, NAME:PASSWORD: " + file);
-        }
-        return Credentials.encode(line.substring(0, colon), line.substring(colon + 1));
+        return new BackupContext().network(network()).upkeep(upkeep()).key(NodeSettings.OWN_KEY);
     }
 
     void validate() {

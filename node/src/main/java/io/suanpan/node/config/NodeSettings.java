@@ -34,6 +34,9 @@ import java.util.concurrent.TimeUnit;
  * the node.
  */
 public final class NodeSettings {
+    /** Key that this process sends to other nodes, from the environment; empty = none. */
+    public static final String OWN_KEY = System.getenv().getOrDefault("SUANPAN_KEY", "").strip();
+
     private static final Config REFERENCE = ConfigFactory.parseResources(NodeSettings.class, "/reference.conf",
         ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
 

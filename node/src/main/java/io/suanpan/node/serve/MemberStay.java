@@ -1,5 +1,6 @@
 package io.suanpan.node.serve;
 
+import io.suanpan.access.ActJournal;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.http.HttpContext;
@@ -90,7 +91,7 @@ final class MemberStay {
     private void stay(final boolean first) throws IOException, InterruptedException {
         address.requireFree();
         tcp.requireFree();
-        try (MemberNode node = MemberNode.open(settings, data, this::onFault)) {
+        try (MemberNode node = MemberNode.open(settings, data, http.keys(), this::onFault)) {
             if (first) {
                 tell(node);
             }
@@ -133,9 +134,11 @@ final class MemberStay {
             out.println("listening at " + address.url(port) + ", waiting for a leader");
             final ClockWatch clock = new ClockWatch(view, LOG::warn);
             final TableWatch tables = new TableWatch(node.ledger().remembersAll(), LOG::warn);
+            final ActJournal acts = new ActJournal(node.commands());
             while (!shutdown.await(LOOK_MS) && !leaves) {
                 look(view, node.ledger(), sizes);
                 Protection.look(http);
+                acts.addChangesOf(http.keys());
                 clock.look();
                 tables.look(view.ledger());
             }

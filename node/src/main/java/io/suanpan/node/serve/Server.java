@@ -1,5 +1,6 @@
 package io.suanpan.node.serve;
 
+import io.suanpan.access.ActJournal;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.log.Durability;
@@ -148,8 +149,10 @@ public final class Server {
             out.println("ready at " + address.url(door.port()));
             final ClockWatch clock = new ClockWatch(status, LOG::warn);
             final TableWatch tables = new TableWatch(engine.ledger().remembersAll(), LOG::warn);
+            final ActJournal acts = new ActJournal(engine.engine()::submit);
             do {
                 Protection.look(http);
+                acts.addChangesOf(http.keys());
                 clock.look();
                 tables.look(status.ledger());
             } while (!shutdown.await(LOOK_MS));

@@ -1,6 +1,7 @@
 package io.suanpan.node.sizes;
 
 import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -71,6 +72,15 @@ public final class SizesResource implements HttpResource {
     @Override
     public void act(final Consumer<HttpAnswer> whenDone) {
         act(null, whenDone);
+    }
+
+    @Override
+    public Act actOf(final String query) {
+        try {
+            return SizesRequest.of(query).isCheck() ? null : Act.GROW;
+        } catch (final IllegalArgumentException e) {
+            return null; // the answer names the fault
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.suanpan.node.snapshots;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.suanpan.engine.command.Act;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import io.suanpan.snapshot.SnapshotOutcome;
@@ -45,6 +46,11 @@ public final class SnapshotResource implements HttpResource {
     @Override
     public HttpAnswer look() {
         return new HttpAnswer(OK, SnapshotJson.list(catalog.list(), snapshotter.status()));
+    }
+
+    @Override
+    public Act actOf(final String query) {
+        return Act.SNAPSHOT;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.suanpan.node.config;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -10,16 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMemberContext;
-import io.suanpan.replication.member.Credentials;
 import io.suanpan.replication.member.DriverThreads;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.Timeouts;
-import io.suanpan.replication.service.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,9 +51,6 @@ class ClusterSettingsTest {
 
     @Test
     void shouldSetEverything() throws IOException {
-        final Path passwords = Files.writeString(home.resolve("passwords"),
-            Credentials.line("door", Set.of(Role.TRANSACT), "secret") + "\n");
-        final Path shown = Files.writeString(home.resolve("shown"), "door:secret\n");
         final ClusterSettings settings = read(THREE + """
             member-id = 2, durability = "cluster+disk", timeouts = fast, aeron-dir = /dev/shm/mine, embedded-driver = false
             threading-mode = shared-network
@@ -65,9 +58,8 @@ class ClusterSettingsTest {
             checkpoint-interval = 250 ms, local-reads = 9, forward = false, ready-lag-bytes = 1 KiB, segment-bytes = 64 MiB, purge = false
             http-addresses = ["http://a:8711", "https://b/", "http://[::1]:8711"]
             snapshot { every-commands = 12, every = 2 h, retry-after = 3 s, keep = 4 }
-            client { deadline = 3 s, messages-in-flight = 16, message-commands = 100, credentials = "%s" }
-            credentials = "%s"
-            """.formatted(shown, passwords));
+            client { deadline = 3 s, messages-in-flight = 16, message-commands = 100 }
+            """);
         final ClusterMemberContext member = settings.member();
         assertEquals(List.of(new MemberAddress("a", 9_100), new MemberAddress("b", 9_200), new MemberAddress("c", 9_100)),
             member.members());
@@ -86,7 +78,6 @@ class ClusterSettingsTest {
         assertFalse(settings.forward());
         assertEquals(1_024, settings.readyLagBytes());
         assertEquals(List.of("http://a:8711", "https://b", "http://[::1]:8711"), settings.httpAddresses());
-        assertEquals(passwords, member.credentialsFile());
         assertEquals(TimeUnit.MILLISECONDS.toNanos(250), member.service().checkpointIntervalNs());
         assertEquals(12, member.upkeep().everyCommands());
         assertEquals(TimeUnit.HOURS.toNanos(2), member.upkeep().everyNs());
@@ -97,7 +88,6 @@ class ClusterSettingsTest {
         assertEquals(TimeUnit.SECONDS.toNanos(3), settings.client().deadlineNs());
         assertEquals(16, settings.client().messagesInFlight());
         assertEquals(100, settings.client().messageCommands());
-        assertArrayEquals(Credentials.encode("door", "secret"), settings.sessions(member.members(), "c").credentials());
         assertEquals("aeron:udp?endpoint=c:0|term-length=33554432|mtu=1408", settings.sessions(member.members(), "c").egressChannel());
     }
 
@@ -147,13 +137,11 @@ class ClusterSettingsTest {
             members = [a], forward = false                    | cluster.http-addresses: must have one address for each member if forward is false, has 0
             members = [a], http-addresses = ["a:1"]            | 2: cluster.http-addresses: must be a URL such as http://10.0.0.1:8711, is a:1
             members = [a], http-addresses = ["http://a", "http://b"] | 2: cluster.http-addresses: must have one address for each member, has 2
-            members = [a], credentials = nowhere               | 2: cluster.credentials: cannot be read: nowhere
             members = [a], checkpoint-interval = 5             | 2: cluster.checkpoint-interval: needs a unit, for example 30 s or 5 minutes
             members = [a], segment-bytes = 8 MiB               | 2: cluster.segment-bytes: must be a power of two up to 1 GiB that holds a term
             members = [a], snapshot.keep = 0                   | 2: cluster.snapshot.keep: must be at least 1, is 0
             members = [a], snapshot.every-commands = -1        | 2: cluster.snapshot.every-commands: must not be negative, is -1
             client { messages-in-flight = 3 }                  | 2: cluster.client.messages-in-flight: must be a power of two up to 65536, is 3
-            client { credentials = nowhere }                   | 2: cluster.client.credentials: cannot be read: nowhere
             client { dead-line = 3 s }                         | 2: cluster.client.dead-line: unknown setting
             """)
     void shouldNameTheSettingAndTheRule(final String cluster, final String complaint) {

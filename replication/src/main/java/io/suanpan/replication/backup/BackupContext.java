@@ -14,7 +14,7 @@ public final class BackupContext extends Context<BackupContext> {
     private MemberAddress address = new MemberAddress("localhost", 9_190);
     private Path directory = Path.of("backup");
     private NetworkContext network = new NetworkContext();
-    private byte[] credentials = {};
+    private String key = "";
     private UpkeepContext upkeep = new UpkeepContext();
     private long queryIntervalNs = TimeUnit.SECONDS.toNanos(5);
 
@@ -85,19 +85,14 @@ public final class BackupContext extends Context<BackupContext> {
         return upkeep;
     }
 
-    /**
-     * Sets the credentials of the backup.
-     *
-     * @param value created by {@link io.suanpan.replication.member.Credentials#encode}, for a user with the role
-     *              {@code operate}
-     */
-    public BackupContext credentials(final byte[] value) {
-        credentials = value.clone();
+    /** Sets the key of the backup; empty = none. It needs the role {@code operate}. */
+    public BackupContext key(final String value) {
+        key = value;
         return this;
     }
 
-    public byte[] credentials() {
-        return credentials.clone();
+    public String key() {
+        return key;
     }
 
     /** Sets how often the backup asks the cluster for snapshots and terms, in nanoseconds. */

@@ -6,9 +6,9 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
-import io.aeron.security.CredentialsSupplier;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.replication.driver.DriverCounters;
+import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
 import io.suanpan.replication.member.ClusterMemberContext;
@@ -119,26 +119,11 @@ public final class LogBackup implements AutoCloseable {
             .clusterBackupIntervalNs(context.queryIntervalNs())
             .clusterBackupCoolDownIntervalNs(BEGIN_ANEW_NS)
             .clusterBackupProgressTimeoutNs(NO_PROGRESS_NS)
-            .credentialsSupplier(credentials())
+            .credentialsSupplier(new SessionKey(context.key()))
             .idleStrategySupplier(context.network().idleStrategy())
             .eventsListener(events)
             .terminationHook(() -> ended = true)
             .errorHandler(ERRORS);
-    }
-
-    private CredentialsSupplier credentials() {
-        final byte[] credentials = context.credentials();
-        return new CredentialsSupplier() {
-            @Override
-            public byte[] encodedCredentials() {
-                return credentials;
-            }
-
-            @Override
-            public byte[] onChallenge(final byte[] encodedChallenge) {
-                return credentials; // this client gets no challenge
-            }
-        };
     }
 
     /**

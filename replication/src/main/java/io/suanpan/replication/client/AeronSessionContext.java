@@ -8,7 +8,6 @@ import io.suanpan.replication.driver.DriverClock;
  * no effect.
  */
 public final class AeronSessionContext extends Context<AeronSessionContext> {
-    private static final byte[] NO_CREDENTIALS = {};
 
     private String ingressEndpoints;
     private String ingressChannel = "aeron:udp?term-length=16m|mtu=8k";
@@ -16,7 +15,7 @@ public final class AeronSessionContext extends Context<AeronSessionContext> {
     private String aeronDirectory;
     private DriverClock driverClock = DriverClock.MACHINE;
     private int windowBytes = 128 << 10;
-    private byte[] credentials = NO_CREDENTIALS;
+    private String key = "";
 
     /**
      * Sets the addresses of the members.
@@ -116,17 +115,13 @@ public final class AeronSessionContext extends Context<AeronSessionContext> {
         return driverClock;
     }
 
-    /**
-     * Sets the credentials of the client. They are sent unencrypted: use them only in networks that you trust.
-     *
-     * @param value in the form that the cluster's authenticator expects; empty, the default, = none
-     */
-    public AeronSessionContext credentials(final byte[] value) {
-        credentials = value.clone();
+    /** Sets the key of the client; empty = none. It is sent unencrypted: use a private network. */
+    public AeronSessionContext key(final String value) {
+        key = value;
         return this;
     }
 
-    public byte[] credentials() {
-        return credentials.clone();
+    public String key() {
+        return key;
     }
 }

@@ -5,9 +5,9 @@ import io.aeron.CommonContext;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.security.CredentialsSupplier;
 import io.suanpan.engine.JvmFlags;
 import io.suanpan.replication.driver.DriverClock;
+import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.errors.AeronErrors;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -70,7 +70,7 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
             .isIngressExclusive(true)
             .messageTimeoutNs(CONNECT_TIMEOUT_NS)
             .errorHandler(ERRORS)
-            .credentialsSupplier(new Credentials(context));
+            .credentialsSupplier(new SessionKey(context.key()));
         return new AeronClusterSession(cluster, events, () -> attempts = 0);
     }
 
@@ -96,18 +96,5 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
     @Override
     public void close() {
         CloseHelper.closeAll(aeron, driver);
-    }
-
-    /** Credentials that are the same for each request. */
-    private record Credentials(AeronSessionContext context) implements CredentialsSupplier {
-        @Override
-        public byte[] encodedCredentials() {
-            return context.credentials();
-        }
-
-        @Override
-        public byte[] onChallenge(final byte[] encodedChallenge) {
-            return context.credentials();
-        }
     }
 }

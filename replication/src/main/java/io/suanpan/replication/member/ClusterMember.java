@@ -48,7 +48,7 @@ public final class ClusterMember implements AutoCloseable {
         this.context = context;
         this.errors = new AeronErrors("member " + context.memberId());
         this.parts = new MemberParts(context, errors, this::onDamage);
-        this.door = new SessionDoor(context.credentialsFile() == null ? null : Credentials.read(context.credentialsFile()));
+        this.door = new SessionDoor(context.service().keys());
         this.journal = context.journal() == null ? null : new JournalFeed(context.journal());
         this.service = new LedgerService(serviceContext());
         this.reads = new LocalReads(context.localReads(), context.service().ledger().pageRows(), service::history);
@@ -199,6 +199,6 @@ public final class ClusterMember implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(upkeep, consensusModule, container, reads, service::closeHistory, archive, driver,
-            journal == null ? null : journal::close, door, lock);
+            journal == null ? null : journal::close, lock);
     }
 }

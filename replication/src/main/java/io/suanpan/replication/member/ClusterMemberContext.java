@@ -30,7 +30,6 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
     private int maxSessions = 1_000;
     private int localReads = 1_024;
     private int logVersion = LOG_VERSION;
-    private Path credentialsFile;
     private LedgerServiceContext service = new LedgerServiceContext();
     private JournalContext journal;
     private UpkeepContext upkeep = new UpkeepContext();
@@ -151,20 +150,6 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
 
     public int logVersion() {
         return logVersion;
-    }
-
-    /**
-     * Sets the file of users who may open a session.
-     *
-     * @param value file in the format of {@link Credentials}; null = everyone may
-     */
-    public ClusterMemberContext credentialsFile(final Path value) {
-        credentialsFile = value;
-        return this;
-    }
-
-    public Path credentialsFile() {
-        return credentialsFile;
     }
 
     /**

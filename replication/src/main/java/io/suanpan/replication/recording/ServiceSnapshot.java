@@ -26,7 +26,7 @@ public final class ServiceSnapshot implements AutoCloseable {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SnapshotMarkerDecoder marker = new SnapshotMarkerDecoder();
     private final ClientSessionDecoder session = new ClientSessionDecoder();
-    private final Long2LongHashMap roles = new Long2LongHashMap(0);
+    private final Long2LongHashMap principals = new Long2LongHashMap(0);
     private final Subscription subscription;
     private final Image image;
     private boolean isAtState;
@@ -73,16 +73,16 @@ public final class ServiceSnapshot implements AutoCloseable {
             session.skipResponseChannel();
             final byte[] principal = new byte[session.encodedPrincipalLength()];
             session.getEncodedPrincipal(principal, 0, principal.length);
-            roles.put(session.clusterSessionId(), Principal.roles(principal));
+            principals.put(session.clusterSessionId(), Principal.decode(principal));
         } else if (messageHeader.templateId() == SnapshotMarkerDecoder.TEMPLATE_ID) {
             isAtState = marker.wrapAndApplyHeader(buffer, offset, messageHeader).mark() == SnapshotMark.END;
         }
         return isAtState ? Action.BREAK : Action.CONTINUE;
     }
 
-    /** Roles of the sessions that were open, by session id. */
-    public Long2LongHashMap roles() {
-        return roles;
+    /** Principals of the sessions that were open, by session id. */
+    public Long2LongHashMap principals() {
+        return principals;
     }
 
     /** Replay of the state. Read it to its end, or close it with this object. */

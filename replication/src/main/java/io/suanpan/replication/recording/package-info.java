@@ -1,5 +1,5 @@
 /**
  * Recordings of a cluster in this machine's archive, read on the calling thread: the log, and snapshots of the service.
- * Neighbours: {@code service} for roles, {@code state} for the part of a snapshot that follows Aeron's own.
+ * Neighbours: {@code service} for principals, {@code state} for the part of a snapshot that follows Aeron's own.
  */
 package io.suanpan.replication.recording;

@@ -2,10 +2,10 @@ package io.suanpan.replication.service;
 
 import org.agrona.DirectBuffer;
 
-/** Sender of a log message: its roles, and where to send the answer. */
+/** Sender of a log message: its permissions, and where to send the answer. */
 public interface Caller {
-    /** Roles of the caller, as bits of {@link Role}. They are the same on every node. */
-    int roles();
+    /** Key and permissions of the caller, see {@link Principal}. They are the same on every node. */
+    long principal();
 
     /**
      * Sends one answer, or a part of it. Must not wait, and must not keep the buffer.

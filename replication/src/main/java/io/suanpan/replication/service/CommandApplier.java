@@ -1,5 +1,6 @@
 package io.suanpan.replication.service;
 
+import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.FrameWindow;
@@ -21,8 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * writes the answer. Malformed messages are in the log too, and every node refuses them. If one node refuses a message
  * that the others apply, its state differs, and the next checkpoint stops it.
  *
- * <p>Deterministic: state and answers depend only on the messages, their timestamps and the callers' roles. So they are
- * equal on every node.
+ * <p>Deterministic: state and answers depend only on the messages, their timestamps and the callers' principals. So
+ * they are equal on every node.
  *
  * <p>Owned by one thread at a time. Allocates nothing after construction. An exception means a defect, or a difference
  * between nodes. Do not use the ledger after it, and do not skip the message.
@@ -82,10 +83,10 @@ public final class CommandApplier {
         final DirectBuffer buffer, final int offset, final int length, final long timestampNs, final long logPosition,
         final Caller caller) {
         message.wrap(buffer, offset, length);
-        final Refusal refusal = receive(caller.roles());
+        final Refusal refusal = receive(caller.principal());
         if (refusal == null) {
             apply(timestampNs, logPosition, caller);
-        } else if (caller.roles() == Role.NODE) {
+        } else if (caller.principal() == Principal.NODE) {
             throw new IllegalStateException("log position " + logPosition + ": a message from another member is " + refusal
                 + ", so this member's copy of the log is damaged. Stop this member, empty its directory and start it again");
         } else {
@@ -100,7 +101,7 @@ public final class CommandApplier {
     }
 
     /** Copies the commands out of the message and checks them. Returns null if they can be applied. */
-    private Refusal receive(final int roles) {
+    private Refusal receive(final long principal) {
         final Refusal refusal = message.refusal();
         if (refusal != null) {
             return refusal;
@@ -110,7 +111,7 @@ public final class CommandApplier {
         if (operations == 0) {
             return Refusal.MALFORMED;
         }
-        return Role.allow(roles, operations) ? null : Refusal.NOT_AUTHORISED;
+        return Principal.allows(principal, operations) ? null : Refusal.NOT_AUTHORISED;
     }
 
     /**
@@ -149,6 +150,9 @@ public final class CommandApplier {
 
     private void apply(final long timestampNs, final long logPosition, final Caller caller) {
         final int count = message.count();
+        if ((operations & Role.ACTS) != 0) {
+            nameKey(count, Principal.key(caller.principal()));
+        }
         timestamp = timestampNs;
         positionAfter = logPosition;
         final boolean needsOldRecords = oldRecords != null && oldRecords.mayBeNeeded(commands, count);
@@ -166,6 +170,15 @@ public final class CommandApplier {
         }
         caller.onAnswer(answer, 0, EgressMessage.putFramesHeader(
             answer, 0, EgressMessage.RESULTS, message.correlationId(), count, firstSequence));
+    }
+
+    /** Writes the session's key into the commands of operators, unless a member's port has named its own client there. */
+    private void nameKey(final int count, final int key) {
+        for (int offset = 0; offset < count << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
+            if (CommandFrame.key(commands, offset) == 0) {
+                CommandFrame.key(commands, offset, key);
+            }
+        }
     }
 
     private void applyEntry(final FrameWindow frames, final FrameWindow target) {

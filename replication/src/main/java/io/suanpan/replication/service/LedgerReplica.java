@@ -17,16 +17,16 @@ public final class LedgerReplica {
     private final Ledger ledger;
     private final CommandApplier applier;
     private final LedgerProgress position = new LedgerProgress();
-    private final Long2LongHashMap roles;
+    private final Long2LongHashMap principals;
     private final Sender sender = new Sender();
 
     /** Sender of the current message. */
     private static final class Sender implements Caller {
-        private int roles;
+        private long principal;
 
         @Override
-        public int roles() {
-            return roles;
+        public long principal() {
+            return principal;
         }
 
         @Override
@@ -39,13 +39,13 @@ public final class LedgerReplica {
      * Continues from a state.
      *
      * @param ledger      ledger with the state
-     * @param roles       roles of the open sessions, by session id; the replica keeps this map and changes it
+     * @param principals  principals of the open sessions, by session id; the replica keeps this map and changes it
      * @param feed        receives applied commands; started here, closed by its owner
      * @param logPosition log position of the state
      */
-    public LedgerReplica(final Ledger ledger, final Long2LongHashMap roles, final Feed feed, final long logPosition) {
+    public LedgerReplica(final Ledger ledger, final Long2LongHashMap principals, final Feed feed, final long logPosition) {
         this.ledger = ledger;
-        this.roles = roles;
+        this.principals = principals;
         feed.start(ledger.sequence(), ledger.digest());
         applier = new CommandApplier(ledger, feed, position);
         position.publish(ledger, logPosition);
@@ -61,14 +61,14 @@ public final class LedgerReplica {
         return position.read();
     }
 
-    /** Notes the roles of a session that was opened. */
+    /** Notes the principal of a session that was opened. */
     public void onSessionOpen(final long id, final byte[] principal) {
-        roles.put(id, Principal.roles(principal));
+        principals.put(id, Principal.decode(principal));
     }
 
     /** Removes a session that was closed. */
     public void onSessionClose(final long id) {
-        roles.remove(id);
+        principals.remove(id);
     }
 
     /**
@@ -84,7 +84,7 @@ public final class LedgerReplica {
     public void onMessage(
         final long sessionId, final long timestampNs, final DirectBuffer buffer, final int offset, final int length,
         final long logPosition) {
-        sender.roles = roles.containsKey(sessionId) ? (int) roles.get(sessionId) : Role.NODE;
+        sender.principal = principals.getOrDefault(sessionId, Principal.NODE);
         applier.onMessage(buffer, offset, length, timestampNs, logPosition, sender);
     }
 }

@@ -58,8 +58,8 @@ public final class LedgerService implements ClusteredService {
     /** Caller of messages without a session: a member has sent them. */
     private static final class NodeCaller implements Caller {
         @Override
-        public int roles() {
-            return Role.NODE;
+        public long principal() {
+            return Principal.NODE;
         }
 
         @Override
@@ -164,6 +164,8 @@ public final class LedgerService implements ClusteredService {
         try {
             if (correlationId == CHECKPOINT_TIMER) {
                 sendCheckpoint(timestamp);
+                sessions.checkKeys(context.keys());
+                sessions.closeLost();
             }
         } catch (final AgentTerminationException e) {
             throw e; // the node is being closed
@@ -187,7 +189,6 @@ public final class LedgerService implements ClusteredService {
             }
         }
         scheduleCheckpoint(now);
-        sessions.closeLost();
     }
 
     private void scheduleCheckpoint(final long now) {

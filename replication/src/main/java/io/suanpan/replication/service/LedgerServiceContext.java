@@ -1,5 +1,6 @@
 package io.suanpan.replication.service;
 
+import io.suanpan.access.Keys;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.RecordHistory;
@@ -15,6 +16,7 @@ import java.util.function.ToIntFunction;
 /** Settings of {@link LedgerService}. Set them, then pass the context to the service; later changes have no effect. */
 public final class LedgerServiceContext extends Context<LedgerServiceContext> {
     private LedgerContext ledger = new LedgerContext();
+    private Keys keys = new Keys();
     private Feed feed = new NoFeed();
     private Supplier<RecordHistory> history;
     private SnapshotStream snapshots = new StateStream(Compression.LZ4);
@@ -35,6 +37,16 @@ public final class LedgerServiceContext extends Context<LedgerServiceContext> {
 
     public LedgerContext ledger() {
         return ledger;
+    }
+
+    /** Sets the keys with which clients open sessions. By default they need none. */
+    public LedgerServiceContext keys(final Keys value) {
+        keys = value;
+        return this;
+    }
+
+    public Keys keys() {
+        return keys;
     }
 
     /**

@@ -1,30 +1,51 @@
 package io.suanpan.replication.service;
 
-import java.nio.charset.StandardCharsets;
+import io.suanpan.access.Role;
+import io.suanpan.engine.command.Operation;
+import java.nio.ByteBuffer;
 
 /**
- * Identity of a session, as bytes in the log: one byte with the bits of its {@link Role}s, then its name in UTF-8. The
- * leader creates it, and all nodes read its roles.
+ * Identity of a session, as one number: the number of its key in the upper half, and the operations that it may use in
+ * the lower half. The leader puts it into the log, so all members decide alike, whatever keys they have.
  */
 public final class Principal {
+    /** Session of a cluster without keys. */
+    public static final long ANYONE = of(0, Role.OPERATE);
+
+    /** The members themselves. No session can be this, because a wrong checkpoint would stop all members. */
+    static final long NODE = ANYONE | 1 << Operation.CHECKPOINT.number();
+
     private Principal() {}
 
-    /**
-     * Encodes a principal.
-     *
-     * @param roles bits of {@link Role}
-     * @param name  name of the user, for people who read the log
-     */
-    public static byte[] encode(final int roles, final String name) {
-        final byte[] text = name.getBytes(StandardCharsets.UTF_8);
-        final byte[] principal = new byte[1 + text.length];
-        principal[0] = (byte) roles;
-        System.arraycopy(text, 0, principal, 1, text.length);
-        return principal;
+    /** Principal of the key with this number and role. */
+    public static long of(final int key, final Role role) {
+        return (long) key << Integer.SIZE | role.operations();
     }
 
-    /** Roles of a principal, as bits of {@link Role}. A session without a principal has none. */
-    public static int roles(final byte[] principal) {
-        return principal == null || principal.length == 0 ? 0 : principal[0] & Role.ALL;
+    /** Bytes of a principal in the log. */
+    public static byte[] encode(final long principal) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(principal).array();
+    }
+
+    /**
+     * Reads a principal from the log.
+     *
+     * @throws IllegalStateException if it has another format. A member that guessed would refuse what others have applied
+     */
+    public static long decode(final byte[] encoded) {
+        if (encoded.length != Long.BYTES) {
+            throw new IllegalStateException("the cluster's log has a session that another version of Suanpan has opened");
+        }
+        return ByteBuffer.wrap(encoded).getLong();
+    }
+
+    /** Whether a principal may use operations: one bit for each, 1 shifted by its number. */
+    public static boolean allows(final long principal, final int operations) {
+        return (operations & ~(int) principal) == 0;
+    }
+
+    /** Number of the principal's key; 0 = it has none. */
+    static int key(final long principal) {
+        return (int) (principal >>> Integer.SIZE);
     }
 }

@@ -5,6 +5,7 @@ import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.exceptions.AeronException;
+import io.suanpan.access.Keys;
 import org.agrona.DirectBuffer;
 
 /**
@@ -19,7 +20,7 @@ import org.agrona.DirectBuffer;
  */
 final class SessionAnswers implements Caller {
     private final ClientSession session;
-    private final int roles;
+    private final long principal;
     private final EgressHeader header;
     private final AnswerQueue queue;
     private Aeron aeron;
@@ -29,14 +30,14 @@ final class SessionAnswers implements Caller {
 
     SessionAnswers(final ClientSession session, final EgressHeader header, final int queueBytes) {
         this.session = session;
-        this.roles = Principal.roles(session.encodedPrincipal());
+        this.principal = Principal.decode(session.encodedPrincipal());
         this.header = header;
         this.queue = new AnswerQueue(queueBytes);
     }
 
     @Override
-    public int roles() {
-        return roles;
+    public long principal() {
+        return principal;
     }
 
     ClientSession session() {
@@ -81,7 +82,12 @@ final class SessionAnswers implements Caller {
         return !lost && aeron != null && (publication == null || !queue.isEmpty());
     }
 
-    /** Whether the session missed an answer. */
+    /** Gives the session up if this member leads, and the session's key is no longer valid. */
+    void checkKey(final Keys keys) {
+        lost |= aeron != null && !keys.isValid(Principal.key(principal));
+    }
+
+    /** Whether the session missed an answer, or its key was revoked. */
     boolean isLost() {
         return lost;
     }

@@ -2,6 +2,7 @@ package io.suanpan.replication.service;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
+import io.suanpan.access.Keys;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -88,7 +89,15 @@ final class SessionTable {
         return work;
     }
 
-    /** Closes the sessions that missed an answer. Call it only while a message or timer of the log is handled. */
+    /** Gives up the sessions whose keys are no longer valid. */
+    void checkKeys(final Keys keys) {
+        for (final SessionAnswers answers : byId.values()) {
+            answers.checkKey(keys);
+            note(answers);
+        }
+    }
+
+    /** Closes the lost sessions. Call it only while a message or timer of the log is handled. */
     void closeLost() {
         for (int i = lost.size() - 1; i >= 0; i--) {
             final SessionAnswers answers = lost.get(i);

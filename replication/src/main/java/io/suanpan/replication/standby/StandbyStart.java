@@ -107,13 +107,13 @@ final class StandbyStart {
     private Begun from(final RecordingLog.Entry snapshot, final JournalPoint beginning) {
         try (ServiceSnapshot replay = ServiceSnapshot.open(archive, snapshot.recordingId, idle)) {
             final Ledger ledger = new StateStream(Compression.LZ4).read(context.ledger(), replay.image(), idle);
-            return begun(ledger, replay.roles(), snapshot.logPosition, beginning);
+            return begun(ledger, replay.principals(), snapshot.logPosition, beginning);
         }
     }
 
-    private Begun begun(final Ledger ledger, final Long2LongHashMap roles, final long position, final JournalPoint beginning) {
+    private Begun begun(final Ledger ledger, final Long2LongHashMap principals, final long position, final JournalPoint beginning) {
         final JournalFeed feed = new JournalFeed(context.journal().conclude().beginning(beginning));
         final RecordHistory history = HistoryOpening.open(context.history(), ledger);
-        return new Begun(new LedgerReplica(ledger, roles, feed, position), feed, history, position);
+        return new Begun(new LedgerReplica(ledger, principals, feed, position), feed, history, position);
     }
 }

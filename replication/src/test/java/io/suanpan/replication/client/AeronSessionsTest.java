@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.service.Cluster;
+import io.suanpan.access.KeyFile;
+import io.suanpan.access.Keys;
+import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
@@ -17,18 +20,14 @@ import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
-import io.suanpan.replication.member.Credentials;
 import io.suanpan.replication.member.FreeAddresses;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.Timeouts;
 import io.suanpan.replication.service.LedgerServiceContext;
-import io.suanpan.replication.service.Role;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -52,16 +51,16 @@ class AeronSessionsTest {
         return TimeUnit.MILLISECONDS.toNanos(milliseconds);
     }
 
-    private void start(final int count, final Path credentials, final byte[] shown) {
+    private void start(final int count, final Keys keys, final String shown) {
         addresses = FreeAddresses.of(count);
         for (int id = 0; id < count; id++) {
             members.add(ClusterMember.launch(new ClusterMemberContext().memberId(id).members(addresses)
-                .directory(directory.resolve("member-" + id)).timeouts(TIMEOUTS).credentialsFile(credentials)
-                .service(new LedgerServiceContext().faultHandler((where, cause) -> {})
+                .directory(directory.resolve("member-" + id)).timeouts(TIMEOUTS)
+                .service(new LedgerServiceContext().keys(keys).faultHandler((where, cause) -> {})
                     .ledger(new LedgerContext().accounts(100).transfers(50_000).holds(100)))));
         }
         sessions = new AeronSessions(new AeronSessionContext()
-            .ingressEndpoints(MemberAddress.ingressEndpoints(addresses)).credentials(shown));
+            .ingressEndpoints(MemberAddress.ingressEndpoints(addresses)).key(shown));
         client = new ClusterClient(new ClusterClientContext().deadlineNs(ms(25_000)), sessions);
     }
 
@@ -103,7 +102,7 @@ class AeronSessionsTest {
 
     @Test
     void shouldCarryTheLargestBatchAndItsRows() {
-        start(1, null, new byte[0]);
+        start(1, new Keys(), "");
         openAccounts();
         final Answer large = submit(transfers(1, CommandBatch.MAX_COMMANDS));
         await(large);
@@ -119,7 +118,7 @@ class AeronSessionsTest {
 
     @Test
     void shouldGoOnWithTheNextLeader() {
-        start(3, null, new byte[0]);
+        start(3, new Keys(), "");
         openAccounts();
         final List<Answer> answers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -145,10 +144,10 @@ class AeronSessionsTest {
     }
 
     @Test
-    void shouldShowCredentialsAndSayThatTheyAreWrong() throws IOException {
-        final Path file = Files.writeString(directory.resolve("credentials"),
-            Credentials.line("gate", Set.of(Role.TRANSACT), "right"));
-        start(1, file, Credentials.encode("gate", "right"));
+    void shouldSendItsKeyAndSayWhenItIsWrong() throws IOException {
+        final KeyFile file = new KeyFile(directory.resolve("keys"));
+        final String key = file.create("gate", Role.TRANSACT);
+        start(1, new Keys(file), key);
         openAccounts();
         final CommandBatch cut = new CommandBatch(1);
         cut.book(Operation.DAY_CUT).bookDate(100);
@@ -156,7 +155,7 @@ class AeronSessionsTest {
         Await.until("an answer", () -> refused.calls() > 0);
         assertInstanceOf(RefusedException.class, refused.unknown());
         try (AeronSessions wrong = new AeronSessions(new AeronSessionContext()
-            .ingressEndpoints(MemberAddress.ingressEndpoints(addresses)).credentials(Credentials.encode("gate", "wrong")));
+            .ingressEndpoints(MemberAddress.ingressEndpoints(addresses)).key("0".repeat(64)));
             ClusterClient stranger = new ClusterClient(new ClusterClientContext().deadlineNs(ms(3_000)), wrong)) {
             final Answer unknown = new Answer();
             stranger.submit(transfers(1, 1), unknown);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
@@ -19,7 +20,7 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.replication.client.ClusterSession.Offer;
-import io.suanpan.replication.service.Role;
+import io.suanpan.replication.service.Principal;
 import io.suanpan.replication.wire.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -278,7 +279,7 @@ class ClusterClientTest {
 
     @Test
     void shouldTellWhatWasRefused() {
-        cluster.roles = Role.TRANSACT.bit();
+        cluster.principal = Principal.of(1, Role.TRANSACT);
         open();
         final Answer paid = submit(transfers(10, 1));
         final Answer refused = submit(dayCut(100));

@@ -5,7 +5,7 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.service.Caller;
 import io.suanpan.replication.service.CommandApplier;
-import io.suanpan.replication.service.Role;
+import io.suanpan.replication.service.Principal;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import io.suanpan.replication.wire.Refusal;
@@ -25,7 +25,7 @@ final class FakeCluster implements ClusterSession.Opener, Caller {
     boolean connects = true;
     boolean answersAtOnce;
     RuntimeException failure;
-    int roles = Role.ALL;
+    long principal = Principal.ANYONE;
     int keepAlives;
     private final CommandApplier applier = new CommandApplier(
         new Ledger(new LedgerContext().accounts(100).transfers(10_000).holds(100)), (frames, sequence, digest, date, position) -> {},
@@ -80,8 +80,8 @@ final class FakeCluster implements ClusterSession.Opener, Caller {
     }
 
     @Override
-    public int roles() {
-        return roles;
+    public long principal() {
+        return principal;
     }
 
     @Override

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.suanpan.access.KeyFile;
+import io.suanpan.access.Keys;
+import io.suanpan.access.Role;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.stream.Campaign;
@@ -15,13 +18,11 @@ import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.seed.MemberSeed;
 import io.suanpan.replication.seed.SeedException;
 import io.suanpan.replication.seed.SeedReport;
-import io.suanpan.replication.service.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +51,7 @@ class BackupTest {
     }
 
     private static LogBackup backup(final ClusterRig rig) {
-        return rig.backup(new byte[0]);
+        return rig.backup("");
     }
 
     static BackupStatus await(final LogBackup backup, final String what, final Predicate<BackupStatus> condition) {
@@ -131,16 +132,16 @@ class BackupTest {
 
     @Test
     void shouldGiveNothingToWhoMayNotOperate() throws IOException {
-        final Path file = directory.resolve("credentials");
-        Files.write(file, List.of(
-            Credentials.line("till", Set.of(Role.TRANSACT), "a"), Credentials.line("ops", Set.of(Role.OPERATE), "b")));
-        try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals().credentials(file).startAll()) {
+        final KeyFile file = new KeyFile(directory.resolve("keys"));
+        final String till = file.create("till", Role.TRANSACT);
+        final String ops = file.create("ops", Role.OPERATE);
+        try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals().keys(new Keys(file)).startAll()) {
             rig.awaitLeader();
-            try (LogBackup backup = rig.backup(Credentials.encode("till", "a"))) {
+            try (LogBackup backup = rig.backup(till)) {
                 await(backup, "a refusal", status -> rig.member(0).refused() > 0 && status.failures() > 0);
                 assertEquals(0, backup.look().position());
             }
-            try (LogBackup backup = rig.backup(Credentials.encode("ops", "b"))) {
+            try (LogBackup backup = rig.backup(ops)) {
                 await(backup, "the log copied", status -> isLevel(status) && status.position() > 0);
             }
         }

@@ -1,6 +1,7 @@
 package io.suanpan.replication.member;
 
 import io.aeron.cluster.service.Cluster;
+import io.suanpan.access.Keys;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
@@ -43,7 +44,7 @@ final class ClusterRig implements AutoCloseable {
     private final AtomicInteger held = new AtomicInteger(-1);
     private volatile int standing = -1;
     private final List<String> faults = Collections.synchronizedList(new ArrayList<>());
-    private Path credentialsFile;
+    private Keys keys = new Keys();
     private long checkpointIntervalNs;
     private boolean journals = true;
     private int answerQueueBytes = 16 << 20;
@@ -62,8 +63,8 @@ final class ClusterRig implements AutoCloseable {
         this.members = new ClusterMember[count];
     }
 
-    ClusterRig credentials(final Path file) {
-        credentialsFile = file;
+    ClusterRig keys(final Keys value) {
+        keys = value;
         return this;
     }
 
@@ -157,9 +158,9 @@ final class ClusterRig implements AutoCloseable {
     ClusterMemberContext context(final int id) {
         final FaultHandler faultHandler = (where, cause) -> faults.add(id + ": " + where + ": " + cause);
         return new ClusterMemberContext().memberId(id).members(addresses).directory(memberDirectory(id)).timeouts(TIMEOUTS)
-            .credentialsFile(credentialsFile).network(network.apply(id))
+            .network(network.apply(id))
             .upkeep(upkeep.get()).onOutOfReach(fault -> outOfReach.add(fault.getMessage()))
-            .service(new LedgerServiceContext().faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
+            .service(new LedgerServiceContext().keys(keys).faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
                 .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id, ledger))
                 .history(remembersAll ? () -> histories.computeIfAbsent(id, member -> new MapHistory()) : null)
                 .ledger(ledger(id)))
@@ -175,9 +176,9 @@ final class ClusterRig implements AutoCloseable {
     }
 
     /** A backup of these members, beside them. */
-    LogBackup backup(final byte[] credentials) {
+    LogBackup backup(final String key) {
         return LogBackup.launch(new BackupContext().members(addresses).directory(directory.resolve("backup"))
-            .address(FreeAddresses.further(addresses)).credentials(credentials)
+            .address(FreeAddresses.further(addresses)).key(key)
             .upkeep(upkeep.get()).queryIntervalNs(ms(200)));
     }
 

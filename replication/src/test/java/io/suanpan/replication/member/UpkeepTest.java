@@ -156,7 +156,7 @@ class UpkeepTest {
     }
 
     private void shouldSeedAMemberFromWhatIsLeft(final ClusterRig rig, final long sequence) {
-        try (LogBackup backup = rig.backup(new byte[0])) {
+        try (LogBackup backup = rig.backup("")) {
             awaitLevel(backup);
         }
         seed(rig, 2, sequence, sequence - COMMANDS);
@@ -183,7 +183,7 @@ class UpkeepTest {
             PlainClient client = new PlainClient(rig.addresses())) {
             open(client);
             for (int snapshots = 1; snapshots <= 2; snapshots++) {
-                try (LogBackup backup = rig.backup(new byte[0])) {
+                try (LogBackup backup = rig.backup("")) {
                     final long before = awaitLevel(backup);
                     load(client, MESSAGES_A_FILE);
                     rig.takeSnapshot();

@@ -38,13 +38,13 @@ class ApplierAllocationTest {
     /** Counts answers by kind. */
     private static final class Counting implements Caller {
         private final long[] kinds = new long[EgressMessage.REFUSED + 1];
-        private int roles;
+        private long principal;
         private boolean allocates;
         private byte[] waste;
 
         @Override
-        public int roles() {
-            return roles;
+        public long principal() {
+            return principal;
         }
 
         @Override
@@ -78,7 +78,7 @@ class ApplierAllocationTest {
         for (int i = 0; i < MESSAGES; i++) {
             final UnsafeBuffer message = messages.get(i);
             now += 10_000_000;
-            counting.roles = message.getByte(OPERATION) == UNKNOWN ? Role.ALL : Role.NODE; // a node's own messages are never malformed
+            counting.principal = message.getByte(OPERATION) == UNKNOWN ? Principal.ANYONE : Principal.NODE; // a node's own messages are never malformed
             applier.onMessage(message, 0, message.capacity(), now, i, counting);
         }
         return THREADS.getThreadAllocatedBytes(self) - before;

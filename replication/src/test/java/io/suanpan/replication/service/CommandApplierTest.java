@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.access.Role;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandApplierTest {
-    private static final int EVERYTHING = Role.ALL;
+    private static final long EVERYTHING = Principal.ANYONE;
 
     private final List<String> applied = new ArrayList<>();
     private final LedgerProgress position = new LedgerProgress();
@@ -74,7 +75,7 @@ class CommandApplierTest {
         private LedgerProgress.Reading seen;
 
         @Override
-        public int roles() {
+        public long principal() {
             return EVERYTHING;
         }
 
@@ -203,49 +204,28 @@ class CommandApplierTest {
         assertEquals(correlationId, answer.correlationId());
     }
 
-    /** {@code y} = a session with these roles may use the operation. */
     @ParameterizedTest
-    @CsvSource({
-        // operation, none, transact, operate, audit
-        "OPEN_ACCOUNT, n, y, n, n",
-        "TRANSFER, n, y, n, n",
-        "HOLD, n, y, n, n",
-        "CAPTURE, n, y, n, n",
-        "RELEASE, n, y, n, n",
-        "INCREMENT, n, y, n, n",
-        "REFUND, n, y, n, n",
-        "REVERSE, n, y, n, n",
-        "SET_LIMIT, n, n, y, n",
-        "FREEZE, n, n, y, n",
-        "UNFREEZE, n, n, y, n",
-        "SET_VELOCITY, n, n, y, n",
-        "DAY_CUT, n, n, y, n",
-        "LOOKUP_ACCOUNT, n, y, y, y",
-        "LOOKUP_TRANSFER, n, y, y, y",
-        "ACCOUNT_TRANSFERS, n, y, y, y",
-        "ACCOUNT_BALANCES, n, y, y, y",
-        "BALANCES_AT, n, y, y, y",
-        "TRIAL_BALANCE, n, y, y, y"})
-    void shouldAllowWhatTheRoleAllows(
-        final Operation operation, final char none, final char transact, final char operate, final char audit) {
-        final int bit = 1 << operation.number();
-        assertEquals(none == 'y', Role.allow(0, bit));
-        assertEquals(transact == 'y', Role.allow(Role.TRANSACT.bit(), bit));
-        assertEquals(operate == 'y', Role.allow(Role.OPERATE.bit(), bit));
-        assertEquals(audit == 'y', Role.allow(Role.AUDIT.bit(), bit));
-        assertTrue(Role.allow(Role.ALL, bit));
-        assertTrue(Role.allow(Role.NODE, bit));
+    @CsvSource({"0, 7", "3, 3"})
+    void shouldJournalTheKeyOfTheSessionUnlessAPortHasNamedAnother(final int named, final int journaled) {
+        final List<Integer> keys = new ArrayList<>();
+        final CommandApplier journaling = new CommandApplier(applier.ledger(),
+            (frames, before, digest, date, position) -> keys.add(CommandFrame.key(frames.buffer(), frames.offset(0))),
+            new LedgerProgress());
+        final UnsafeBuffer cut = Messages.of(8, Command.of(Operation.DAY_CUT).bookDate(5).build());
+        CommandFrame.key(cut, IngressMessage.HEADER_BYTES, named);
+        journaling.onMessage(cut, 0, cut.capacity(), 1, 4_096, new Hearing(Principal.of(7, Role.OPERATE)));
+        assertEquals(List.of(journaled), keys);
     }
 
     @Test
     void shouldRefuseWholeMessagesWithAForbiddenCommand() {
         final Command cut = Command.of(Operation.DAY_CUT).bookDate(5).build();
-        send(Messages.of(7, List.of(List.of(open(1)), List.of(cut))), 1, new Hearing(Role.TRANSACT.bit()));
+        send(Messages.of(7, List.of(List.of(open(1)), List.of(cut))), 1, new Hearing(Principal.of(1, Role.TRANSACT)));
         assertEquals(Refusal.NOT_AUTHORISED, answer.refusal());
         assertEquals(0, applier.ledger().sequence());
-        send(Messages.of(8, cut), 2, new Hearing(Role.OPERATE.bit()));
+        send(Messages.of(8, cut), 2, new Hearing(Principal.of(1, Role.OPERATE)));
         assertEquals(EgressMessage.RESULTS, answer.kind());
-        send(Messages.checkpoint(9, 0, 0), 2, new Hearing(Role.ALL));
+        send(Messages.checkpoint(9, 0, 0), 2, new Hearing(Principal.ANYONE));
         assertEquals(Refusal.NOT_AUTHORISED, answer.refusal());
     }
 
@@ -326,7 +306,7 @@ class CommandApplierTest {
 
     @Test
     void shouldKeepCheckpointsAmongTheCommandsAndCompareThem() {
-        final Hearing node = new Hearing(Role.NODE);
+        final Hearing node = new Hearing(Principal.NODE);
         send(Messages.of(1, open(1)), 1);
         send(Messages.checkpoint(2, 0, 0), 2, node);
         assertEquals(2, answer.firstSequence());
@@ -351,22 +331,22 @@ class CommandApplierTest {
         final UnsafeBuffer damaged = Messages.checkpoint(2, 0, 0);
         damaged.putByte(0, (byte) 0);
         assertTrue(assertThrows(IllegalStateException.class,
-            () -> applier.onMessage(damaged, 0, damaged.capacity(), 1, 4_096, new Hearing(Role.NODE))).getMessage()
+            () -> applier.onMessage(damaged, 0, damaged.capacity(), 1, 4_096, new Hearing(Principal.NODE))).getMessage()
             .contains("log position 4096"));
-        send(damaged, 1, new Hearing(Role.ALL));
+        send(damaged, 1, new Hearing(Principal.ANYONE));
         assertEquals(Refusal.MALFORMED, answer.refusal());
     }
 
     /** It refuses a message that others apply, and counts one command fewer from there on. */
     @Test
     void shouldStopAtTheCheckpointBehindAMessageThatItAloneRefused() {
-        final Hearing node = new Hearing(Role.NODE);
+        final Hearing node = new Hearing(Principal.NODE);
         final CommandApplier other = applier(0);
         final CheckpointMessage message = new CheckpointMessage();
         final UnsafeBuffer opening = Messages.of(1, open(1));
         other.onMessage(opening, 0, opening.capacity(), 1, 1, node);
         opening.putByte(0, (byte) 0);
-        send(opening, 1, new Hearing(Role.ALL));
+        send(opening, 1, new Hearing(Principal.ANYONE));
         for (int i = 0; i < 2; i++) {
             final UnsafeBuffer naming = message.naming(other.ledger().checkpoints());
             if (i == 0) {
@@ -381,7 +361,7 @@ class CommandApplierTest {
     @Test
     void shouldStepOverADifferenceThatIsKnown() {
         final CommandApplier tolerant = applier(1);
-        final Hearing node = new Hearing(Role.NODE);
+        final Hearing node = new Hearing(Principal.NODE);
         final UnsafeBuffer first = Messages.checkpoint(2, 0, 0);
         tolerant.onMessage(first, 0, first.capacity(), 2, 2, node);
         final UnsafeBuffer wrong = Messages.checkpoint(3, 1, 99);
@@ -391,7 +371,7 @@ class CommandApplierTest {
 
     @Test
     void shouldMakeTheMessageThatNodesSend() {
-        final Hearing node = new Hearing(Role.NODE);
+        final Hearing node = new Hearing(Principal.NODE);
         final CheckpointMessage message = new CheckpointMessage();
         for (int i = 1; i <= 3; i++) {
             applier.onMessage(message.naming(applier.ledger().checkpoints()), 0, CheckpointMessage.BYTES, i, 4_096, node);

@@ -8,16 +8,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Caller that keeps its answers. */
 final class Hearing implements Caller {
-    private final int roles;
+    private final long principal;
     private final List<UnsafeBuffer> answers = new ArrayList<>();
 
-    Hearing(final int roles) {
-        this.roles = roles;
+    Hearing(final long principal) {
+        this.principal = principal;
     }
 
     @Override
-    public int roles() {
-        return roles;
+    public long principal() {
+        return principal;
     }
 
     @Override

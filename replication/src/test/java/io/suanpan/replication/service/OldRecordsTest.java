@@ -81,7 +81,7 @@ class OldRecordsTest {
         one.history.force(); // the other one writes as late as it may
         final List<UnsafeBuffer> answers = new ArrayList<>();
         for (final Member member : List.of(one, other)) {
-            final Hearing hearing = new Hearing(Role.ALL);
+            final Hearing hearing = new Hearing(Principal.ANYONE);
             member.applier.onMessage(message, 0, message.capacity(), messages * 1_000_000_000L, messages, hearing);
             answers.addAll(hearing.take());
         }

@@ -6,7 +6,7 @@ import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.service.Caller;
 import io.suanpan.replication.service.CommandApplier;
-import io.suanpan.replication.service.Role;
+import io.suanpan.replication.service.Principal;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,8 +43,8 @@ final class SimMember {
         final byte[] message = entry.message();
         applier.onMessage(new UnsafeBuffer(message), 0, message.length, entry.timeNs(), applied, new Caller() {
             @Override
-            public int roles() {
-                return Role.ALL;
+            public long principal() {
+                return Principal.ANYONE;
             }
 
             @Override

@@ -23,7 +23,7 @@ final class SourceOptions {
     private String at;
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "Settings file (HOCON). Only those of the network and cluster.client.credentials are used.")
+        description = "Settings file (HOCON). Only those of the network are used.")
     private Path config;
 
     NodeSettings settings() {

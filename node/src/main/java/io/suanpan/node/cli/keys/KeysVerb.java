@@ -48,6 +48,9 @@ public final class KeysVerb implements Verb {
                 + "(everything).")
         private Role role;
 
+        @Option(names = "--rate", paramLabel = "N", description = "Most commands a second, on each node. Default: no limit.")
+        private int rate;
+
         @Option(names = "--certificate", paramLabel = "FILE",
             description = "Create no key, but let the client use this certificate (PEM) instead.")
         private Path certificate;
@@ -59,12 +62,12 @@ public final class KeysVerb implements Verb {
         public Integer call() {
             if (certificate != null) {
                 file.change(keys -> {
-                    keys.create(name, role, PemFile.certificates(certificate)[0]);
+                    keys.create(name, role, rate, PemFile.certificates(certificate)[0]);
                     return null;
                 });
                 return ExitCode.OK;
             }
-            final String key = file.change(keys -> keys.create(name, role));
+            final String key = file.change(keys -> keys.create(name, role, rate));
             spec.commandLine().getOut().println(key);
             spec.commandLine().getErr().println("Nobody can read this key again: keep it in a safe place.");
             return ExitCode.OK;
@@ -111,8 +114,9 @@ public final class KeysVerb implements Verb {
             final PrintWriter out = spec.commandLine().getOut();
             switch (choice.format()) {
                 case TEXT -> {
-                    print(out, "key", "name", "role", "created", "revoked");
-                    keys.forEach(key -> print(out, key.number(), key.name(), key.role().text(), key.createdAt(), text(key.revokedAt())));
+                    print(out, "key", "name", "role", "rate", "created", "revoked");
+                    keys.forEach(key -> print(out, key.number(), key.name(), key.role().text(), key.rate() == 0 ? "-" : key.rate(),
+                        key.createdAt(), text(key.revokedAt())));
                 }
                 case JSON -> out.println(json(keys));
             }
@@ -120,7 +124,7 @@ public final class KeysVerb implements Verb {
         }
 
         private static void print(final PrintWriter out, final Object... cells) {
-            out.println(String.format(Locale.ROOT, "%5s  %-20s  %-8s  %-20s  %s", cells));
+            out.println(String.format(Locale.ROOT, "%5s  %-20s  %-8s  %9s  %-20s  %s", cells));
         }
 
         private static String text(final Instant time) {
@@ -131,7 +135,7 @@ public final class KeysVerb implements Verb {
             final JsonBytes json = new JsonBytes(FIRST_BYTES).startArray();
             for (final KeyRow key : keys) {
                 json.startObject().name("key").plain(key.number()).name("name").text(key.name()).name("role").text(key.role().text())
-                    .name("created").text(key.createdAt().toString());
+                    .name("rate").plain(key.rate()).name("created").text(key.createdAt().toString());
                 if (key.revokedAt() != null) {
                     json.name("revoked").text(key.revokedAt().toString());
                 }
