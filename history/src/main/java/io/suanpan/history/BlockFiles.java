@@ -183,6 +183,11 @@ final class BlockFiles implements AutoCloseable {
         return end;
     }
 
+    /** Writes one note, and forces it. */
+    void writeNote(final long chain, final long timestamp, final byte[] content) throws RocksDBException {
+        database.put(notes, forced, Notes.key(chain, timestamp), content);
+    }
+
     /** Forces all notes that were written. */
     void forceNotes() {
         read(() -> {

@@ -91,6 +91,11 @@ public final class DiskHistory implements RecordHistory {
         return lost == 0 || rebuilt.has(lost) ? 0 : lost;
     }
 
+    /** Whether searches by reference are refused until the history is rebuilt. */
+    public boolean lacksReferences() {
+        return references.areLost();
+    }
+
     /** Number of records that are not on disk yet. Any thread; approximate. */
     public long behind() {
         return Math.max(0, appended - store.last());

@@ -2,6 +2,7 @@ package io.suanpan.history;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.log.ReferenceLog;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeMap;
@@ -22,12 +23,41 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     private final RebuiltHistory rebuilt;
     private final ReferenceRing ring = new ReferenceRing();
     private Thread writer;
+    /** Last record that was made before this history began. */
+    private volatile long missed;
     private volatile boolean closing;
     private volatile HistoryException fault;
 
     DiskReferences(final RowStore store, final RebuiltHistory rebuilt) {
         this.store = store;
         this.rebuilt = rebuilt;
+    }
+
+    @Override
+    public void continueAfter(final long ordinal) {
+        missed = ordinal;
+        try {
+            final byte[] note = store.files().note(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING);
+            if (note != null && ByteBuffer.wrap(note).getLong() <= ordinal) {
+                missed = ByteBuffer.wrap(note).getLong();
+            } else {
+                store.files().writeNote(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING,
+                    ByteBuffer.allocate(Long.BYTES).putLong(ordinal).array());
+            }
+        } catch (final DamagedHistoryException e) {
+            store.report(e);
+        } catch (final RocksDBException e) {
+            throw store.unwritable(e);
+        }
+    }
+
+    /** Whether references are lost, and were not rebuilt. */
+    boolean areLost() {
+        return lastLost() > 0 && rebuilt.rows(lastLost()) == null;
+    }
+
+    private long lastLost() {
+        return Math.max(missed, store.lost());
     }
 
     @Override
@@ -85,7 +115,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
 
     @Override
     public List<Id128> find(final String reference, final int most) {
-        if (store.lost() > 0 && rebuilt.rows(store.lost()) == null) {
+        if (areLost()) {
             return null;
         }
         final TreeMap<Long, Id128> found = new TreeMap<>();
@@ -106,7 +136,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
 
     /** Files of this history, and of what was rebuilt of it. */
     private List<BlockFiles> files() {
-        final RowStore older = store.lost() == 0 ? null : rebuilt.rows(store.lost());
+        final RowStore older = lastLost() == 0 ? null : rebuilt.rows(lastLost());
         return older == null ? List.of(store.files()) : List.of(older.files(), store.files());
     }
 

@@ -14,6 +14,8 @@ import org.rocksdb.WriteBatch;
 final class ReferenceNotes {
     /** Chain of the texts. No account has it. */
     static final long TEXTS = 1;
+    /** Time of the note in {@link #TEXTS} that says how many records were made before this history began. No record has it. */
+    static final long BEGINNING = 0;
 
     private static final int ID_BYTES = 2 * Long.BYTES;
     private static final long FNV_OFFSET = 0xCBF2_9CE4_8422_2325L;

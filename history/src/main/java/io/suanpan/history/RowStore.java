@@ -57,6 +57,7 @@ final class RowStore implements AutoCloseable {
         clockMs = context.clockMs();
         commonFilters = new CommonFilters(filterBytes);
         ids = new IdOrder(segmentRows);
+        RocksLibrary.load();
         files = new BlockFiles(context.directory(), context.cacheBytes());
         try {
             final byte[] stored = files.catalog();

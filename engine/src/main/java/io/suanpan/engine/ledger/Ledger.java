@@ -145,6 +145,7 @@ public final class Ledger {
         } else {
             target.continueAfter(from);
         }
+        target.references().continueAfter(inserted);
         fed = from;
         history = target;
         judge.recalls().history(target);

@@ -10,6 +10,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public interface ReferenceLog {
     /**
+     * Notes that a ledger appends the references of all records after this one. A new log has lost the earlier ones, because
+     * the ledger keeps none in memory. Before the first {@link #append}.
+     */
+    void continueAfter(long ordinal);
+
+    /**
      * Appends the reference of a record. Copies it. Waits while the disk cannot keep up. The ledger's thread only.
      *
      * @param timestamp of the record, nanoseconds since 1970

@@ -33,6 +33,11 @@ public final class MapReferences implements ReferenceLog {
     }
 
     @Override
+    public void continueAfter(final long ordinal) {
+        // These tests lose no references.
+    }
+
+    @Override
     public void force() {
         // everything is in memory
     }

@@ -192,6 +192,8 @@ public final class EngineOpening {
                 grow(engine, settings.sizes(journaled));
                 if (history != null && history.lost() > 0) {
                     damage.report("records 1 to " + history.lost() + " are missing");
+                } else if (history != null && history.lacksReferences()) {
+                    damage.report("the references of earlier payments are missing");
                 }
                 choice.setDamagedAside();
                 start(engine, snapshotter, choice.loaded());

@@ -18,6 +18,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.config.NodeSettings;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,12 +173,32 @@ class NodeHistoryTest {
         }
     }
 
+    /** The ledger writes its records into a new history again, but it has no references. "Not found" would be a wrong answer. */
+    @Test
+    void shouldRefuseSearchesAfterTheLossOfAHistoryWhoseRecordsAreInMemory() throws Exception {
+        final Command order = transfer(0).toBuilder().merchantReference("ORDER-1").build();
+        try (NodeEngine node = open(home, false)) {
+            openAccounts(node.engine());
+            node.engine().execute(order);
+            assertEquals(Kind.TAKEN, node.snapshotter().request().get().kind());
+        }
+        IoUtil.delete(home.resolve("data/history").toFile(), false);
+        open(home, false).close();
+        try (NodeEngine node = open(home, false)) {
+            assertEquals(ResultCode.EXISTS, node.engine().execute(order).code());
+            assertNull(node.history().references().find("ORDER-1", 1));
+            new HistoryRebuild(settings(home), JournalFiles.of(home.resolve("data")), (documents, sequence, bytes, all) -> {}).run();
+            Await.until("the order is found", () -> List.of(order.id()).equals(node.history().references().find("ORDER-1", 1)));
+        }
+    }
+
     /** Payment with a UUIDv7 of now. */
     private static Command timed(final int number) {
         return transfer(1).toBuilder().id(new Id128(NOW_MS << 16 | 0x7000, Long.MIN_VALUE | number)).build();
     }
 
     @Test
+    @Tag(Campaign.LONG)
     void shouldKnowAllAcknowledgedPaymentsAfterKill() throws Exception {
         final Process child = ChildJvm.of(List.of(), NodeHistoryTest.class, home.toString()).start();
         long acknowledged = 0;
