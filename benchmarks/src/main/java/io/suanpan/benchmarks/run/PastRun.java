@@ -2,6 +2,7 @@ package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.Load;
 import io.suanpan.benchmarks.load.LoadShape;
+import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Refunds;
 import io.suanpan.benchmarks.load.SampledTransfers;
 import io.suanpan.benchmarks.load.Transfers;
@@ -9,16 +10,30 @@ import io.suanpan.benchmarks.measure.GcPauses;
 import io.suanpan.benchmarks.measure.LatencyLog;
 import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.report.Report;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.PageFlags;
+import io.suanpan.engine.command.TransferRecord;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 
 /**
  * Measures refunds of payments that have long left the memory. New payments go on beside them, and are measured once
- * without and once with the refunds. Before each period, the history leaves the page cache. For one use, by one thread.
+ * without and once with the refunds. Then it reads old pages of a statement. Before each period, the history leaves the
+ * page cache. For one use, by one thread.
  */
 public final class PastRun {
     /** Refunds a second. */
     private static final int REFUNDS = 200;
     private static final int REFUNDS_IN_FLIGHT = 256;
     private static final int MOST_SAMPLES = 100_000;
+    private static final int PAGES = 5_000;
+    private static final int PAGE_ROWS = 100;
+    private static final int SIDES = PageFlags.DEBITS | PageFlags.CREDITS;
 
     private final RunSettings settings;
     private final long payments;
@@ -51,13 +66,15 @@ public final class PastRun {
      * @throws InterruptedException while waiting for the load
      */
     public Report run() throws InterruptedException {
-        try (GcPauses pauses = new GcPauses(); Target target = Target.engine(settings.engine(logs))) {
+        try (GcPauses pauses = new GcPauses(); Suanpan engine = Suanpan.open(settings.engine(logs))) {
+            final Target target = Target.of(engine);
             final Phases phases = new Phases(settings, target, audit, progress);
             phases.openAccounts();
             final int distance = (int) Math.max(1, payments / MOST_SAMPLES);
             final SampledTransfers past = new SampledTransfers(new Transfers(settings.population(), settings.ids(), settings.seed(), 1),
                 payments, distance);
             phases.pay(past, payments);
+            final long paidNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
             phases.warmUp();
             report.put("history_bytes_per_payment", (double) RunHistory.bytes(settings.historyDirectory()) / payments);
             ColdFiles.make(settings.historyDirectory());
@@ -76,7 +93,31 @@ public final class PastRun {
             report.put("refunds", tally.accepted());
             report.latencies("refund", tally.latencies());
             phases.readBooks();
+            ColdFiles.make(settings.historyDirectory());
+            readPages(engine, paidNs);
         }
         return report;
+    }
+
+    /** Reads pages of the hot account's statement, from random times and in both directions. */
+    private void readPages(final Suanpan engine, final long paidNs) {
+        final Command first = Command.of(Operation.ACCOUNT_TRANSFERS).id(Population.HOT_ACCOUNT).rowLimit(PAGE_ROWS).flags(SIDES).build();
+        final List<TransferRecord> oldest = engine.execute(first).page().transfers();
+        final long from = oldest.isEmpty() ? paidNs - 1 : oldest.get(0).timestamp();
+        final SplittableRandom random = new SplittableRandom(settings.seed());
+        final Histogram latencies = new Histogram(3);
+        long rows = 0;
+        for (int i = 0; i < PAGES; i++) {
+            final long time = from + random.nextLong(Math.max(1, paidNs - from));
+            final CommandBuilder page = i % 2 == 0 ? first.toBuilder().fromTimestamp(time)
+                : first.toBuilder().toTimestamp(time).flags(SIDES | PageFlags.REVERSED);
+            final long startNs = System.nanoTime();
+            rows += engine.execute(page.build()).page().transfers().size();
+            latencies.recordValue(System.nanoTime() - startNs);
+        }
+        final Command account = Command.of(Operation.LOOKUP_ACCOUNT).id(Population.HOT_ACCOUNT).build();
+        report.put("page_account_postings", engine.execute(account).account().balances().version());
+        report.put("page_rows", (double) rows / PAGES);
+        report.latencies("page", latencies);
     }
 }

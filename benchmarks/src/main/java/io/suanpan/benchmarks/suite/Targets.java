@@ -32,7 +32,7 @@ public final class Targets {
     private static final double HISTORY_SHARE = 0.85;
     private static final double HISTORY_32_SHARE = 0.95;
     private static final double RANDOM_SHARE = 0.7;
-    private static final double REFUND_P99_US = 10_000;
+    private static final double PAST_P99_US = 10_000;
     private static final double UNAFFECTED = 1.5;
     private static final double HISTORY_BYTES = 160;
     private static final double TCP_SHARE = 0.7;
@@ -187,8 +187,12 @@ public final class Targets {
                 final double beside = report.number("p99_us");
                 final double alone = report.number("alone_p99_us");
                 return new Measured(format("p99 %.2f ms; beside it %.2f ms, without %.2f ms", p99 / 1e3, beside / 1e3, alone / 1e3),
-                    p99 > 0 && p99 < REFUND_P99_US && beside <= UNAFFECTED * alone);
+                    p99 > 0 && p99 < PAST_P99_US && beside <= UNAFFECTED * alone);
             });
+        judge("page of 100 of any age, from an account with 10,000,000 postings", "p99 < 10 ms", List.of(SuiteRun.PAST), () -> {
+            final double p99 = reports.get(SuiteRun.PAST).number("page_p99_us");
+            return new Measured(format("p99 %.2f ms", p99 / 1e3), p99 > 0 && p99 < PAST_P99_US);
+        });
         judge("history of a payment on disk", "≤ 160 B", List.of(SuiteRun.PAST),
             () -> bytes(SuiteRun.PAST, "history_bytes_per_payment", HISTORY_BYTES));
     }
