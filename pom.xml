@@ -35,9 +35,10 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <house>${maven.multiModuleProjectDirectory}</house>
         <jvm.flags>"@${house}/config/jvm.flags"</jvm.flags>
-        <test.heap>-Xms1g -Xmx4g</test.heap>
-        <!-- The default suite lives too briefly for the optimising compiler. Modules that measure allocation, and the campaigns, run as in production. -->
-        <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
+        <test.heap>-Xms512m -Xmx4g -Xmn96m</test.heap>
+        <!-- Modules whose campaigns calculate for long set test.campaign-jit to 4, the optimising compiler. -->
+        <test.jit>1</test.jit>
+        <test.campaign-jit>1</test.campaign-jit>
         <test.forks>1</test.forks>
         <test.groups/>
         <test.excludedGroups>long</test.excludedGroups>
@@ -406,13 +407,14 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
-                        <argLine>${jvm.flags} ${test.heap} ${test.jit}</argLine>
+                        <argLine>${jvm.flags} "@${house}/config/jvm-tests.flags" ${test.heap} -XX:TieredStopAtLevel=${test.jit}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <forkCount>${test.forks}</forkCount>
                         <groups>${test.groups}</groups>
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <systemPropertyVariables>
                             <suanpan.long>${test.long}</suanpan.long>
+                            <suanpan.test-flags>${house}/config/jvm-tests.flags</suanpan.test-flags>
                         </systemPropertyVariables>
                         <properties>
                             <!-- For what hangs. No test is judged by its time. -->
@@ -707,7 +709,7 @@
                 <test.groups>long | scaled</test.groups>
                 <test.excludedGroups/>
                 <test.long>true</test.long>
-                <test.jit/>
+                <test.jit>${test.campaign-jit}</test.jit>
             </properties>
         </profile>
         <profile>

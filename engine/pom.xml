@@ -14,8 +14,9 @@
     <description>The pure core: command codec, ledger, state tables, digest, the ring and its stages.</description>
 
     <properties>
-        <test.jit/>
+        <test.campaign-jit>4</test.campaign-jit>
         <test.forks>2</test.forks>
+        <sbe.schema>${project.basedir}/src/main/resources/io/suanpan/engine/suanpan-sbe.xml</sbe.schema>
         <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
     </properties>
 
@@ -50,28 +51,6 @@
         </resources>
         <plugins>
             <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-clean-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <!-- The generator never deletes: a message that left the schema must leave the class path too. -->
-                        <id>forget-old-sbe</id>
-                        <phase>initialize</phase>
-                        <goals>
-                            <goal>clean</goal>
-                        </goals>
-                        <configuration>
-                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                            <filesets>
-                                <fileset>
-                                    <directory>${sbe.output}</directory>
-                                </fileset>
-                            </filesets>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
                 <dependencies>
@@ -90,9 +69,13 @@
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <executable>${java.home}/bin/java</executable>
+                            <executable>sh</executable>
                             <includePluginDependencies>true</includePluginDependencies>
                             <arguments>
+                                <argument>${house}/config/generate</argument>
+                                <argument>${sbe.schema}</argument>
+                                <argument>${sbe.output}</argument>
+                                <argument>${java.home}/bin/java</argument>
                                 <argument>@${house}/config/jvm.flags</argument>
                                 <argument>-Dsbe.output.dir=${sbe.output}</argument>
                                 <argument>-Dsbe.target.language=java</argument>
@@ -102,7 +85,7 @@
                                 <argument>-cp</argument>
                                 <classpath/>
                                 <argument>uk.co.real_logic.sbe.SbeTool</argument>
-                                <argument>${project.basedir}/src/main/resources/io/suanpan/engine/suanpan-sbe.xml</argument>
+                                <argument>${sbe.schema}</argument>
                             </arguments>
                         </configuration>
                     </execution>

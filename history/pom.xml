@@ -13,6 +13,10 @@
     <name>Suanpan :: history</name>
     <description>Every record that the ledger has made, on disk, found by id.</description>
 
+    <properties>
+        <test.campaign-jit>4</test.campaign-jit>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.suanpan</groupId>

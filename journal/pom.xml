@@ -14,7 +14,6 @@
     <description>The durable log on Chronicle Queue: append, group commit, replay, verify, retention.</description>
 
     <properties>
-        <test.jit/>
         <test.forks>2</test.forks>
     </properties>
 

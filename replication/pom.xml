@@ -14,7 +14,6 @@
     <description>The engine on Aeron Cluster: clustered service, cluster client, failover, operator verbs.</description>
 
     <properties>
-        <test.jit/>
         <test.forks>2</test.forks>
     </properties>
 

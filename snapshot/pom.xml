@@ -13,6 +13,10 @@
     <name>Suanpan :: snapshot</name>
     <description>State at a sequence, written while commands keep flowing; loading it back.</description>
 
+    <properties>
+        <test.campaign-jit>4</test.campaign-jit>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.suanpan</groupId>

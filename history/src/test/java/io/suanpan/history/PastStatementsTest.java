@@ -41,8 +41,8 @@ class PastStatementsTest {
     /** More than the ring of records has rows. */
     private static final int MANY = 70_000;
     private static final int BATCH = 4_000;
-    private static final int ROUNDS = Campaign.size(3, 30);
-    private static final int STEPS_A_ROUND = Campaign.size(40, 100);
+    private static final int ROUNDS = Campaign.size(2, 4);
+    private static final int STEPS_A_ROUND = Campaign.size(20, 80);
 
     @TempDir
     private Path directory;

@@ -81,7 +81,7 @@ class ArchiveKillTest {
     }
 
     private void archiveUntilKilled(final ArchiveStep step, final int file, final int archives, final int removed) throws Exception {
-        final Process child = ChildJvm.of(List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"), ArchiveProcess.class, queue.toString(),
+        final Process child = ChildJvm.of(List.of("-Xmx64m"), ArchiveProcess.class, queue.toString(),
             archive.toString(), keyFile.toString(), Long.toString(FLOOR), step.name(), Integer.toString(file)).start();
         assertEquals(KILLED, child.waitFor());
         assertEquals(FILES - removed, CycleFiles.list(queue).size(), "files left");

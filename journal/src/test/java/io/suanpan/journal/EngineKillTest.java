@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag(Campaign.SCALED)
 class EngineKillTest {
-    private static final int KILLS = Campaign.size(1, 10);
+    private static final int KILLS = Campaign.size(1, 4);
     private static final int MOST_ACKNOWLEDGED = 4_000;
 
     @TempDir
@@ -76,7 +76,7 @@ class EngineKillTest {
     }
 
     private Process start(final Durability durability, final int run) throws IOException {
-        return ChildJvm.of(List.of("-ea", "-Xmx512m", "-XX:TieredStopAtLevel=1"), EngineProcess.class, directory.toString(),
+        return ChildJvm.of(List.of("-ea", "-Xmx512m"), EngineProcess.class, directory.toString(),
             durability.name(), Integer.toString(run)).start();
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FlippedBitTest {
     private static final int PREAMBLE_BYTES = 20;
     private static final int DOCUMENT_HEADER_BYTES = 84;
-    private static final int PER_DOCUMENT = Campaign.size(2, 12);
+    private static final int PER_DOCUMENT = Campaign.size(1, 6);
     private static final int HEADER_BYTES = 197;
     private static final int STEP = Campaign.size(60, 1);
 

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.process.ChildJvm;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.retention.RetentionProcess;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Retention that is killed at every point. The journal is then shorter at its beginning, and complete after the state
  * that the plan relied on.
  */
+@Tag(Campaign.LONG)
 class RetentionKillTest {
     private static final int KILLED = 128 + 9;
     private static final long FLOOR = 950;
@@ -37,7 +40,7 @@ class RetentionKillTest {
         }
         final Path queue = directory.resolve(JournalContext.QUEUE_DIRECTORY);
         assertEquals(5, CycleFiles.list(queue).size(), "files");
-        final Process child = ChildJvm.of(List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"), RetentionProcess.class, queue.toString(),
+        final Process child = ChildJvm.of(List.of("-Xmx64m"), RetentionProcess.class, queue.toString(),
             Long.toString(FLOOR), point.name(), Integer.toString(file)).start();
         assertEquals(KILLED, child.waitFor());
         assertEquals(filesLeft, CycleFiles.list(queue).size(), "files left");

@@ -40,7 +40,7 @@ class RollKillTest {
     }
 
     private void rollUntilKilled(final Durability durability, final RollProcess.Point point, final int unacknowledged) throws Exception {
-        final Process child = ChildJvm.of(List.of("-ea", "-Xmx128m", "-XX:TieredStopAtLevel=1"), RollProcess.class,
+        final Process child = ChildJvm.of(List.of("-ea", "-Xmx128m"), RollProcess.class,
             directory.toString(), durability.name(), point.name()).start();
         final List<String> lines = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         assertEquals(KILLED, child.waitFor());

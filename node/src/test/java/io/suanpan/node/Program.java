@@ -15,8 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Program in its own process, as a user runs it: one subcommand until it ends. */
 final class Program {
-    private static final List<String> OPTIONS = List.of(
-        "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError");
+    private static final List<String> OPTIONS = List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError");
 
     private final List<String> options = new ArrayList<>(OPTIONS);
     private final Path scratch;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.process.UnsteadyNetwork;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,10 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of the clients in {@code clients} at the same time, against one node. */
+@Tag(Campaign.LONG)
 class ScriptClientsTest {
     private static final Map<String, String> TESTS = Map.of("python3", "python/suanpan_test.py", "node", "node/suanpan.test.mjs");
     /** One request at a time, so that several clients are an overload. */

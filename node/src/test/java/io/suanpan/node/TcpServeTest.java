@@ -8,6 +8,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -15,10 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The TCP port of a real node, which is killed while clients pay. */
+@Tag(Campaign.LONG)
 class TcpServeTest {
     private static final int PAYMENTS = 1_000;
     private static final int PAYERS = 8;

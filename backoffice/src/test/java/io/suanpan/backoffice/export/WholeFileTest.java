@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.model.Stamped;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.CommandStream;
 import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +49,7 @@ class WholeFileTest {
     }
 
     @Test
+    @Tag(Campaign.LONG)
     void shouldLeaveNothingThatPassesForAnExportWhereTheProcessIsKilled() throws IOException, InterruptedException {
         final Path file = directory.resolve("day.csv");
         final long entries = writeJournal();

@@ -12,14 +12,17 @@ import io.suanpan.benchmarks.run.Scenario;
 import io.suanpan.benchmarks.run.Via;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.ThreadingMode;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.config.IdleStrategyName;
 import java.nio.file.Path;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs on a real node in another process, with all their checks. */
+@Tag(Campaign.LONG)
 class NodeRunTest {
     @TempDir
     private Path directory;

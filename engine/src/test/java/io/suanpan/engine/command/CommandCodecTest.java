@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,9 +24,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * exactly the same bytes. Records from a history are left out, because clients cannot send them. Buffers have exactly
  * the size of a frame, so that a read beyond it throws an exception.
  */
+@Tag(Campaign.SCALED)
 class CommandCodecTest {
-    private static final int COMMANDS = 50_000;
-    private static final int WILD_FRAMES = 300_000;
+    private static final int COMMANDS = Campaign.size(10_000, 50_000);
+    private static final int WILD_FRAMES = Campaign.size(60_000, 300_000);
     private static final int FLIPPED_FRAMES = 200;
 
     @Test

@@ -7,24 +7,27 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.WildCommands;
 import io.suanpan.engine.model.LedgerUnderTest;
 import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.model.Stamped;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random frames that pass the frame check: the ledger applies them without an exception, and gives the model's results.
  */
+@Tag(Campaign.SCALED)
 class LedgerFrameTest {
-    private static final int FRAMES = 100_000;
+    private static final int FRAMES = Campaign.size(20_000, 100_000);
     private static final int ACCOUNTS = 12;
     private static final int MOST_ROWS = 1_000;
     private static final int MOST_IN_A_BATCH = 40;

@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Starts a class of this JVM's class path in its own JVM, with the same Java, class path and module flags. */
 public final class ChildJvm {
+    /** File of flags that Maven names; null = another program runs the tests. */
+    private static final String QUICK_START = System.getProperty("suanpan.test-flags");
+
     private ChildJvm() {}
 
     /**
@@ -23,6 +26,9 @@ public final class ChildJvm {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(argument -> argument.startsWith("--")).forEach(command::add);
+        if (QUICK_START != null) {
+            command.add('@' + QUICK_START);
+        }
         command.addAll(options);
         command.add("-cp");
         command.add(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));

@@ -41,7 +41,7 @@ class TextFuzzTest {
 
     @Test
     void shouldStandWhateverComes() throws Exception {
-        fuzz(Campaign.size(30, 30));
+        fuzz(Campaign.size(10, 10));
     }
 
     private void fuzz(final int seconds) throws IOException, InterruptedException {

@@ -80,7 +80,7 @@ class SnapshotKillTest {
     }
 
     private long payUntilKilled(final Path data, final SnapshotPhase phase) throws IOException {
-        final Process process = ChildJvm.of(List.of("-ea", "-Xmx512m", "-XX:TieredStopAtLevel=1"), SnapshotProcess.class,
+        final Process process = ChildJvm.of(List.of("-ea", "-Xmx512m"), SnapshotProcess.class,
             home.toString(), data.toString(), phase.name(), "1").start();
         long acknowledged = 0;
         try (BufferedReader output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {

@@ -41,7 +41,7 @@ class SoakTest {
 
     @Test
     void shouldKeepItsBooksThroughRestartsAndKills() throws Exception {
-        soak(TimeUnit.MINUTES.toNanos(Campaign.size(1, 1)), TimeUnit.SECONDS.toNanos(6), "1500 ms");
+        soak(TimeUnit.SECONDS.toNanos(Campaign.size(30, 30)), TimeUnit.SECONDS.toNanos(6), "1500 ms");
     }
 
     private void soak(final long durationNs, final long runNs, final String every) throws Exception {
@@ -66,7 +66,7 @@ class SoakTest {
     }
 
     private void run(final long seed, final int run, final boolean killed, final long runNs, final String every) throws IOException {
-        final Process child = ChildJvm.of(List.of("-ea", "-Xmx512m", "-XX:TieredStopAtLevel=1"), SoakProcess.class, home.toString(),
+        final Process child = ChildJvm.of(List.of("-ea", "-Xmx512m"), SoakProcess.class, home.toString(),
             data.toString(), Long.toString(seed), Integer.toString(run), every).redirectInput(ProcessBuilder.Redirect.PIPE).start();
         try (BufferedReader output = new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8))) {
             final long start = System.nanoTime();

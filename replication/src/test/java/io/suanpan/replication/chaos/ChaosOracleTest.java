@@ -27,7 +27,7 @@ class ChaosOracleTest {
     private Path directory;
     private final List<WrittenMember> members = new ArrayList<>();
     private final List<ChaosBatch> batches = new ArrayList<>();
-    private LedgerContext settings = MemberMain.ledger();
+    private LedgerContext settings = MemberMain.ledger().transfers(10_000);
     private WrittenMember leader;
     private long logPosition;
 

@@ -174,6 +174,7 @@ class ClusterMemberTest {
     }
 
     @Test
+    @Tag(Campaign.LONG)
     void shouldKnowOldPaymentsWhoeverLeads() {
         try (ClusterRig rig = new ClusterRig(directory, 3).withHistory().withCheckpoints().startAll();
             PlainClient client = new PlainClient(rig.addresses())) {

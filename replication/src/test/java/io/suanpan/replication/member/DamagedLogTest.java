@@ -76,6 +76,7 @@ class DamagedLogTest {
 
     /** The leader has no need of the damaged part itself, and would give it to a member that begins with nothing. */
     @Test
+    @Tag(Campaign.LONG)
     void shouldGiveAnEmptyMemberTheLogOfAHealthyOne() throws IOException {
         try (ClusterRig rig = new ClusterRig(directory, 3).withCheckpoints().startAll();
             PlainClient client = new PlainClient(rig.addresses())) {

@@ -17,6 +17,7 @@ import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.replication.history.HistoryCheck;
 import io.suanpan.replication.history.Observation;
 import io.suanpan.replication.history.Observations;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +105,7 @@ class MemberReadsTest {
     }
 
     @Test
+    @Tag(Campaign.LONG)
     void shouldNeverGoBackForASessionThatSaysWhatItHasSeen() throws Exception {
         try (ClusterRig rig = new ClusterRig(directory, MEMBERS).startAll(); PlainClient client = new PlainClient(rig.addresses())) {
             write(client, open(1));

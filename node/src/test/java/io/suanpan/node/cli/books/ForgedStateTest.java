@@ -54,6 +54,7 @@ class ForgedStateTest {
         archive = directory.resolve("archive");
         final NodeSettings settings = NodeSettings.read(Files.writeString(directory.resolve("small.conf"), """
             ledger { accounts = 100, transfers = 2000, holds = 100, groups = 8, velocities = 8, closings = 100 }
+            journal { block-bytes = 4 MiB, ring-bytes = 5 MiB, touch-bytes = 256 KiB }
             node { page-rows = 8192, ring-commands = 16384 }
             journal { roll-bytes = 64 KiB, block-bytes = 4 MiB, touch-bytes = 64 KiB }
             snapshot { free-bytes = 0, page-bytes = 4 KiB, at-shutdown = false }
