@@ -13,7 +13,6 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
-import io.suanpan.engine.ledger.books.IdTime;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.model.Stamped;
@@ -60,8 +59,7 @@ class RecallTest {
         final CommandStream stream = seed % 2 == 0 ? new CommandStream(seed).growing() : new CommandStream(seed);
         final LedgerContext context = LedgerContext.of(stream.world().context().parameters());
         MapHistory.configure(context, NEAR);
-        final ModelLedger model = new ModelLedger(LedgerContext.of(context.parameters()).retentionS(0)
-            .idTime(IdTime.NONE).transfers(LedgerContext.MAX_RECORDS));
+        final ModelLedger model = new ModelLedger(context);
         final Node node = new Node(context, seed);
         int nextDigest = 0;
         for (int done = 0; done < commands;) {

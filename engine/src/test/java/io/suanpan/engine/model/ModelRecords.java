@@ -35,10 +35,11 @@ final class ModelRecords {
 
     ModelRecords(final LedgerContext context, final UndoLog undo) {
         this.mostHolds = context.holds();
-        this.retentionNs = BigInteger.valueOf(context.retentionS()).multiply(NS_PER_S);
-        this.idsCarryTime = context.idTime() == IdTime.UUIDV7;
+        final boolean forgets = !context.remembersAll();
+        this.retentionNs = BigInteger.valueOf(forgets ? context.retentionS() : 0).multiply(NS_PER_S);
+        this.idsCarryTime = forgets && context.idTime() == IdTime.UUIDV7;
         this.undo = undo;
-        this.remembered = new ModelRing<>(context.transfers(), undo);
+        this.remembered = new ModelRing<>(forgets ? context.transfers() : LedgerContext.MAX_RECORDS, undo);
     }
 
     void enlarge(final TableRows wanted) {
