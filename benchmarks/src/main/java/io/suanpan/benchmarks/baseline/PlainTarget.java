@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.baseline;
 
+import io.suanpan.benchmarks.run.ObservedStatus;
 import io.suanpan.benchmarks.run.Target;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.SuanpanStatus;
@@ -29,7 +30,6 @@ public final class PlainTarget implements Target {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PostingResultEncoder posting = new PostingResultEncoder();
     private final AccountResultEncoder account = new AccountResultEncoder();
-    private final Status status = new Status();
     private volatile long sequence;
 
     private PlainTarget(final SuanpanContext context) {
@@ -90,7 +90,7 @@ public final class PlainTarget implements Target {
 
     @Override
     public SuanpanStatus status() {
-        return status;
+        return new ObservedStatus(() -> true, () -> LedgerProgress.Reading.of(sequence, ledger.accounts(), ledger.transfers()));
     }
 
     /** Not measured: the objects are on the heap. */
@@ -102,28 +102,5 @@ public final class PlainTarget implements Target {
     @Override
     public void close() {
         // There is nothing to close.
-    }
-
-    /** Counters of the plain ledger. */
-    private final class Status implements SuanpanStatus {
-        @Override
-        public boolean isRunning() {
-            return true;
-        }
-
-        @Override
-        public Throwable fault() {
-            return null;
-        }
-
-        @Override
-        public LedgerProgress.Reading ledger() {
-            return LedgerProgress.Reading.of(sequence, ledger.accounts(), ledger.transfers());
-        }
-
-        @Override
-        public long accepted() {
-            return sequence;
-        }
     }
 }

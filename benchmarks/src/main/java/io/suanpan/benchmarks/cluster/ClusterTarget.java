@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.cluster;
 
+import io.suanpan.benchmarks.run.ObservedStatus;
 import io.suanpan.benchmarks.run.Target;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.CommandBatch;
@@ -21,7 +22,6 @@ public final class ClusterTarget implements Target {
 
     private final ClusterClient client;
     private final AutoCloseable sessions;
-    private final SuanpanStatus status;
 
     /**
      * Measures through a client.
@@ -32,7 +32,6 @@ public final class ClusterTarget implements Target {
     public ClusterTarget(final ClusterClient client, final AutoCloseable sessions) {
         this.client = client;
         this.sessions = sessions;
-        this.status = new Status(client.status());
     }
 
     @Override
@@ -42,7 +41,9 @@ public final class ClusterTarget implements Target {
 
     @Override
     public SuanpanStatus status() {
-        return status;
+        final ClusterClientStatus status = client.status();
+        return new ObservedStatus(() -> status.state() != ClientState.CLOSED, // each command leaves one record at most
+            () -> LedgerProgress.Reading.of(status.lastSequence(), 0, (int) Math.min(status.answered(), Integer.MAX_VALUE)));
     }
 
     @Override
@@ -53,39 +54,5 @@ public final class ClusterTarget implements Target {
     @Override
     public void close() {
         CloseHelper.closeAll(client, sessions);
-    }
-
-    /** Status of a cluster, as far as one client knows it. */
-    private record Status(ClusterClientStatus client) implements SuanpanStatus {
-        @Override
-        public boolean isRunning() {
-            return client.state() != ClientState.CLOSED;
-        }
-
-        @Override
-        public Throwable fault() {
-            return client.fault();
-        }
-
-        /** Each command leaves one record at most. */
-        @Override
-        public LedgerProgress.Reading ledger() {
-            return LedgerProgress.Reading.of(client.lastSequence(), 0, (int) Math.min(client.answered(), Integer.MAX_VALUE));
-        }
-
-        @Override
-        public long accepted() {
-            return client.answered();
-        }
-
-        @Override
-        public long overloaded() {
-            return client.overloaded();
-        }
-
-        @Override
-        public long inFlight() {
-            return client.inFlight();
-        }
     }
 }

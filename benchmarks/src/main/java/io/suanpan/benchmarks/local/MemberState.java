@@ -21,7 +21,7 @@ record MemberState(boolean leads, long sequence, long digest, long cpuNs) {
 
     /** Of a member in this process. */
     static MemberState of(final ClusterMember member) {
-        final LedgerProgress.Reading reading = member.service().position();
+        final LedgerProgress.Reading reading = member.service().progress();
         return new MemberState(
             member.service().role() == Cluster.Role.LEADER, reading.sequence(), reading.digest(), SYSTEM.getProcessCpuTime());
     }

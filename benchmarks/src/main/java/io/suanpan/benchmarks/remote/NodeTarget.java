@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.run.ObservedStatus;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
 import io.suanpan.benchmarks.run.Via;
@@ -15,8 +16,6 @@ import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +108,10 @@ final class NodeTarget implements Target {
 
     @Override
     public SuanpanStatus status() {
-        return new Status(node, accounts);
+        return new ObservedStatus(node::isRunning, () -> {
+            final long sequence = node.sequence();
+            return LedgerProgress.Reading.of(sequence, 0, (int) Math.min(Math.max(0, sequence - accounts), Integer.MAX_VALUE));
+        });
     }
 
     @Override
@@ -120,28 +122,5 @@ final class NodeTarget implements Target {
     @Override
     public void close() {
         CloseHelper.closeAll(callers, client, node);
-    }
-
-    /** Status as far as clients see it. The digest is 0, which means unknown. */
-    private record Status(NodeProcess node, int openAccounts) implements SuanpanStatus {
-        @Override
-        public boolean isRunning() {
-            return node.isRunning();
-        }
-
-        @Override
-        public Throwable fault() {
-            return null;
-        }
-
-        @Override
-        public LedgerProgress.Reading ledger() {
-            try {
-                final long sequence = node.sequence();
-                return LedgerProgress.Reading.of(sequence, 0, (int) Math.min(Math.max(0, sequence - openAccounts), Integer.MAX_VALUE));
-            } catch (final IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.run.ObservedStatus;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
 import io.suanpan.engine.SuanpanStatus;
@@ -45,7 +46,7 @@ public final class RivalTarget implements Target {
 
     @Override
     public SuanpanStatus status() {
-        return new Status(rival);
+        return new ObservedStatus(rival::isRunning, () -> LedgerProgress.Reading.of(0, 0, Math.toIntExact(rival.transfers())));
     }
 
     @Override
@@ -56,27 +57,5 @@ public final class RivalTarget implements Target {
     @Override
     public void close() {
         CloseHelper.closeAll(callers, rival);
-    }
-
-    /** Status with the number of stored payments; there are no sequences and digests. */
-    private record Status(Rival rival) implements SuanpanStatus {
-        @Override
-        public boolean isRunning() {
-            return rival.isRunning();
-        }
-
-        @Override
-        public Throwable fault() {
-            return null;
-        }
-
-        @Override
-        public LedgerProgress.Reading ledger() {
-            try {
-                return LedgerProgress.Reading.of(0, 0, Math.toIntExact(rival.transfers()));
-            } catch (final IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

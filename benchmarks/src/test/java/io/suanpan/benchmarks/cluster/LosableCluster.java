@@ -4,8 +4,8 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.client.ClusterSession;
-import io.suanpan.replication.service.Caller;
 import io.suanpan.replication.service.CommandApplier;
+import io.suanpan.replication.service.MessageSender;
 import io.suanpan.replication.service.Principal;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Cluster in this process whose leader can be lost: applied commands stay, their answers are lost, and for a while
  * there is no leader. If it {@code forgets}, applied commands are lost as well, which no real cluster may do.
  */
-final class LosableCluster implements ClusterSession.Opener, Caller {
+final class LosableCluster implements ClusterSession.Opener, MessageSender {
     private static final long LEADERLESS_NS = TimeUnit.MILLISECONDS.toNanos(150);
 
     private final boolean forgets;

@@ -17,7 +17,6 @@ import io.suanpan.engine.ledger.rules.HoldRules;
 import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.IncrementRules;
 import io.suanpan.engine.ledger.rules.Lookahead;
-import io.suanpan.engine.ledger.rules.Outcome;
 import io.suanpan.engine.ledger.rules.PostingChecks;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.ledger.rules.RecordWriter;
@@ -25,6 +24,7 @@ import io.suanpan.engine.ledger.rules.References;
 import io.suanpan.engine.ledger.rules.RefundRules;
 import io.suanpan.engine.ledger.rules.Releases;
 import io.suanpan.engine.ledger.rules.ReverseRules;
+import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.TransferRules;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -65,7 +65,7 @@ final class Judge {
     private final ResultWriter writer;
     private final Reads reads;
     private final Checkpoints checkpoints;
-    private final Outcome outcome = new Outcome();
+    private final Ruling ruling = new Ruling();
     private final RowMemory rows;
     private long declined;
 
@@ -73,22 +73,22 @@ final class Judge {
         this.books = books;
         this.lookahead = lookahead;
         this.rows = rows;
-        idempotency = new Idempotency(books, outcome);
+        idempotency = new Idempotency(books, ruling);
         accountRules = new AccountRules(books);
-        final VelocityRules velocityRules = new VelocityRules(books, outcome);
-        final PostingChecks checks = new PostingChecks(books.accounts, velocityRules, outcome);
+        final VelocityRules velocityRules = new VelocityRules(books, ruling);
+        final PostingChecks checks = new PostingChecks(books.accounts, velocityRules, ruling);
         final RecordWriter recordWriter = new RecordWriter(books, lookahead);
         recalls = new Recalls(books);
         releases = new Releases(books, velocityRules);
-        bareRecords = new BareRecords(books, idempotency, recordWriter, outcome);
-        transferRules = new TransferRules(books, lookahead, idempotency, checks, velocityRules, recordWriter, outcome);
+        bareRecords = new BareRecords(books, idempotency, recordWriter, ruling);
+        transferRules = new TransferRules(books, lookahead, idempotency, checks, velocityRules, recordWriter, ruling);
         holdRules = new HoldRules(books, idempotency,
-            new CaptureRules(books, checks, velocityRules, recordWriter, outcome),
-            new IncrementRules(books, checks, velocityRules, recordWriter, outcome), releases, recordWriter, outcome);
-        refundRules = new RefundRules(books, idempotency, checks, recordWriter, outcome);
-        reverseRules = new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, outcome);
+            new CaptureRules(books, checks, velocityRules, recordWriter, ruling),
+            new IncrementRules(books, checks, velocityRules, recordWriter, ruling), releases, recordWriter, ruling);
+        refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
+        reverseRules = new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling);
         controlRules = new ControlRules(books, velocityRules);
-        writer = new ResultWriter(books, outcome);
+        writer = new ResultWriter(books, ruling);
         reads = new Reads(books, idempotency, writer);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
     }
@@ -188,7 +188,7 @@ final class Judge {
         if ((idLo & idHi) == -1L) {
             return decline(commands, command, results, result, ResultCode.ID_MUST_NOT_BE_MAX);
         }
-        outcome.begin();
+        ruling.begin();
         final long now = CommandFrame.timestamp(commands, command);
         final int record = idempotency.claim(lookahead.idHash(idLo, idHi), idLo, idHi, now);
         if (record != IdIndex.NONE) {

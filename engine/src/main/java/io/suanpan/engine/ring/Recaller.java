@@ -210,7 +210,7 @@ final class Recaller {
         return ordinal != RecordHistory.LOST;
     }
 
-    /** What the node sends before a batch: up to where it has read the history, and the records that it found. */
+    /** Commands that the node sends before a batch: up to where it has read the history, and the records that it found. */
     private static CommandBatch recall(final long upTo, final List<long[]> records) {
         final CommandBatch recall = CommandBatch.recall(FRAMES_A_RECORD * records.size(), upTo);
         records.forEach(recall::record);

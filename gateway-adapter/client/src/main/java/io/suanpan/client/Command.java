@@ -105,7 +105,7 @@ public final class Command extends Request<Outcome> {
 
     /** Sets an id that is a number, from 1. */
     public Command id(final long value) {
-        return id(Ids.of(value));
+        return id(DerivedIds.of(value));
     }
 
     /**

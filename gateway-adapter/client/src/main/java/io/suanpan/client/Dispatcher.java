@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
  * answered or their deadline passes. Callers add their calls and write to the connection themselves.
  */
 final class Dispatcher implements Runnable {
-    /** How exact deadlines and pauses are. */
+    /** Precision of deadlines and pauses. */
     private static final long TICK_MS = 10;
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(TICK_MS);
     /** Time for a new connection to be accepted, and for a node to send anything while calls wait. */

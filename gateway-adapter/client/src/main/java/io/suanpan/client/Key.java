@@ -39,11 +39,11 @@ final class Key {
         if (attempt > 0 && (id != null || reference == null)) {
             throw new IllegalArgumentException("attempt: needs a reference, and cannot stand beside an id");
         }
-        return id != null ? id : Ids.of(operation, reference, Math.max(1, attempt));
+        return id != null ? id : DerivedIds.of(operation, reference, Math.max(1, attempt));
     }
 
     /** Id of the attempt before; null = this is the first. */
     UUID previous(final String operation) {
-        return attempt > 1 ? Ids.of(operation, reference, attempt - 1) : null;
+        return attempt > 1 ? DerivedIds.of(operation, reference, attempt - 1) : null;
     }
 }

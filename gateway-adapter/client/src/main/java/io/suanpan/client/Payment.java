@@ -49,7 +49,7 @@ public final class Payment extends Request<Outcome> {
 
     /** Sets an id that is a number, from 1. */
     public Payment id(final long value) {
-        return id(Ids.of(value));
+        return id(DerivedIds.of(value));
     }
 
     /** Sets the number that you know the payment by, as in {@link Command#reference}. */
@@ -79,7 +79,7 @@ public final class Payment extends Request<Outcome> {
         final UUID id = key.id("entry");
         final UUID previous = key.previous("entry");
         for (int i = 0; i < legs.length; i++) {
-            legs[i].writeLeg(message, Ids.leg(id, i + 1), previous, i == legs.length - 1);
+            legs[i].writeLeg(message, DerivedIds.leg(id, i + 1), previous, i == legs.length - 1);
         }
         message.reference(key.reference(), legs.length);
     }

@@ -44,15 +44,15 @@ class AgreementTest {
 
     @Test
     void shouldCalculateTheSameIds() {
-        assertEquals(UUID.fromString("36860922-6718-80fc-8ab9-b61c42ebe330"), Ids.of("transfer", "ORDER-1", 1));
+        assertEquals(UUID.fromString("36860922-6718-80fc-8ab9-b61c42ebe330"), DerivedIds.of("transfer", "ORDER-1", 1));
         final Random random = new Random(1);
         for (int i = 0; i < 1_000; i++) {
             final UUID id = new UUID(random.nextLong(), random.nextLong());
             final int leg = 1 + random.nextInt(254);
             final Id128 expected = LegIds.leg(new Id128(id.getMostSignificantBits(), id.getLeastSignificantBits()), leg);
-            assertEquals(new UUID(expected.hi(), expected.lo()), Ids.leg(id, leg));
+            assertEquals(new UUID(expected.hi(), expected.lo()), DerivedIds.leg(id, leg));
             final Id128 derived = ReferenceIds.id("refund", "退款-" + i, leg);
-            assertEquals(new UUID(derived.hi(), derived.lo()), Ids.of("refund", "退款-" + i, leg));
+            assertEquals(new UUID(derived.hi(), derived.lo()), DerivedIds.of("refund", "退款-" + i, leg));
         }
     }
 }

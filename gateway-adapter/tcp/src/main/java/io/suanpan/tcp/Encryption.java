@@ -11,7 +11,7 @@ import io.suanpan.access.Tls;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLException;
 
-/** TLS of one connection, between its channel and {@link Connection}: counts clients with which it fails. */
+/** TLS of one connection, between its channel and {@link ClientHandler}: counts clients with which it fails. */
 @SuppressWarnings("FutureReturnValueIgnored") // a connection that cannot be closed is lost already
 final class Encryption extends ChannelInboundHandlerAdapter {
     private final Keys keys;

@@ -8,8 +8,8 @@ final class OpenRequests {
     /** Share of the server's bytes that one connection may use before it is no longer read. */
     private static final int BYTES_SHARE = 16;
 
-    private final Connection connection;
-    private final Admission admission;
+    private final ClientHandler connection;
+    private final TcpLimits admission;
     private final int mostCommands;
     private final long mostBytes;
     private final ArrayDeque<Reply> spare = new ArrayDeque<>();
@@ -17,7 +17,7 @@ final class OpenRequests {
     private long bytes;
     private int count;
 
-    OpenRequests(final Connection connection, final Service service) {
+    OpenRequests(final ClientHandler connection, final Service service) {
         this.connection = connection;
         this.admission = service.admission;
         this.mostCommands = service.context.commands() / 2;

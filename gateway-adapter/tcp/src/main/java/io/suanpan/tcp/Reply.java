@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 final class Reply implements ResultHandler, ChannelFutureListener {
     private static final Logger LOG = LoggerFactory.getLogger(Reply.class);
 
-    private final Connection connection;
-    private final Admission admission;
+    private final ClientHandler connection;
+    private final TcpLimits admission;
     private final UnsafeBuffer target = new UnsafeBuffer(0, 0);
     private ByteBuf answer;
     private long number;
@@ -31,7 +31,7 @@ final class Reply implements ResultHandler, ChannelFutureListener {
     int commands;
     long bytes;
 
-    Reply(final Connection connection, final Admission admission) {
+    Reply(final ClientHandler connection, final TcpLimits admission) {
         this.connection = connection;
         this.admission = admission;
     }

@@ -12,8 +12,8 @@ final class Service {
     final TcpContext context;
     final Submitter engine;
     final Keys keys;
-    final Admission admission;
-    final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    final TcpLimits admission;
+    final Set<ClientHandler> connections = ConcurrentHashMap.newKeySet();
     volatile boolean isStopping;
     /** Batch of each event loop. */
     private final FastThreadLocal<CommandBatch> batches = new FastThreadLocal<>() {
@@ -27,7 +27,7 @@ final class Service {
         this.context = context;
         this.engine = engine;
         this.keys = context.keys();
-        this.admission = new Admission(context.commands(), context.queuedBytes());
+        this.admission = new TcpLimits(context.commands(), context.queuedBytes());
     }
 
     /** Empty batch of the calling event loop. */

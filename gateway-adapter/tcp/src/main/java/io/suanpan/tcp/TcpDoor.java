@@ -74,7 +74,7 @@ public final class TcpDoor implements AutoCloseable {
                 @Override
                 protected void initChannel(final SocketChannel channel) {
                     Encryption.add(channel, context);
-                    channel.pipeline().addLast(new Connection(service));
+                    channel.pipeline().addLast(new ClientHandler(service));
                 }
             })
             .bind(new InetSocketAddress(context.host(), context.port())).awaitUninterruptibly();
@@ -89,7 +89,7 @@ public final class TcpDoor implements AutoCloseable {
     private void endDue() {
         final long patienceMs = service.admission.wasTight()
             ? Math.min(PATIENCE_WHEN_TIGHT_MS, context.idleTimeoutMs()) : context.idleTimeoutMs();
-        for (final Connection connection : service.connections) {
+        for (final ClientHandler connection : service.connections) {
             connection.endIfDue(TimeUnit.MILLISECONDS.toNanos(patienceMs));
         }
     }
@@ -129,7 +129,7 @@ public final class TcpDoor implements AutoCloseable {
             listener.close().awaitUninterruptibly();
             looks.cancel(false);
             service.isStopping = true;
-            service.connections.forEach(Connection::stop);
+            service.connections.forEach(ClientHandler::stop);
             final long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(context.stopTimeoutMs());
             while (!service.connections.isEmpty() && System.nanoTime() - deadline < 0) {
                 LockSupport.parkNanos(BETWEEN_LOOKS_NS);

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.client.Account;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
-import io.suanpan.client.Ids;
+import io.suanpan.client.DerivedIds;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Outcome.Status;
 import io.suanpan.client.Payment;
@@ -56,7 +56,7 @@ class ClientTest {
             final Payment order = Payment.of(pay(WALLET, MERCHANT, 10_000), pay(MERCHANT, CHANNEL, 60)).reference("ORDER-1");
             final Outcome paid = client.execute(order);
             assertOutcome(Status.SUCCEEDED, Reason.OK, paid);
-            assertEquals(Ids.of("entry", "ORDER-1", 1), paid.id());
+            assertEquals(DerivedIds.of("entry", "ORDER-1", 1), paid.id());
             assertOutcome(Status.SUCCEEDED, Reason.EXISTS, client.execute(order));
 
             final Outcome declined = client.execute(Payment.of(pay(CHANNEL, MERCHANT, 1), pay(WALLET, MERCHANT, 30_000)).id(5003));
@@ -94,7 +94,7 @@ class ClientTest {
             Collections.reverse(expected);
             assertEquals(expected, amounts(bank.client, Statement.of(WALLET).limit(5).newestFirst()));
             final StatementRow newest = bank.client.execute(Statement.of(WALLET).newestFirst().limit(1)).rows().get(0);
-            assertEquals(List.of("transfer", 325L, Ids.of(25)), List.of(newest.kind(), newest.creditsPosted(), newest.id()));
+            assertEquals(List.of("transfer", 325L, DerivedIds.of(25)), List.of(newest.kind(), newest.creditsPosted(), newest.id()));
             assertNull(bank.client.execute(Statement.of(77)));
         }
     }
@@ -185,7 +185,7 @@ class ClientTest {
         try (Bank bank = new Bank(ClientTest::losingEachFirst, new TcpContext())) {
             assertOutcome(Status.SUCCEEDED, Reason.OK, bank.client.execute(pay(CHANNEL, WALLET, 10).id(1)));
             assertOutcome(Status.DECLINED, Reason.EXCEEDS_CREDITS, bank.client.execute(pay(WALLET, CHANNEL, 11).id(2)));
-            final Command refund = Command.refund(Ids.of(1)).id(3).amount(11);
+            final Command refund = Command.refund(DerivedIds.of(1)).id(3).amount(11);
             assertOutcome(Status.UNKNOWN, Reason.EXCEEDS_ORIGINAL_AMOUNT, bank.client.execute(refund));
             assertOutcome(Status.DECLINED, Reason.EXCEEDS_ORIGINAL_AMOUNT, bank.client.execute(refund));
         }

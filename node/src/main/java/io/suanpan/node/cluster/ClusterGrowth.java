@@ -49,7 +49,7 @@ public final class ClusterGrowth implements SizesResource.Growth {
     public void grow(final SizesRequest request) {
         requireOthers(request);
         final long sequence = send(Command.of(Operation.GROW).sizes(request.sizes()).build());
-        while (node.member().service().position().sequence() < sequence && node.client().status().fault() == null) {
+        while (node.member().service().progress().sequence() < sequence && node.client().status().fault() == null) {
             LockSupport.parkNanos(LOOK_NS); // a follower applies it a moment later
         }
     }

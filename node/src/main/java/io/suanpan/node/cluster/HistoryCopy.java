@@ -37,7 +37,7 @@ public final class HistoryCopy implements HttpResource {
      * Minimum age of a directory's last change. The file system's clock is too coarse to see two changes in a short
      * time.
      */
-    private static final long SETTLED_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int member;
     private final Path copy;
@@ -80,7 +80,7 @@ public final class HistoryCopy implements HttpResource {
                     }
                 }
             }
-            return isSettled(generation) && generation == generation()
+            return isStable(generation) && generation == generation()
                 ? new HttpAnswer(OK, new HistoryFiles(member, newest, generation, files).write())
                 : refusal(ABSENT, "the copy is being renewed");
         } catch (final NoSuchFileException e) {
@@ -95,8 +95,8 @@ public final class HistoryCopy implements HttpResource {
         return Files.getLastModifiedTime(copy).to(TimeUnit.NANOSECONDS);
     }
 
-    private static boolean isSettled(final long generation) {
-        return Math.abs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - generation) > SETTLED_NS;
+    private static boolean isStable(final long generation) {
+        return Math.abs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - generation) > STABLE_NS;
     }
 
     @Override

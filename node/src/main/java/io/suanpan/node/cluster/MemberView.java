@@ -75,7 +75,7 @@ public final class MemberView implements ClusterStanding, HttpResource, SuanpanS
 
     @Override
     public LedgerProgress.Reading ledger() {
-        return node.member().service().position();
+        return node.member().service().progress();
     }
 
     @Override
@@ -131,19 +131,19 @@ public final class MemberView implements ClusterStanding, HttpResource, SuanpanS
 
     @Override
     public HttpAnswer look() {
-        final LedgerProgress.Reading position = ledger();
+        final LedgerProgress.Reading progress = ledger();
         final JsonBytes json = new JsonBytes(BYTES);
         json.startObject().name("member").plain(node.context().memberId()).name("members").plain(node.context().members().size())
             .name("role").text(role()).name("leader").plain(leaderId()).name("term").plain(term())
             .name("has_leader").bool(client.state() == ClientState.CONNECTED)
-            .name("sequence").plain(position.sequence())
-            .name("digest").text(String.format(Locale.ROOT, "%016x", position.digest()))
-            .name("log_position").plain(position.logPosition()).name("lag_bytes").plain(node.member().lagBytes())
+            .name("sequence").plain(progress.sequence())
+            .name("digest").text(String.format(Locale.ROOT, "%016x", progress.digest()))
+            .name("log_position").plain(progress.logPosition()).name("lag_bytes").plain(node.member().lagBytes())
             .name("journal_sequence").plain(node.member().journaled())
-            .name("checkpoint_sequence").plain(position.checkpoint()).name("snapshots").plain(node.member().snapshots())
+            .name("checkpoint_sequence").plain(progress.checkpoint()).name("snapshots").plain(node.member().snapshots())
             .name("log_start").plain(node.member().upkeep().logStart())
             .name("refused").plain(node.member().refused()).name("errors").plain(node.member().errors())
-            .name("accounts").plain(position.accounts()).name("transfers").plain(position.transfers()).name("holds").plain(position.holds())
+            .name("accounts").plain(progress.accounts()).name("transfers").plain(progress.transfers()).name("holds").plain(progress.holds())
             .name("durability").text(durability());
         final String obstacle = obstacle();
         if (obstacle != null) {
@@ -166,8 +166,8 @@ public final class MemberView implements ClusterStanding, HttpResource, SuanpanS
     /** Includes commands from all members, and those that were replayed from the log at the start. */
     @Override
     public long accepted() {
-        final LedgerProgress.Reading position = ledger();
-        return position.sequence() - node.member().service().startedFrom() - position.declined();
+        final LedgerProgress.Reading progress = ledger();
+        return progress.sequence() - node.member().service().startedFrom() - progress.declined();
     }
 
     /** As {@link #accepted()}. */

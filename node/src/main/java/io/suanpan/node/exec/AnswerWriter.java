@@ -20,10 +20,10 @@ final class AnswerWriter implements Runnable {
     static final int WINDOW = 16_384;
 
     private static final int FLUSH_BYTES = 64 * 1024;
-    private static final Answer END = new Answer(TextLine.ARRAY, 0, 0, 0, null);
+    private static final LineAnswer END = new LineAnswer(TextLine.ARRAY, 0, 0, 0, null);
 
     private final OutputStream out;
-    private final LinkedBlockingQueue<Answer> queue = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<LineAnswer> queue = new LinkedBlockingQueue<>();
     private final Semaphore window = new Semaphore(WINDOW);
     private final JsonBytes text = new JsonBytes(2 * FLUSH_BYTES);
     private final Thread thread = new Thread(this, "suanpan-answers");
@@ -51,12 +51,12 @@ final class AnswerWriter implements Runnable {
     }
 
     /** Waits until there is room for one more line. */
-    void reserve(final Answer answer) throws InterruptedException {
+    void reserve(final LineAnswer answer) throws InterruptedException {
         window.acquire(weight(answer));
     }
 
     /** Queues a line's answer; the room for it was reserved. */
-    void add(final Answer answer) {
+    void add(final LineAnswer answer) {
         queue.add(answer);
     }
 
@@ -85,7 +85,7 @@ final class AnswerWriter implements Runnable {
     @Override
     public void run() {
         try {
-            for (Answer answer = next(); answer != END; answer = next()) {
+            for (LineAnswer answer = next(); answer != END; answer = next()) {
                 if (failure == null) {
                     write(answer);
                 }
@@ -98,8 +98,8 @@ final class AnswerWriter implements Runnable {
         }
     }
 
-    private Answer next() throws InterruptedException {
-        Answer answer = queue.poll();
+    private LineAnswer next() throws InterruptedException {
+        LineAnswer answer = queue.poll();
         if (answer == null) {
             flush();
             answer = queue.take();
@@ -111,7 +111,7 @@ final class AnswerWriter implements Runnable {
         return answer;
     }
 
-    private void write(final Answer answer) {
+    private void write(final LineAnswer answer) {
         if (answer.unknown() != null) {
             failure = "line " + answer.lineNumber() + ": outcome unknown: " + answer.unknown();
             return;
@@ -148,7 +148,7 @@ final class AnswerWriter implements Runnable {
         text.clear();
     }
 
-    private static int weight(final Answer answer) {
+    private static int weight(final LineAnswer answer) {
         return (int) Math.min(WINDOW, Math.max(1, answer.count() + answer.mostRows()));
     }
 }

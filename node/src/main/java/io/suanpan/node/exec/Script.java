@@ -112,7 +112,7 @@ public final class Script {
             setClock(line.atNs());
         }
         check.accept(batch);
-        final Answer answer = new Answer(line, lineNumber, batch.count(), batch.mostRows(), answers.thread());
+        final LineAnswer answer = new LineAnswer(line, lineNumber, batch.count(), batch.mostRows(), answers.thread());
         answers.reserve(answer);
         if (batch.count() > 0) {
             submit(answer);
@@ -132,7 +132,7 @@ public final class Script {
         clock.set(atNs);
     }
 
-    private void submit(final Answer answer) throws ScriptFailedException {
+    private void submit(final LineAnswer answer) throws ScriptFailedException {
         Submission submission = engine.submit(batch, answer);
         while (submission == Submission.OVERLOADED) {
             LockSupport.parkNanos(RETRY_NS);

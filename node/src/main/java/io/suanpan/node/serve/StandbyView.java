@@ -90,13 +90,13 @@ final class StandbyView implements ClusterStanding, HttpResource, SuanpanStatus 
 
     @Override
     public HttpAnswer look() {
-        final LedgerProgress.Reading position = ledger();
+        final LedgerProgress.Reading progress = ledger();
         final BackupStatus status = backup;
         final JsonBytes json = new JsonBytes(BYTES);
-        json.startObject().name("role").text("standby").name("live").bool(status.live()).name("sequence").plain(position.sequence())
-            .name("digest").text(String.format(Locale.ROOT, "%016x", position.digest()))
+        json.startObject().name("role").text("standby").name("live").bool(status.live()).name("sequence").plain(progress.sequence())
+            .name("digest").text(String.format(Locale.ROOT, "%016x", progress.digest()))
             .name("applied_position").plain(standby.appliedPosition()).name("copied_position").plain(status.position())
-            .name("journal_sequence").plain(standby.journaled()).name("checkpoint_sequence").plain(position.checkpoint())
+            .name("journal_sequence").plain(standby.journaled()).name("checkpoint_sequence").plain(progress.checkpoint())
             .name("failures").plain(status.failures());
         known(json, "source", status.source());
         known(json, "lag_bytes", lagBytes());
@@ -117,6 +117,6 @@ final class StandbyView implements ClusterStanding, HttpResource, SuanpanStatus 
 
     @Override
     public LedgerProgress.Reading ledger() {
-        return standby.position();
+        return standby.progress();
     }
 }

@@ -213,9 +213,9 @@ class FollowerReadsTest {
 
     /** A statement that goes through the log begins with the first payment, also when that has left memory. */
     private void assertWholeStatement(final String member) {
-        for (int id = 1_000; id < Campaign.size(3_000, 350_000); id += 1_000) {
+        for (int id = 1_000; id < Campaign.size(2_000, 350_000); id += 5_000) {
             write(member + "/v1/commands",
-                IntStream.range(id, id + 1_000).mapToObj(FollowerReadsTest::pay).collect(Collectors.joining(",", "[", "]")));
+                IntStream.range(id, id + 5_000).mapToObj(FollowerReadsTest::pay).collect(Collectors.joining(",", "[", "]")));
         }
         final String page = get(member + "/v1/accounts/1/transfers?limit=3&consistency=linearizable").body();
         assertFalse(page.contains("truncated_at"), page);

@@ -32,7 +32,7 @@ final class ClientAgent implements ClusterSession.Events {
     private final InFlight inFlight;
     private final Packing packing;
     private final RowCollector collector;
-    private final Answers answers;
+    private final AnswerDelivery answers;
     private final UnsafeBuffer message = new UnsafeBuffer(BufferUtil.allocateDirectAligned(IngressMessage.MAX_BYTES, ALIGNMENT));
     private final FrameWindow frames = new FrameWindow(CommandFrame.BYTES);
 
@@ -57,7 +57,7 @@ final class ClientAgent implements ClusterSession.Events {
         this.inFlight = new InFlight(context.messagesInFlight());
         this.packing = new Packing(intake, inFlight, context.messageCommands(), context.pageRows());
         this.collector = new RowCollector(context.pageRows());
-        this.answers = new Answers(intake, inFlight, status, collector);
+        this.answers = new AnswerDelivery(intake, inFlight, status, collector);
     }
 
     /** Stops accepting batches. Accepted ones are answered, as unknown after the timeout. Any thread. */
@@ -142,8 +142,8 @@ final class ClientAgent implements ClusterSession.Events {
         return expired;
     }
 
-    private UnansweredException unanswered(final String why) {
-        return new UnansweredException(why, inFlight.is(inFlight.oldest(), InFlight.SENT), status.lastFailure);
+    private DeadlineException unanswered(final String why) {
+        return new DeadlineException(why, inFlight.is(inFlight.oldest(), InFlight.SENT), status.lastFailure);
     }
 
     /** Sends waiting messages. Without a leader it only creates them, so that their deadlines start. */
@@ -274,7 +274,7 @@ final class ClientAgent implements ClusterSession.Events {
             return;
         }
         try {
-            if (answers.onMessage(buffer, offset, length) == Answers.Verdict.GAP) {
+            if (answers.onMessage(buffer, offset, length) == AnswerDelivery.Verdict.GAP) {
                 sendAgain();
             }
         } catch (final Throwable e) { // also an Error: poll() throws it again, outside of the session

@@ -9,7 +9,7 @@ import io.suanpan.engine.ring.Intake;
 /**
  * Decides which waiting batches go into one message. It takes all of them, up to a number of commands, and only as many
  * page reads as their rows have room for. A batch with control commands is sent alone, for two reasons: the session may
- * lack the role for it, which must not affect other batches; and such commands have no id, see {@link Answers}. Agent's
+ * lack the role for it, which must not affect other batches; and such commands have no id, see {@link AnswerDelivery}. Agent's
  * thread only; allocates nothing.
  */
 final class Packing {

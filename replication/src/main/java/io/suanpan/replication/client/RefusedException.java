@@ -1,13 +1,13 @@
 package io.suanpan.replication.client;
 
-import io.suanpan.replication.wire.Refusal;
+import io.suanpan.replication.wire.MessageRefusal;
 import java.util.Locale;
 
 /** Thrown when the cluster refused a whole message. This sending of it applied nothing. */
 public final class RefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final Refusal refusal;
+    private final MessageRefusal refusal;
     private final boolean wasResent;
 
     /**
@@ -16,7 +16,7 @@ public final class RefusedException extends RuntimeException {
      * @param refusal   reason of the cluster
      * @param wasResent whether the message was sent before, so that an earlier sending may have been applied
      */
-    public RefusedException(final Refusal refusal, final boolean wasResent) {
+    public RefusedException(final MessageRefusal refusal, final boolean wasResent) {
         super("refused: " + refusal.name().toLowerCase(Locale.ROOT)
             + (wasResent ? "; an earlier sending may have been applied" : "; nothing was applied"));
         this.refusal = refusal;
@@ -28,7 +28,7 @@ public final class RefusedException extends RuntimeException {
      *
      * @return the reason
      */
-    public Refusal refusal() {
+    public MessageRefusal refusal() {
         return refusal;
     }
 

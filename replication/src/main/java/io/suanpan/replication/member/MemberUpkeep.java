@@ -48,7 +48,7 @@ final class MemberUpkeep implements UpkeptMember {
 
     @Override
     public long sequence() {
-        return service.position().sequence();
+        return service.progress().sequence();
     }
 
     @Override

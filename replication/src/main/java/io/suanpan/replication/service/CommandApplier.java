@@ -12,7 +12,7 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
-import io.suanpan.replication.wire.Refusal;
+import io.suanpan.replication.wire.MessageRefusal;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,7 +36,7 @@ public final class CommandApplier {
 
     private final Ledger ledger;
     private final AppliedHandler applied;
-    private final LedgerProgress position;
+    private final LedgerProgress progress;
     private final IngressMessage message = new IngressMessage();
     private final UnsafeBuffer commands = memory(IngressMessage.MAX_COMMANDS * CommandFrame.BYTES);
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
@@ -55,12 +55,12 @@ public final class CommandApplier {
      *
      * @param ledger   ledger with the state before the next message
      * @param applied  receives applied commands before they are answered
-     * @param position publishes the progress before commands are answered
+     * @param progress publishes the progress before commands are answered
      */
-    public CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress position) {
+    public CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress) {
         this.ledger = ledger;
         this.applied = applied;
-        this.position = position;
+        this.progress = progress;
         this.rowAnswers = new RowAnswers(ledger.rows());
         this.oldRecords = ledger.recalls() == null ? null : new OldRecords(ledger.recalls(), this::applyEntry);
     }
@@ -81,16 +81,16 @@ public final class CommandApplier {
      */
     public void onMessage(
         final DirectBuffer buffer, final int offset, final int length, final long timestampNs, final long logPosition,
-        final Caller caller) {
+        final MessageSender caller) {
         message.wrap(buffer, offset, length);
-        final Refusal refusal = receive(caller.principal());
+        final MessageRefusal refusal = receive(caller.principal());
         if (refusal == null) {
             apply(timestampNs, logPosition, caller);
         } else if (caller.principal() == Principal.NODE) {
             throw new IllegalStateException("log position " + logPosition + ": a message from another member is " + refusal
                 + ", so this member's copy of the log is damaged. Stop this member, empty its directory and start it again");
         } else {
-            position.publish(ledger, logPosition);
+            progress.publish(ledger, logPosition);
             caller.onAnswer(answer, 0, EgressMessage.putRefused(answer, 0, message.correlationId(), refusal));
         }
     }
@@ -101,17 +101,17 @@ public final class CommandApplier {
     }
 
     /** Copies the commands out of the message and checks them. Returns null if they can be applied. */
-    private Refusal receive(final long principal) {
-        final Refusal refusal = message.refusal();
+    private MessageRefusal receive(final long principal) {
+        final MessageRefusal refusal = message.refusal();
         if (refusal != null) {
             return refusal;
         }
         message.copyFrames(commands);
         operations = checkFrames(message.count() << CommandFrame.SHIFT);
         if (operations == 0) {
-            return Refusal.MALFORMED;
+            return MessageRefusal.MALFORMED;
         }
-        return Principal.allows(principal, operations) ? null : Refusal.NOT_AUTHORISED;
+        return Principal.allows(principal, operations) ? null : MessageRefusal.NOT_AUTHORISED;
     }
 
     /**
@@ -148,7 +148,7 @@ public final class CommandApplier {
         return control == CommandFrame.END_OF_BATCH ? seen : 0;
     }
 
-    private void apply(final long timestampNs, final long logPosition, final Caller caller) {
+    private void apply(final long timestampNs, final long logPosition, final MessageSender caller) {
         final int count = message.count();
         if ((operations & Role.ACTS) != 0) {
             nameKey(count, Principal.key(caller.principal()));
@@ -162,7 +162,7 @@ public final class CommandApplier {
         if (oldRecords != null) {
             oldRecords.apply(commands, count, needsOldRecords, results);
         }
-        position.publish(ledger, logPosition);
+        progress.publish(ledger, logPosition);
         final long firstSequence = ledger.sequence() - count + 1;
         if ((operations & PAGES) != 0) {
             rowAnswers.answer(results, count, message.correlationId(), firstSequence, caller);

@@ -16,12 +16,12 @@ import org.agrona.collections.Long2LongHashMap;
 public final class LedgerReplica {
     private final Ledger ledger;
     private final CommandApplier applier;
-    private final LedgerProgress position = new LedgerProgress();
+    private final LedgerProgress progress = new LedgerProgress();
     private final Long2LongHashMap principals;
     private final Sender sender = new Sender();
 
     /** Sender of the current message. */
-    private static final class Sender implements Caller {
+    private static final class Sender implements MessageSender {
         private long principal;
 
         @Override
@@ -47,8 +47,8 @@ public final class LedgerReplica {
         this.ledger = ledger;
         this.principals = principals;
         feed.start(ledger.sequence(), ledger.digest());
-        applier = new CommandApplier(ledger, feed, position);
-        position.publish(ledger, logPosition);
+        applier = new CommandApplier(ledger, feed, progress);
+        progress.publish(ledger, logPosition);
     }
 
     /** Ledger with the state. Only the owner's thread may read it. */
@@ -57,8 +57,8 @@ public final class LedgerReplica {
     }
 
     /** Progress of the replica. Any thread. */
-    public LedgerProgress.Reading position() {
-        return position.read();
+    public LedgerProgress.Reading progress() {
+        return progress.read();
     }
 
     /** Notes the principal of a session that was opened. */

@@ -39,10 +39,10 @@ public final class LedgerService implements ClusteredService {
     private final LedgerServiceContext context;
     private final Feed feed;
     private final ToIntFunction<Ledger> betweenMessages;
-    private final LedgerProgress position = new LedgerProgress();
+    private final LedgerProgress progress = new LedgerProgress();
     private final EgressHeader egressHeader = new EgressHeader();
     private final SessionTable sessions;
-    private final Caller node = new NodeCaller();
+    private final MessageSender node = new NodeCaller();
     private final CheckpointMessage checkpoint = new CheckpointMessage();
     private Cluster cluster;
     private Ledger ledger;
@@ -56,7 +56,7 @@ public final class LedgerService implements ClusteredService {
     private volatile long logPosition;
 
     /** Caller of messages without a session: a member has sent them. */
-    private static final class NodeCaller implements Caller {
+    private static final class NodeCaller implements MessageSender {
         @Override
         public long principal() {
             return Principal.NODE;
@@ -77,8 +77,8 @@ public final class LedgerService implements ClusteredService {
     }
 
     /** Progress of the service; all values are 0 before the start. Any thread. */
-    public LedgerProgress.Reading position() {
-        return position.read();
+    public LedgerProgress.Reading progress() {
+        return progress.read();
     }
 
     /** Sequence of the snapshot from which this node started; 0 = it started without a snapshot. Any thread. */
@@ -116,9 +116,9 @@ public final class LedgerService implements ClusteredService {
             startedFrom = ledger.sequence();
             history = HistoryOpening.open(context.history(), ledger);
             feed.start(ledger.sequence(), ledger.digest());
-            applier = new CommandApplier(ledger, feed, position);
+            applier = new CommandApplier(ledger, feed, progress);
             cluster.forEachClientSession(sessions::open);
-            position.publish(ledger, cluster.logPosition());
+            progress.publish(ledger, cluster.logPosition());
         } catch (final RuntimeException | Error e) {
             context.faultHandler().onFault("start at log position " + cluster.logPosition(), e);
             throw e;
@@ -273,7 +273,7 @@ public final class LedgerService implements ClusteredService {
 
     /** Time up to which an id may be that of an old record; -1 = there is none. Any thread. */
     long pastNs() {
-        return position.pastNs();
+        return progress.pastNs();
     }
 
     /** Closes the history. After the service's thread has ended. */

@@ -22,7 +22,7 @@ final class RowAnswers {
     private final PageResultEncoder pageEncoder = new PageResultEncoder();
     private long correlationId;
     private long firstSequence;
-    private Caller caller;
+    private MessageSender caller;
     private int filled;
 
     RowAnswers(final RowMemory rows) {
@@ -30,7 +30,7 @@ final class RowAnswers {
     }
 
     void answer(
-        final UnsafeBuffer results, final int count, final long messageCorrelationId, final long sequence, final Caller to) {
+        final UnsafeBuffer results, final int count, final long messageCorrelationId, final long sequence, final MessageSender to) {
         correlationId = messageCorrelationId;
         firstSequence = sequence;
         caller = to;

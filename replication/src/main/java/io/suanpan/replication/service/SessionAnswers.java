@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>Owned by the service's thread.
  */
-final class SessionAnswers implements Caller {
+final class SessionAnswers implements MessageSender {
     private final ClientSession session;
     private final long principal;
     private final EgressHeader header;

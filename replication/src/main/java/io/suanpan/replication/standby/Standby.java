@@ -109,9 +109,9 @@ public final class Standby implements AutoCloseable {
     }
 
     /** Progress of the ledger; all 0 before the start. Any thread. */
-    public LedgerProgress.Reading position() {
+    public LedgerProgress.Reading progress() {
         final StandbyStart.Begun now = begun;
-        return now == null ? NOTHING : now.replica().position();
+        return now == null ? NOTHING : now.replica().progress();
     }
 
     /**

@@ -16,7 +16,7 @@ import org.agrona.MutableDirectBuffer;
  *       6    2  kind: {@link #RESULTS}, {@link #ROWS} or {@link #REFUSED}
  *       8    8  correlation id of the message that is answered
  *      16    4  count of result frames or rows; 0 otherwise
- *      20    4  code: the number of the {@link Refusal}; 0 otherwise
+ *      20    4  code: the number of the {@link MessageRefusal}; 0 otherwise
  *      24    8  {@link #RESULTS}, {@link #ROWS}: sequence of the last command of the message that is answered, minus the
  *               number of commands before it: the sequence of the first one, unless old records came between them;
  *               0 otherwise
@@ -99,7 +99,8 @@ public final class EgressMessage {
      * @param refusal       reason
      * @return bytes of the whole message
      */
-    public static int putRefused(final MutableDirectBuffer target, final int start, final long correlationId, final Refusal refusal) {
+    public static int putRefused(final MutableDirectBuffer target, final int start, final long correlationId,
+        final MessageRefusal refusal) {
         putHeader(target, start, REFUSED, correlationId, 0, refusal.number(), 0);
         return HEADER_BYTES;
     }
@@ -162,8 +163,8 @@ public final class EgressMessage {
     }
 
     /** Reason of a refusal; null = no refusal, or a reason that this version does not know. */
-    public Refusal refusal() {
-        return Refusal.ofNumber(buffer.getInt(offset + CODE_OFFSET, ORDER));
+    public MessageRefusal refusal() {
+        return MessageRefusal.ofNumber(buffer.getInt(offset + CODE_OFFSET, ORDER));
     }
 
     /** Sequence of the first command in the answered message: from 1; 0 = none. */

@@ -92,19 +92,19 @@ public final class IngressMessage {
     /**
      * Checks whether this version can read the message. Does not check the frames.
      *
-     * @return null = valid; otherwise {@link Refusal#MALFORMED} or {@link Refusal#UNKNOWN_VERSION}
+     * @return null = valid; otherwise {@link MessageRefusal#MALFORMED} or {@link MessageRefusal#UNKNOWN_VERSION}
      */
-    public Refusal refusal() {
+    public MessageRefusal refusal() {
         if (length < HEADER_BYTES || buffer.getInt(offset, ORDER) != MAGIC) {
-            return Refusal.MALFORMED;
+            return MessageRefusal.MALFORMED;
         }
         if (unsignedShort(VERSION_OFFSET) != VERSION) {
-            return Refusal.UNKNOWN_VERSION;
+            return MessageRefusal.UNKNOWN_VERSION;
         }
         final int count = count();
         final boolean fits = count > 0 && count <= MAX_COMMANDS && length == bytes(count);
         final boolean isKnown = unsignedShort(KIND_OFFSET) == COMMANDS && buffer.getInt(offset + RESERVED_OFFSET, ORDER) == 0;
-        return fits && isKnown ? null : Refusal.MALFORMED;
+        return fits && isKnown ? null : MessageRefusal.MALFORMED;
     }
 
     /** Id that the answers to this message carry; 0 = the message is too short. Also available for refused messages. */

@@ -59,7 +59,7 @@ final class MemberMain {
         try (ClusterMember member = ClusterMember.launch(context(arguments))) {
             reader = new MemberReader(member, out);
             while (!isToEnd && !isTerminated) {
-                final LedgerProgress.Reading reading = member.service().position();
+                final LedgerProgress.Reading reading = member.service().progress();
                 out.println(STATE + " " + (member.service().role() == Cluster.Role.LEADER) + " " + reading.sequence() + " "
                     + reading.digest());
                 LockSupport.parkNanos(TELLING_NS);

@@ -39,7 +39,7 @@ final class MemberReader {
     private void run() {
         while (true) {
             final String[] words = asked.get();
-            if (words != null && member.service().position().sequence() >= Long.parseLong(words[3])
+            if (words != null && member.service().progress().sequence() >= Long.parseLong(words[3])
                 && asked.compareAndSet(words, null)) {
                 read(words[1], Long.parseLong(words[2]));
             }

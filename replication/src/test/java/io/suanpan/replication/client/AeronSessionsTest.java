@@ -112,7 +112,7 @@ class AeronSessionsTest {
         final Answer rows = submit(page);
         await(rows);
         assertEquals(CommandBatch.MAX_COMMANDS, rows.results().get(0).page().transfers().size());
-        assertEquals(members.get(0).service().position().sequence(), client.status().lastSequence());
+        assertEquals(members.get(0).service().progress().sequence(), client.status().lastSequence());
         assertEquals(ClientState.CONNECTED, client.status().state());
     }
 
@@ -160,7 +160,7 @@ class AeronSessionsTest {
             final Answer unknown = new Answer();
             stranger.submit(transfers(1, 1), unknown);
             Await.until("an answer", () -> unknown.calls() > 0);
-            assertFalse(assertInstanceOf(UnansweredException.class, unknown.unknown()).wasSent());
+            assertFalse(assertInstanceOf(DeadlineException.class, unknown.unknown()).wasSent());
             assertTrue(stranger.status().lastFailure().getMessage().contains("authentication"), () -> "" + stranger.status().lastFailure());
         }
     }

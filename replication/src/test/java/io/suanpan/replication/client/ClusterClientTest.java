@@ -21,7 +21,7 @@ import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.replication.client.ClusterSession.Offer;
 import io.suanpan.replication.service.Principal;
-import io.suanpan.replication.wire.Refusal;
+import io.suanpan.replication.wire.MessageRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -207,11 +207,11 @@ class ClusterClientTest {
         assertEquals(ClientState.AWAITING_LEADER, client.status().state());
         nowNs += DEADLINE_NS / 2;
         work();
-        assertTrue(assertInstanceOf(UnansweredException.class, sent.unknown()).wasSent());
+        assertTrue(assertInstanceOf(DeadlineException.class, sent.unknown()).wasSent());
         assertEquals(0, waiting.calls());
         nowNs += DEADLINE_NS / 2;
         work();
-        assertFalse(assertInstanceOf(UnansweredException.class, waiting.unknown()).wasSent(), "certainly not applied");
+        assertFalse(assertInstanceOf(DeadlineException.class, waiting.unknown()).wasSent(), "certainly not applied");
         assertEquals(2, client.status().unknown());
     }
 
@@ -234,7 +234,7 @@ class ClusterClientTest {
         work();
         assertEquals(1, next.calls());
         final Answer last = submit(transfers(12, 1));
-        cluster.session().answer(FakeCluster.refusal(77, Refusal.MALFORMED)); // never asked
+        cluster.session().answer(FakeCluster.refusal(77, MessageRefusal.MALFORMED)); // never asked
         cluster.session().answer(new byte[3]);
         work();
         assertEquals(0, last.calls());
@@ -292,7 +292,7 @@ class ClusterClientTest {
         assertEquals(List.of(OK), paid.codes());
         assertEquals(List.of(OK), paidAfter.codes());
         final RefusedException cause = assertInstanceOf(RefusedException.class, refused.unknown());
-        assertEquals(Refusal.NOT_AUTHORISED, cause.refusal());
+        assertEquals(MessageRefusal.NOT_AUTHORISED, cause.refusal());
         assertFalse(cause.wasResent());
     }
 
@@ -306,7 +306,7 @@ class ClusterClientTest {
         work();
         cluster.applyAndAnswer(2);
         work();
-        assertInstanceOf(UnansweredException.class, cut.unknown());
+        assertInstanceOf(DeadlineException.class, cut.unknown());
         final Answer again = submit(dayCut(100));
         work();
         cluster.applyAndAnswer(3);
@@ -328,7 +328,7 @@ class ClusterClientTest {
         work();
         cluster.applyAndAnswer(2);
         work();
-        assertInstanceOf(UnansweredException.class, answer.unknown());
+        assertInstanceOf(DeadlineException.class, answer.unknown());
     }
 
     @Test
@@ -412,8 +412,8 @@ class ClusterClientTest {
         cluster.offer = Offer.BACK_PRESSURED;
         final Answer waiting = submit(transfers(11, 1));
         client.close();
-        assertTrue(assertInstanceOf(UnansweredException.class, sent.unknown()).wasSent());
-        assertFalse(assertInstanceOf(UnansweredException.class, waiting.unknown()).wasSent());
+        assertTrue(assertInstanceOf(DeadlineException.class, sent.unknown()).wasSent());
+        assertFalse(assertInstanceOf(DeadlineException.class, waiting.unknown()).wasSent());
         assertEquals(Submission.STOPPED, client.submit(transfers(12, 1), new Answer()));
         assertTrue(cluster.session().isClosed);
         assertEquals(ClientState.CLOSED, client.status().state());

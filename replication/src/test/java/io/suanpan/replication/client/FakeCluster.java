@@ -3,12 +3,12 @@ package io.suanpan.replication.client;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerProgress;
-import io.suanpan.replication.service.Caller;
 import io.suanpan.replication.service.CommandApplier;
+import io.suanpan.replication.service.MessageSender;
 import io.suanpan.replication.service.Principal;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
-import io.suanpan.replication.wire.Refusal;
+import io.suanpan.replication.wire.MessageRefusal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Logic of one member, with sessions that do only what a test says. One thread at a time. */
-final class FakeCluster implements ClusterSession.Opener, Caller {
+final class FakeCluster implements ClusterSession.Opener, MessageSender {
     final List<byte[]> sent = new ArrayList<>();
     final List<FakeSession> sessions = new ArrayList<>();
     final List<byte[]> answers = new ArrayList<>();
@@ -73,7 +73,7 @@ final class FakeCluster implements ClusterSession.Opener, Caller {
         apply(index).forEach(session()::answer);
     }
 
-    static byte[] refusal(final long correlationId, final Refusal refusal) {
+    static byte[] refusal(final long correlationId, final MessageRefusal refusal) {
         final byte[] bytes = new byte[EgressMessage.HEADER_BYTES];
         EgressMessage.putRefused(new UnsafeBuffer(bytes), 0, correlationId, refusal);
         return bytes;

@@ -235,12 +235,12 @@ final class ClusterRig implements AutoCloseable {
                 throw new AssertionError(faults.toString());
             }
             final List<LedgerProgress.Reading> readings = Arrays.stream(members).filter(Objects::nonNull)
-                .map(member -> member.service().position()).toList();
+                .map(member -> member.service().progress()).toList();
             same[0] = readings.get(0);
             return same[0].sequence() >= sequence && readings.stream().allMatch(reading -> reading.sequence() == same[0].sequence());
         });
         for (final ClusterMember member : members) {
-            final LedgerProgress.Reading reading = member == null ? same[0] : member.service().position();
+            final LedgerProgress.Reading reading = member == null ? same[0] : member.service().progress();
             if (reading.sequence() == same[0].sequence() && reading.digest() != same[0].digest()) {
                 throw new AssertionError(reading + " differs from " + same[0]);
             }
@@ -288,7 +288,7 @@ final class ClusterRig implements AutoCloseable {
     /** Whether all members have compared their digests at a sequence or later. */
     boolean hasCheckpointSince(final long sequence) {
         for (final ClusterMember member : members) {
-            if (member != null && member.service().position().checkpoint() < sequence) {
+            if (member != null && member.service().progress().checkpoint() < sequence) {
                 return false;
             }
         }

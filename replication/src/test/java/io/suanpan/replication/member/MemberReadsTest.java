@@ -70,7 +70,7 @@ class MemberReadsTest {
     /** Reads from one member, once it has applied a sequence. */
     private Result read(final ClusterMember member, final long minSequence, final Command command) throws Exception {
         final long invoked = clock++;
-        ClusterRig.await("sequence " + minSequence, () -> member.service().position().sequence() >= minSequence);
+        ClusterRig.await("sequence " + minSequence, () -> member.service().progress().sequence() >= minSequence);
         final CommandBatch batch = new CommandBatch(1);
         command.encode(batch);
         final CompletableFuture<Result> answer = new CompletableFuture<>();

@@ -8,12 +8,13 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.security.AuthenticationException;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
+import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.wire.EgressMessage;
-import io.suanpan.replication.wire.Refusal;
+import io.suanpan.replication.wire.MessageRefusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,11 +40,11 @@ class SecurityTest {
             try (PlainClient till = new PlainClient(rig.addresses(), tillKey)) {
                 assertEquals(EgressMessage.RESULTS, till.askOne(opening).kind());
                 final EgressMessage refused = till.askOne(Command.of(Operation.DAY_CUT).bookDate(5).build());
-                assertEquals(Refusal.NOT_AUTHORISED, refused.refusal());
+                assertEquals(MessageRefusal.NOT_AUTHORISED, refused.refusal());
             }
             try (PlainClient auditor = new PlainClient(rig.addresses(), auditorKey)) {
                 assertEquals(EgressMessage.RESULTS, auditor.askOne(reading).kind());
-                assertEquals(Refusal.NOT_AUTHORISED, auditor.askOne(opening).refusal());
+                assertEquals(MessageRefusal.NOT_AUTHORISED, auditor.askOne(opening).refusal());
             }
             assertEquals(0, rig.member(0).refused());
             for (final String wrong : List.of("", "0".repeat(64), limited)) {
@@ -67,7 +68,7 @@ class SecurityTest {
                     return session.isClosed();
                 });
             }
-            assertEquals(1, keys.refused(io.suanpan.access.Refusal.KEY_UNKNOWN));
+            assertEquals(1, keys.refused(Refusal.KEY_UNKNOWN));
         }
     }
 }

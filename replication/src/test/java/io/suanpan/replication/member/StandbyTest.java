@@ -87,9 +87,9 @@ class StandbyTest {
         ClusterRig.await("the standby at " + members, () -> {
             assertEquals(List.of(), faults);
             assertFalse(standby.isEnded());
-            return standby.position().sequence() >= members.sequence() && standby.journaled() >= members.sequence();
+            return standby.progress().sequence() >= members.sequence() && standby.journaled() >= members.sequence();
         });
-        assertEquals(members.digest(), standby.position().digest());
+        assertEquals(members.digest(), standby.progress().digest());
     }
 
     private List<String> journal(final String name, final long from) {

@@ -36,7 +36,7 @@ class ApplierAllocationTest {
     private long now = 1_700_000_000_000_000_000L;
 
     /** Counts answers by kind. */
-    private static final class Counting implements Caller {
+    private static final class Counting implements MessageSender {
         private final long[] kinds = new long[EgressMessage.REFUSED + 1];
         private long principal;
         private boolean allocates;

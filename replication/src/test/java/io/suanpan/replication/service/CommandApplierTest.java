@@ -22,7 +22,7 @@ import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
-import io.suanpan.replication.wire.Refusal;
+import io.suanpan.replication.wire.MessageRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -71,7 +71,7 @@ class CommandApplierTest {
     }
 
     /** Caller that checks the member's status as soon as it has its answer. */
-    private final class Looking implements Caller {
+    private final class Looking implements MessageSender {
         private LedgerProgress.Reading seen;
 
         @Override
@@ -183,7 +183,7 @@ class CommandApplierTest {
         final long digest = applier.ledger().digest();
         send(message, 1_000);
         assertEquals(EgressMessage.REFUSED, answer.kind());
-        assertEquals(Refusal.MALFORMED, answer.refusal());
+        assertEquals(MessageRefusal.MALFORMED, answer.refusal());
         assertEquals(7, answer.correlationId());
         assertEquals(0, applier.ledger().sequence());
         assertEquals(digest, applier.ledger().digest());
@@ -197,7 +197,7 @@ class CommandApplierTest {
         "31, 0, MALFORMED",
         "32, 7, MALFORMED",
         "159, 7, MALFORMED"})
-    void shouldRefuseStumps(final int length, final long correlationId, final Refusal refusal) {
+    void shouldRefuseStumps(final int length, final long correlationId, final MessageRefusal refusal) {
         applier.onMessage(Messages.of(7, open(1)), 0, length, 1, 1, hearing);
         answer = hearing.takeOne();
         assertEquals(refusal, answer.refusal());
@@ -221,12 +221,12 @@ class CommandApplierTest {
     void shouldRefuseWholeMessagesWithAForbiddenCommand() {
         final Command cut = Command.of(Operation.DAY_CUT).bookDate(5).build();
         send(Messages.of(7, List.of(List.of(open(1)), List.of(cut))), 1, new Hearing(Principal.of(1, Role.TRANSACT)));
-        assertEquals(Refusal.NOT_AUTHORISED, answer.refusal());
+        assertEquals(MessageRefusal.NOT_AUTHORISED, answer.refusal());
         assertEquals(0, applier.ledger().sequence());
         send(Messages.of(8, cut), 2, new Hearing(Principal.of(1, Role.OPERATE)));
         assertEquals(EgressMessage.RESULTS, answer.kind());
         send(Messages.checkpoint(9, 0, 0), 2, new Hearing(Principal.ANYONE));
-        assertEquals(Refusal.NOT_AUTHORISED, answer.refusal());
+        assertEquals(MessageRefusal.NOT_AUTHORISED, answer.refusal());
     }
 
     @Test
@@ -334,7 +334,7 @@ class CommandApplierTest {
             () -> applier.onMessage(damaged, 0, damaged.capacity(), 1, 4_096, new Hearing(Principal.NODE))).getMessage()
             .contains("log position 4096"));
         send(damaged, 1, new Hearing(Principal.ANYONE));
-        assertEquals(Refusal.MALFORMED, answer.refusal());
+        assertEquals(MessageRefusal.MALFORMED, answer.refusal());
     }
 
     /** It refuses a message that others apply, and counts one command fewer from there on. */

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Caller that keeps its answers. */
-final class Hearing implements Caller {
+final class Hearing implements MessageSender {
     private final long principal;
     private final List<UnsafeBuffer> answers = new ArrayList<>();
 

@@ -4,8 +4,8 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.ring.LedgerProgress;
-import io.suanpan.replication.service.Caller;
 import io.suanpan.replication.service.CommandApplier;
+import io.suanpan.replication.service.MessageSender;
 import io.suanpan.replication.service.Principal;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -41,7 +41,7 @@ final class SimMember {
     void apply(final LogEntry entry, final Consumer<byte[]> answers) {
         applied++;
         final byte[] message = entry.message();
-        applier.onMessage(new UnsafeBuffer(message), 0, message.length, entry.timeNs(), applied, new Caller() {
+        applier.onMessage(new UnsafeBuffer(message), 0, message.length, entry.timeNs(), applied, new MessageSender() {
             @Override
             public long principal() {
                 return Principal.ANYONE;

@@ -58,7 +58,7 @@ class MessageTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldReadRefusalsAsWritten(final Refusal refusal) {
+    void shouldReadRefusalsAsWritten(final MessageRefusal refusal) {
         egress.wrap(buffer, START, EgressMessage.putRefused(buffer, START, 7, refusal));
         assertTrue(egress.isWellFormed());
         assertEquals(EgressMessage.REFUSED, egress.kind());
@@ -78,7 +78,7 @@ class MessageTest {
         final byte[] wantedAnswer = {
             'S', 'P', 'C', '1', 1, 0, 3, 0, 7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
             0, 0, 0, 0, 0, 0, 0, 0};
-        final byte[] answer = new byte[EgressMessage.putRefused(buffer, 0, 7, Refusal.NOT_AUTHORISED)];
+        final byte[] answer = new byte[EgressMessage.putRefused(buffer, 0, 7, MessageRefusal.NOT_AUTHORISED)];
         buffer.getBytes(0, answer);
         assertArrayEquals(wantedAnswer, answer);
     }
@@ -108,7 +108,7 @@ class MessageTest {
         "8, 8, 0, ",
         "24, 8, 0, ",
     })
-    void shouldRefuseWhatIsNoIngressMessage(final int at, final byte value, final int longer, final Refusal expected) {
+    void shouldRefuseWhatIsNoIngressMessage(final int at, final byte value, final int longer, final MessageRefusal expected) {
         final int bytes = IngressMessage.putCommandsHeader(buffer, START, 7, 2);
         buffer.putByte(START + at, value);
         assertEquals(expected, ingress.wrap(buffer, START, bytes + longer).refusal());
@@ -148,7 +148,7 @@ class MessageTest {
 
     @Test
     void shouldNotTakeAnUnknownRefusalForAnAnswer() {
-        final int bytes = EgressMessage.putRefused(buffer, START, 7, Refusal.NOT_AUTHORISED);
+        final int bytes = EgressMessage.putRefused(buffer, START, 7, MessageRefusal.NOT_AUTHORISED);
         buffer.putInt(START + 20, 0);
         assertFalse(egress.wrap(buffer, START, bytes).isWellFormed());
         buffer.putInt(START + 20, 1_000);

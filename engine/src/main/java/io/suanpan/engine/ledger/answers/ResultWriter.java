@@ -8,7 +8,7 @@ import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.RecordTable;
-import io.suanpan.engine.ledger.rules.Outcome;
+import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.sbe.AccountResultEncoder;
 import io.suanpan.engine.sbe.DeclineResultEncoder;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
@@ -27,21 +27,21 @@ public final class ResultWriter {
     private static final short TOMBSTONE = (short) Reversed.TOMBSTONE.number();
 
     private final Books books;
-    private final Outcome outcome;
+    private final Ruling ruling;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PostingResultEncoder posting = new PostingResultEncoder();
     private final DeclineResultEncoder decline = new DeclineResultEncoder();
     private final AccountResultEncoder account = new AccountResultEncoder();
     private final TransferResultEncoder transfer = new TransferResultEncoder();
 
-    public ResultWriter(final Books books, final Outcome outcome) {
+    public ResultWriter(final Books books, final Ruling ruling) {
         this.books = books;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /** A transfer-like command that was done. */
     public void done(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
-        if (outcome.reversed == TOMBSTONE) {
+        if (ruling.reversed == TOMBSTONE) {
             plain(commands, command, results, result, ResultCode.OK);
             posting.reversed(TOMBSTONE);
         } else {
@@ -54,12 +54,12 @@ public final class ResultWriter {
         results.putLong(result + REVERSED, 0);
         results.putInt(result + GAP, 0);
         final long[] rows = books.accounts.rows;
-        final int debit = outcome.debitRow;
-        final int credit = outcome.creditRow;
+        final int debit = ruling.debitRow;
+        final int credit = ruling.creditRow;
         start(commands, command, results, result, ResultCode.OK, ResultFrame.BALANCES)
             .sequence(CommandFrame.sequence(commands, command))
             .timestamp(CommandFrame.timestamp(commands, command))
-            .amount(outcome.amount)
+            .amount(ruling.amount)
             .debitAccountId(rows[debit + AccountTable.ID])
             .debitVersion(rows[debit + AccountTable.VERSION])
             .debitDebitsPending(rows[debit + AccountTable.DEBITS_PENDING])
@@ -72,7 +72,7 @@ public final class ResultWriter {
             .creditDebitsPosted(rows[credit + AccountTable.DEBITS_POSTED])
             .creditCreditsPending(rows[credit + AccountTable.CREDITS_PENDING])
             .creditCreditsPosted(rows[credit + AccountTable.CREDITS_POSTED])
-            .reversed((short) outcome.reversed)
+            .reversed((short) ruling.reversed)
             .debitAvailable(books.accounts.available(debit))
             .creditAvailable(books.accounts.available(credit));
     }
@@ -80,9 +80,9 @@ public final class ResultWriter {
     /** Adds to the decline that was written last why its id is burnt (0 = it is not), and the figures of a declined amount. */
     public void why(final UnsafeBuffer results, final int result, final int reason) {
         posting.reason(reason);
-        if (outcome.isByAmount()) {
+        if (ruling.isByAmount()) {
             decline.wrapAndApplyHeader(results, result, header)
-                .amount(outcome.amount).available(outcome.available).ruleLimit(outcome.limit);
+                .amount(ruling.amount).available(ruling.available).ruleLimit(ruling.limit);
         }
     }
 
@@ -167,10 +167,10 @@ public final class ResultWriter {
             transfer.resultCode(ResultCode.ALREADY_REVERSED.number());
             return;
         }
-        outcome.load(records, record);
-        transfer.resultCode(ResultCode.DECLINED.number()).reason(records.reason(at)).available(outcome.available);
-        if (outcome.isByAmount()) {
-            transfer.amount(outcome.amount).ruleLimit(outcome.limit);
+        ruling.load(records, record);
+        transfer.resultCode(ResultCode.DECLINED.number()).reason(records.reason(at)).available(ruling.available);
+        if (ruling.isByAmount()) {
+            transfer.amount(ruling.amount).ruleLimit(ruling.limit);
         }
         if (records.kind(at) <= HOLD) {
             transfer.debitAccountId(words[at + RecordTable.ASKED_DEBIT]).creditAccountId(words[at + RecordTable.ASKED_CREDIT])

@@ -96,7 +96,7 @@ public final class ExpiryQueue {
         }
         if (previous == NONE) {
             headOfQueue[queue] = slot;
-            settle(queue);
+            reorder(queue);
         } else {
             neighbour(previous, NEXT, slot);
         }
@@ -119,7 +119,7 @@ public final class ExpiryQueue {
             neighbour(previous, NEXT, next);
         } else if (next != NONE) {
             headOfQueue[queue] = next;
-            settle(queue);
+            reorder(queue);
         } else {
             queueOfTimeout.remove(timeout);
             drop(queue);
@@ -154,7 +154,7 @@ public final class ExpiryQueue {
             slot = (int) holds.words[holds.at(slot) + NEXT];
         }
         tailOfQueue[queue] = last;
-        settle(queue);
+        reorder(queue);
     }
 
     private void neighbour(final int slot, final int link, final int value) {
@@ -173,12 +173,12 @@ public final class ExpiryQueue {
         if (last != queue) {
             heap[place] = last;
             placeOfQueue[last] = place;
-            settle(last);
+            reorder(last);
         }
         refreshNext();
     }
 
-    private void settle(final int queue) {
+    private void reorder(final int queue) {
         int place = placeOfQueue[queue];
         while (place > 0 && isBefore(queue, heap[(place - 1) >>> 1])) {
             final int parent = (place - 1) >>> 1;

@@ -52,7 +52,7 @@ public final class Retention {
         past.enlarge(near);
     }
 
-    /** What the ledger has forgotten: newest own time of all such ids; 0 = nothing. Part of the digest. */
+    /** Newest time in the ids that the ledger has forgotten; 0 = none. Part of the digest. */
     long forgottenUpTo() {
         return remembersAll ? 0 : Math.max(0, horizon);
     }

@@ -20,13 +20,13 @@ public final class BareRecords {
     private final Books books;
     private final Idempotency idempotency;
     private final RecordWriter writer;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
-    public BareRecords(final Books books, final Idempotency idempotency, final RecordWriter writer, final Outcome outcome) {
+    public BareRecords(final Books books, final Idempotency idempotency, final RecordWriter writer, final Ruling ruling) {
         this.books = books;
         this.idempotency = idempotency;
         this.writer = writer;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /**
@@ -49,7 +49,7 @@ public final class BareRecords {
             words[at + RecordTable.ASKED_DEBIT] = CommandFrame.debitAccountId(buffer, offset);
             words[at + RecordTable.ASKED_CREDIT] = CommandFrame.creditAccountId(buffer, offset);
         }
-        outcome.store(books.records, record);
+        ruling.store(books.records, record);
         books.recordFilled(record, books.records.hash(at));
     }
 

@@ -25,18 +25,18 @@ public final class CaptureRules {
     private final PostingChecks checks;
     private final VelocityRules velocityRules;
     private final RecordWriter recordWriter;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
     public CaptureRules(
         final Books books, final PostingChecks checks, final VelocityRules velocityRules,
-        final RecordWriter recordWriter, final Outcome outcome) {
+        final RecordWriter recordWriter, final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.holds = books.holds;
         this.checks = checks;
         this.velocityRules = velocityRules;
         this.recordWriter = recordWriter;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     public ResultCode apply(final UnsafeBuffer buffer, final int offset, final int at) {
@@ -44,7 +44,7 @@ public final class CaptureRules {
         if (!records.isLiveHold(at)) {
             final long ceiling = ceiling(records.words[at + RecordTable.HELD], records.overcaptureBps(at));
             return named > ceiling
-                ? outcome.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, named, ceiling, ceiling) : records.ended(at);
+                ? ruling.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, named, ceiling, ceiling) : records.ended(at);
         }
         final int slot = (int) records.words[at + RecordTable.HOLD_SLOT];
         final long held = holds.remaining(slot);
@@ -54,7 +54,7 @@ public final class CaptureRules {
             final long ceiling = ceiling(holds.total(slot), records.overcaptureBps(at));
             final long left = ceiling - holds.captured(slot);
             if (amount > left) {
-                return outcome.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, amount, left, ceiling);
+                return ruling.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, amount, left, ceiling);
             }
         }
         final int debit = records.debitRow(at);
@@ -62,11 +62,11 @@ public final class CaptureRules {
         ResultCode code = checks.judgeClosed(debit, credit);
         if (code == ResultCode.OK && excess != 0) {
             code = checks.judgeGrowth(debit, credit, excess);
-            outcome.addHeld(held);
+            ruling.addHeld(held);
         }
         if (code == ResultCode.OK) {
             capture(buffer, offset, at, slot, debit, credit, amount, excess);
-            outcome.posted(amount, debit, credit);
+            ruling.posted(amount, debit, credit);
         }
         return code;
     }

@@ -29,12 +29,12 @@ public final class HoldRules {
     private final IncrementRules incrementRules;
     private final Releases releases;
     private final RecordWriter recordWriter;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
     public HoldRules(
         final Books books, final Idempotency idempotency, final CaptureRules captureRules,
         final IncrementRules incrementRules, final Releases releases, final RecordWriter recordWriter,
-        final Outcome outcome) {
+        final Ruling ruling) {
         this.books = books;
         this.accounts = books.accounts;
         this.records = books.records;
@@ -43,7 +43,7 @@ public final class HoldRules {
         this.incrementRules = incrementRules;
         this.releases = releases;
         this.recordWriter = recordWriter;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /** Judges a command with a new id, and applies it if no rule forbids it. */
@@ -101,7 +101,7 @@ public final class HoldRules {
         final long named = CommandFrame.amount(buffer, offset);
         final long amount = named == ALL ? held : named;
         if (amount != held) {
-            return outcome.declined(
+            return ruling.declined(
                 amount > held ? ResultCode.EXCEEDS_HOLD_AMOUNT : ResultCode.HOLD_HAS_DIFFERENT_AMOUNT, amount, held, 0);
         }
         if (!live) {
@@ -112,7 +112,7 @@ public final class HoldRules {
         final int record = recordWriter.writeOnHold(buffer, offset, at, amount, RecordTable.TOOK_ALL);
         releases.end(slot, HoldStatus.RELEASED);
         recordWriter.enter(buffer, offset, record);
-        outcome.posted(amount, debit, credit);
+        ruling.posted(amount, debit, credit);
         return ResultCode.OK;
     }
 }

@@ -25,11 +25,11 @@ public final class Idempotency {
     private static final int REVERSE = Operation.REVERSE.number();
 
     private final Books books;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
-    public Idempotency(final Books books, final Outcome outcome) {
+    public Idempotency(final Books books, final Ruling ruling) {
         this.books = books;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /** The record of an id at a time, or {@link IdIndex#NONE}. Changes nothing, because a chain looks ahead. */
@@ -73,7 +73,7 @@ public final class Idempotency {
         final RecordTable records = books.records;
         final int at = records.at(record);
         if (records.isBurnt(at)) {
-            outcome.load(records, record);
+            ruling.load(records, record);
             return ResultCode.ID_ALREADY_FAILED;
         }
         if (records.isBare(at)) {
@@ -217,7 +217,7 @@ public final class Idempotency {
 
     /** Notes both amounts, the first one as what would be accepted. */
     private ResultCode differentAmount(final UnsafeBuffer buffer, final int offset, final int at) {
-        return outcome.declined(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, CommandFrame.amount(buffer, offset),
+        return ruling.declined(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, CommandFrame.amount(buffer, offset),
             books.records.words[at + RecordTable.AMOUNT], 0);
     }
 

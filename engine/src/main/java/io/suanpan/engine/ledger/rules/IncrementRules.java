@@ -16,17 +16,17 @@ public final class IncrementRules {
     private final PostingChecks checks;
     private final VelocityRules velocityRules;
     private final RecordWriter recordWriter;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
     public IncrementRules(
         final Books books, final PostingChecks checks, final VelocityRules velocityRules,
-        final RecordWriter recordWriter, final Outcome outcome) {
+        final RecordWriter recordWriter, final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.checks = checks;
         this.velocityRules = velocityRules;
         this.recordWriter = recordWriter;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     public ResultCode apply(final UnsafeBuffer buffer, final int offset, final int at) {
@@ -48,7 +48,7 @@ public final class IncrementRules {
             velocityRules.count(debit, amount, 0);
             books.holdBooks.raise(slot, amount);
             recordWriter.enter(buffer, offset, record);
-            outcome.posted(amount, debit, credit);
+            ruling.posted(amount, debit, credit);
         }
         return code;
     }

@@ -16,12 +16,12 @@ import io.suanpan.engine.ledger.books.AccountTable;
 public final class PostingChecks {
     private final AccountTable accounts;
     private final VelocityRules velocityRules;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
-    public PostingChecks(final AccountTable accounts, final VelocityRules velocityRules, final Outcome outcome) {
+    public PostingChecks(final AccountTable accounts, final VelocityRules velocityRules, final Ruling ruling) {
         this.accounts = accounts;
         this.velocityRules = velocityRules;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     public ResultCode judgeClosed(final int debit, final int credit) {
@@ -67,10 +67,10 @@ public final class PostingChecks {
     /** Checks the guards, after the overflows: a guarded account then has an available amount. */
     public ResultCode judgeGuards(final int debit, final int credit, final long amount) {
         if (accounts.has(debit, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) && amount > accounts.available(debit)) {
-            return outcome.declined(ResultCode.EXCEEDS_CREDITS, amount, accounts.available(debit), accounts.creditLimit(debit));
+            return ruling.declined(ResultCode.EXCEEDS_CREDITS, amount, accounts.available(debit), accounts.creditLimit(debit));
         }
         return accounts.has(credit, AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS) && amount > accounts.available(credit)
-            ? outcome.declined(ResultCode.EXCEEDS_DEBITS, amount, accounts.available(credit), accounts.creditLimit(credit))
+            ? ruling.declined(ResultCode.EXCEEDS_DEBITS, amount, accounts.available(credit), accounts.creditLimit(credit))
             : ResultCode.OK;
     }
 

@@ -19,17 +19,17 @@ public final class RefundRules {
     private final Idempotency idempotency;
     private final PostingChecks checks;
     private final RecordWriter recordWriter;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
     public RefundRules(
         final Books books, final Idempotency idempotency, final PostingChecks checks, final RecordWriter recordWriter,
-        final Outcome outcome) {
+        final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
         this.checks = checks;
         this.recordWriter = recordWriter;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /** Judges a command with a new id, and applies it if no rule forbids it. */
@@ -51,7 +51,7 @@ public final class RefundRules {
         final long named = CommandFrame.amount(buffer, offset);
         final long amount = named == ALL ? left : named;
         if (amount > left) {
-            return outcome.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, amount, left, records.words[at + RecordTable.AMOUNT]);
+            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, amount, left, records.words[at + RecordTable.AMOUNT]);
         }
         return giveBack(buffer, offset, original, amount, 0, amount == left ? RecordTable.TOOK_ALL : 0);
     }
@@ -91,7 +91,7 @@ public final class RefundRules {
                 RecordTable.pair(records.creditOrdinal(at), records.debitOrdinal(at)), amount, records.ledger(at),
                 records.code(at), reversed, marks);
             recordWriter.enter(buffer, offset, record);
-            outcome.posted(amount, debit, credit);
+            ruling.posted(amount, debit, credit);
         }
         return code;
     }

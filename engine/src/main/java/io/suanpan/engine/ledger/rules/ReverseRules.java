@@ -24,11 +24,11 @@ public final class ReverseRules {
     private final Releases releases;
     private final BareRecords bareRecords;
     private final RecordWriter recordWriter;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
     public ReverseRules(
         final Books books, final Idempotency idempotency, final RefundRules refundRules, final Releases releases,
-        final BareRecords bareRecords, final RecordWriter recordWriter, final Outcome outcome) {
+        final BareRecords bareRecords, final RecordWriter recordWriter, final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
@@ -36,7 +36,7 @@ public final class ReverseRules {
         this.releases = releases;
         this.bareRecords = bareRecords;
         this.recordWriter = recordWriter;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /** Judges a command with a new id, and applies it if no rule forbids it. */
@@ -71,7 +71,7 @@ public final class ReverseRules {
         if (!burnt) {
             bareRecords.entomb(buffer, offset);
         }
-        outcome.reversed(Reversed.TOMBSTONE);
+        ruling.reversed(Reversed.TOMBSTONE);
         return ResultCode.OK;
     }
 
@@ -84,8 +84,8 @@ public final class ReverseRules {
             records.ledger(at), records.code(at), Reversed.HOLD.number(), 0);
         releases.end(slot, HoldStatus.RELEASED);
         recordWriter.enter(buffer, offset, record);
-        outcome.posted(held, debit, credit);
-        outcome.reversed(Reversed.HOLD);
+        ruling.posted(held, debit, credit);
+        ruling.reversed(Reversed.HOLD);
         return ResultCode.OK;
     }
 
@@ -93,7 +93,7 @@ public final class ReverseRules {
         final ResultCode code = refundRules.giveBack(buffer, offset, original,
             refundRules.refundable(records.at(original)), Reversed.POSTING.number(), 0);
         if (code == ResultCode.OK) {
-            outcome.reversed(Reversed.POSTING);
+            ruling.reversed(Reversed.POSTING);
         }
         return code;
     }

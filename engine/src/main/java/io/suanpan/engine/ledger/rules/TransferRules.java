@@ -31,11 +31,11 @@ public final class TransferRules {
     private final PostingChecks checks;
     private final VelocityRules velocityRules;
     private final RecordWriter recordWriter;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
     public TransferRules(
         final Books books, final Lookahead lookahead, final Idempotency idempotency, final PostingChecks checks,
-        final VelocityRules velocityRules, final RecordWriter recordWriter, final Outcome outcome) {
+        final VelocityRules velocityRules, final RecordWriter recordWriter, final Ruling ruling) {
         this.lookahead = lookahead;
         this.idempotency = idempotency;
         this.books = books;
@@ -43,7 +43,7 @@ public final class TransferRules {
         this.checks = checks;
         this.velocityRules = velocityRules;
         this.recordWriter = recordWriter;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /** Judges a command with a new id, and applies it if no rule forbids it. */
@@ -73,7 +73,7 @@ public final class TransferRules {
         } else {
             transfer(buffer, offset, debit, credit, amount);
         }
-        outcome.posted(amount, debit, credit);
+        ruling.posted(amount, debit, credit);
         return ResultCode.OK;
     }
 

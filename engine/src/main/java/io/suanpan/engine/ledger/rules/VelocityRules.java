@@ -17,13 +17,13 @@ public final class VelocityRules {
     private final Books books;
     private final AccountTable accounts;
     private final VelocityTable velocities;
-    private final Outcome outcome;
+    private final Ruling ruling;
 
-    public VelocityRules(final Books books, final Outcome outcome) {
+    public VelocityRules(final Books books, final Ruling ruling) {
         this.books = books;
         this.accounts = books.accounts;
         this.velocities = books.velocities;
-        this.outcome = outcome;
+        this.ruling = ruling;
     }
 
     /**
@@ -42,10 +42,10 @@ public final class VelocityRules {
         final long maxAmount = words[at + VelocityTable.MAX_AMOUNT];
         final long maxCount = words[at + VelocityTable.MAX_COUNT];
         if (maxAmount != 0 && Long.compareUnsigned(usedAmount + amount, maxAmount) > 0) {
-            return outcome.declined(ResultCode.EXCEEDS_VELOCITY_AMOUNT, amount, maxAmount - usedAmount, maxAmount);
+            return ruling.declined(ResultCode.EXCEEDS_VELOCITY_AMOUNT, amount, maxAmount - usedAmount, maxAmount);
         }
         return maxCount != 0 && count != 0 && usedCount + count > maxCount
-            ? outcome.declined(ResultCode.EXCEEDS_VELOCITY_COUNT, amount, 0, maxCount) : ResultCode.OK;
+            ? ruling.declined(ResultCode.EXCEEDS_VELOCITY_COUNT, amount, 0, maxCount) : ResultCode.OK;
     }
 
     /** Counts a debit that was judged. */

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Agent's thread only; allocates nothing but causes of unknown outcomes.
  */
-final class Answers {
+final class AnswerDelivery {
     /** Result of handling a message from the cluster. */
     enum Verdict {
         /** The message was handled. */
@@ -43,7 +43,7 @@ final class Answers {
     private final UnsafeBuffer frames = new UnsafeBuffer(0, 0);
     private final ResultBatch results;
 
-    Answers(final Intake intake, final InFlight inFlight, final ClusterClientStatus status, final RowCollector collector) {
+    AnswerDelivery(final Intake intake, final InFlight inFlight, final ClusterClientStatus status, final RowCollector collector) {
         this.intake = intake;
         this.inFlight = inFlight;
         this.status = status;
@@ -84,12 +84,12 @@ final class Answers {
                 return Verdict.GAP;
             }
             if (collector.isOverrun()) {
-                giveUp(new UnansweredException("unknown: the answer has more rows than this client has memory for", true, null));
+                giveUp(new DeadlineException("unknown: the answer has more rows than this client has memory for", true, null));
                 return Verdict.TAKEN;
             }
         }
         if (inFlight.is(correlationId, InFlight.CONTROL) && inFlight.is(correlationId, InFlight.RESENT) && isAmbiguous(count)) {
-            giveUp(new UnansweredException(
+            giveUp(new DeadlineException(
                 "unknown: the command was sent twice, and the second answer does not show the result of the first", true, null));
             return Verdict.TAKEN;
         }

@@ -6,7 +6,7 @@ import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.ledger.books.RecordTable;
 
 /** Message of the rules to the {@code ResultWriter}: changes of a command that was done, or figures of a declined amount. */
-public final class Outcome {
+public final class Ruling {
     // Words of a burnt id in the table of balances. If the amount was not the reason, all are 0.
     private static final int JUDGED_AMOUNT = 0;
     private static final int AVAILABLE = 1;

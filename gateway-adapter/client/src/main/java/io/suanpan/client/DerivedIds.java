@@ -7,11 +7,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /** Ids of payments. They have 128 bits; small numbers are ids too. */
-public final class Ids {
+public final class DerivedIds {
     private static final long GAMMA = 0x9E37_79B9_7F4A_7C15L;
     private static final long VERSION_8 = 0x8000L;
 
-    private Ids() {}
+    private DerivedIds() {}
 
     /**
      * Id that is a number.

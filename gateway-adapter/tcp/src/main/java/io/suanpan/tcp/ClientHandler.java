@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * on its event loop, except {@link #answer} and {@link #endIfDue}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // if a write fails, the connection ends, and that is all there is to do
-final class Connection extends ChannelInboundHandlerAdapter {
-    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+final class ClientHandler extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
     /** Time for a client to read why its connection ends. */
     private static final long LAST_WORDS_MS = 1_000;
     /** Most bytes that one read can add behind a request. */
@@ -34,7 +34,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private final Service service;
-    private final Admission admission;
+    private final TcpLimits admission;
     private final OpenRequests open;
     private final UnsafeBuffer frames = new UnsafeBuffer(0, 0);
     private final ReadyReplies ready = new ReadyReplies();
@@ -56,7 +56,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Since when the client has not taken an answer; 0 = it has taken all. */
     private volatile long owesReadingSinceNs;
 
-    Connection(final Service service) {
+    ClientHandler(final Service service) {
         this.service = service;
         this.admission = service.admission;
         this.open = new OpenRequests(this, service);

@@ -3,7 +3,7 @@ package io.suanpan.replication.service;
 import org.agrona.DirectBuffer;
 
 /** Sender of a log message: its permissions, and where to send the answer. */
-public interface Caller {
+public interface MessageSender {
     /** Key and permissions of the caller, see {@link Principal}. They are the same on every node. */
     long principal();
 

@@ -1,7 +1,7 @@
 package io.suanpan.replication.client;
 
 /** Thrown when no reliable answer came: the batch was either applied or not, unless the message says otherwise. */
-public final class UnansweredException extends RuntimeException {
+public final class DeadlineException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final boolean wasSent;
@@ -13,7 +13,7 @@ public final class UnansweredException extends RuntimeException {
      * @param wasSent whether the batch was ever sent
      * @param cause   reason why the last session ended; null = none
      */
-    public UnansweredException(final String why, final boolean wasSent, final Throwable cause) {
+    public DeadlineException(final String why, final boolean wasSent, final Throwable cause) {
         super(why + (wasSent ? "; send it again with the same ids" : "; it was never sent"), cause);
         this.wasSent = wasSent;
     }

@@ -4,7 +4,7 @@ package io.suanpan.replication.wire;
  * Reason why a whole message was refused. Nothing in it was numbered or applied. Numbers are part of the wire format
  * and never change.
  */
-public enum Refusal {
+public enum MessageRefusal {
     /** The message or one of its frames has a wrong form. */
     MALFORMED(1),
     /** This node does not know the version of the message. */
@@ -12,17 +12,17 @@ public enum Refusal {
     /** The session's role does not allow one of the operations. */
     NOT_AUTHORISED(3);
 
-    private static final Refusal[] BY_NUMBER = new Refusal[values().length + 1];
+    private static final MessageRefusal[] BY_NUMBER = new MessageRefusal[values().length + 1];
 
     static {
-        for (final Refusal refusal : values()) {
+        for (final MessageRefusal refusal : values()) {
             BY_NUMBER[refusal.number] = refusal;
         }
     }
 
     private final int number;
 
-    Refusal(final int number) {
+    MessageRefusal(final int number) {
         this.number = number;
     }
 
@@ -37,7 +37,7 @@ public enum Refusal {
      * @param number number from a message
      * @return null = unknown
      */
-    public static Refusal ofNumber(final int number) {
+    public static MessageRefusal ofNumber(final int number) {
         return number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
     }
 }

@@ -6,7 +6,7 @@ import io.suanpan.text.TextLine;
 import java.util.concurrent.locks.LockSupport;
 
 /** Answer to one line of a script. The egress thread completes it once; then the writer's thread reads it. */
-final class Answer implements ResultHandler {
+final class LineAnswer implements ResultHandler {
     private final TextLine line;
     private final long lineNumber;
     private final int count;
@@ -16,7 +16,7 @@ final class Answer implements ResultHandler {
     private Throwable unknown;
     private volatile boolean complete;
 
-    Answer(final TextLine line, final long lineNumber, final int count, final long mostRows, final Thread reader) {
+    LineAnswer(final TextLine line, final long lineNumber, final int count, final long mostRows, final Thread reader) {
         this.line = line;
         this.lineNumber = lineNumber;
         this.count = count;

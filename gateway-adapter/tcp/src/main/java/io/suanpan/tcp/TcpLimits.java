@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Limits on the work in progress of all connections. Thread-safe, never blocks. */
-final class Admission {
+final class TcpLimits {
     /** Size up to which a request may use the last quarter of the bytes. */
     private static final long SMALL = 4_096;
 
@@ -16,7 +16,7 @@ final class Admission {
     private final LongAdder refused = new LongAdder();
     private volatile boolean isTight;
 
-    Admission(final int maxCommands, final long maxBytes) {
+    TcpLimits(final int maxCommands, final long maxBytes) {
         this.maxCommands = maxCommands;
         this.maxBytes = maxBytes;
     }
