@@ -184,7 +184,7 @@ class ClusterUpkeepTest {
         stepDownUnderLoad();
     }
 
-    /** The tables of all members grow while a client pays. Then all are killed, and read it in their logs. */
+    /** The tables of all members grow while a client pays. Then all are killed, read it in their logs, and grow by their settings. */
     @Test
     @Tag(Campaign.LONG)
     void shouldEnlargeItsTablesUnderLoad() throws Exception {
@@ -210,7 +210,11 @@ class ClusterUpkeepTest {
         Await.until("all have the same books", () -> verb("status").exitCode() == 0);
         kill();
 
+        moreSettings += "ledger.holds = 7000\n";
         start();
+        for (final String node : addresses()) {
+            Await.until("member " + node + " has more holds", () -> "7000".equals(get(URI.create(node + "/v1/sizes")).get("holds")));
+        }
         final Map<String, String> account = FlatJson.of(exec("{\"op\":\"lookup_account\",\"id\":2}\n"));
         assertEquals(Integer.toString(nextId - 1 + payer.paid.get()), account.get("credits_posted"));
         awaitSizes();

@@ -12,7 +12,7 @@ import org.agrona.concurrent.IdleStrategy;
 /** Network settings of a member: its media driver and its streams. Concluded with {@link ClusterMemberContext}. */
 public final class NetworkContext extends Context<NetworkContext> {
     private static final int LEAST_TERM_BYTES = 16 << 20;
-    private static final int LEAST_MTU_BYTES = 1_408;
+    private static final int LEAST_MTU_BYTES = 1_024;
     private static final int MOST_MTU_BYTES = 65_504;
     /** The largest message is an eighth of a term. */
     private static final int TERM_PARTS = 8;
@@ -164,7 +164,7 @@ public final class NetworkContext extends Context<NetworkContext> {
             throw new IllegalArgumentException("term_bytes: must be a power of two of at least 16 MiB, is " + termBytes);
         }
         if (mtuBytes < LEAST_MTU_BYTES || mtuBytes > MOST_MTU_BYTES || mtuBytes % Integer.SIZE != 0) {
-            throw new IllegalArgumentException("mtu_bytes: must be 0, or a multiple of 32 from 1408 to 65504, is " + mtuBytes);
+            throw new IllegalArgumentException("mtu_bytes: must be 0, or a multiple of 32 from 1024 to 65504, is " + mtuBytes);
         }
         if (windowBytes < mtuBytes || windowBytes > termBytes / 2) {
             throw new IllegalArgumentException(
