@@ -13,7 +13,7 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Counts and latencies of the answers in one phase. The egress thread writes them without allocation. Any thread may
- * call {@link #answered}, {@link #accepted} and {@link #postings} at any time, and the other methods after all answers
+ * call {@link #answered} and {@link #counts} at any time, and the other methods after all answers
  * have arrived.
  */
 public final class Tally implements AnswerListener {
@@ -28,6 +28,8 @@ public final class Tally implements AnswerListener {
     private final AtomicLong accepted = new AtomicLong();
     private final long[] codes = new long[CODES];
     private final AtomicLong postings = new AtomicLong();
+    /** Equals {@link #answered}, except while an answer is counted. */
+    private volatile long arrived;
     private long amount;
     private long unexpected;
     private Throwable unknownCause;
@@ -45,6 +47,7 @@ public final class Tally implements AnswerListener {
     public void onAnswer(final Flight flight, final ResultBatch results) {
         final long now = System.nanoTime();
         final int count = results.count();
+        arrived = answered.getPlain() + count;
         final int ok = count(flight, results, count);
         time(flight, now, count);
         accepted.lazySet(accepted.getPlain() + ok);
@@ -105,6 +108,20 @@ public final class Tally implements AnswerListener {
     /** Commands that were answered so far. */
     public long answered() {
         return answered.get();
+    }
+
+    /** Answered commands, those of them that were ok, and those that touched two accounts. */
+    public record Counts(long answered, long accepted, long postings) {}
+
+    /** Counts of one moment between two answers. */
+    public Counts counts() {
+        while (true) {
+            final Counts counts = new Counts(answered.get(), accepted.get(), postings.get());
+            if (counts.answered == arrived) {
+                return counts;
+            }
+            Thread.yield();
+        }
     }
 
     /** Commands that were answered ok so far. */

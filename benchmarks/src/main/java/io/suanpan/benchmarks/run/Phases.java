@@ -125,17 +125,15 @@ final class Phases {
             latencies.endInterval();
         }
         final double seconds = watch.seconds();
-        final long answered = tally.answered();
-        final long accepted = tally.accepted();
-        final long postings = tally.postings();
+        final Tally.Counts counts = tally.counts();
         final Effort effort = meter.stop();
         target.onMeasuring(false);
         final long[] gc = {pauses.count(), pauses.totalMs(), pauses.maxMs()};
         load.stop();
         latencies.endInterval();
         audit.addLoad("measuring", load, tally);
-        return new MeasuredPeriod(seconds, answered, accepted, postings, latencies.total(), latencies.hlog(), effort, gc[0], gc[1], gc[2],
-            load.overloads(), load.backlog());
+        return new MeasuredPeriod(seconds, counts.answered(), counts.accepted(), counts.postings(), latencies.total(), latencies.hlog(),
+            effort, gc[0], gc[1], gc[2], load.overloads(), load.backlog());
     }
 
     void readBooks() throws InterruptedException {
