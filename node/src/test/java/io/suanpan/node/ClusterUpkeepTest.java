@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import java.io.File;
@@ -15,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -340,11 +342,22 @@ class ClusterUpkeepTest {
             stepped.out()
                 .matches("member \\d is the leader of term \\d+, after \\d+ ms\nmember \\d is back as a follower, after \\d+ ms\n"),
             () -> stepped.out() + stepped.err() + said());
+        assertEquals(1, ledgersIn(members.get(Integer.parseInt(stepped.out().replaceAll("(?s).*member (\\d) is back.*", "$1")))));
         System.out.printf("step-down: %d payments, longest wait for one %d ms; %s", payer.paid.get(), payer.longestMs, stepped.out());
         final Map<String, String> account = FlatJson.of(exec("{\"op\":\"lookup_account\",\"id\":2}\n"));
         assertTrue(payer.paid.get() > 0);
         assertEquals(Integer.toString(nextId + payer.paid.get()), account.get("credits_posted"));
         Await.until("all have the same books", () -> verb("status").exitCode() == 0);
+    }
+
+    /** Counts the ledgers that are still reachable in a process. */
+    private static int ledgersIn(final ProcessHandle member) throws IOException {
+        final Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+            Long.toString(member.pid()), "GC.class_histogram").redirectErrorStream(true).start();
+        final String classes = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        final Matcher row = Pattern.compile("(\\d+) +\\d+ +" + Ledger.class.getName() + "\\s").matcher(classes);
+        assertTrue(row.find(), classes);
+        return Integer.parseInt(row.group(1));
     }
 
     /** Client that pays 1 repeatedly through one member, and repeats each payment until it is acknowledged. */

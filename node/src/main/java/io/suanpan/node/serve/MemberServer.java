@@ -56,12 +56,11 @@ public final class MemberServer {
     public boolean run() throws IOException, InterruptedException {
         boolean clean = false;
         try {
-            final HttpContext first = http.get();
-            final TcpPort tcp = new TcpPort(settings.tcp(first.port()));
-            MemberStay stay = new MemberStay(settings, data, first, tcp, out, shutdown);
+            // Only the stay may keep the HTTP settings: they lead to its ledger, and there is no memory for two ledgers.
+            final TcpPort tcp = new TcpPort(settings.tcp(http.get().port()));
+            MemberStay stay = new MemberStay(settings, data, http.get(), tcp, out, shutdown);
             stay.begin();
             while (stay.isToComeBack() && !shutdown.await(awayMs())) {
-                // No reference to the last member may remain: there is no memory for two ledgers.
                 stay = new MemberStay(settings, data, http.get().port(stay.port()), tcp, out, shutdown);
                 stay.comeBack();
             }
