@@ -13,7 +13,9 @@ import io.suanpan.history.HistoryContext;
 import io.suanpan.history.HistoryException;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalContext;
+import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
+import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.ParametersMismatchException;
 import io.suanpan.journal.entry.DamagedJournalException;
@@ -23,6 +25,7 @@ import io.suanpan.node.config.NodeSettings;
 import io.suanpan.snapshot.SnapshotChoice;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.Snapshotter;
+import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotPhase;
 import io.suanpan.snapshot.format.SnapshotException;
@@ -176,6 +179,9 @@ public final class EngineOpening {
         final LedgerContext ledger = fitting(settings.ledger(journaled));
         final SnapshotCatalog catalog = new SnapshotCatalog(data);
         final SnapshotChoice choice = new SnapshotChoice(catalog, ledger.parameters(), facts -> !fromGenesis);
+        if (fromGenesis && ledger.remembersAll()) {
+            requireReadableUpTo(catalog.list().stream().mapToLong(CatalogEntry::sequence).max().orElse(0));
+        }
         final JournalTrim trim = takesSnapshots ? new JournalTrim(data, settings.retention(), settings.archiveTo()) : null;
         final Snapshotter snapshotter = takesSnapshots ? snapshotter(ledger, catalog, trim) : null;
         if (snapshotter != null) {
@@ -200,6 +206,22 @@ public final class EngineOpening {
                 return engine;
             } catch (final SnapshotException e) {
                 choice.refuse(e);
+            }
+        }
+    }
+
+    /**
+     * Reads the journal before a replay from its beginning. That replay writes the history again. If it ended at a gap, the
+     * node would lose the records after the gap, although it could still start from its snapshot.
+     */
+    private void requireReadableUpTo(final long snapshotSequence) {
+        try (JournalReader reader = JournalReader.open(new JournalFiles(data, archives, 0), 1, snapshotSequence)) {
+            while (reader.next()) {
+                // The reader checks each entry.
+            }
+            if (reader.fault() != null) {
+                throw new OpeningException("the journal is damaged: " + reader.fault() + " at " + reader.place()
+                    + ". Nothing was changed. Start without --from-genesis", null);
             }
         }
     }
