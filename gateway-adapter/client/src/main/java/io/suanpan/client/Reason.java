@@ -107,6 +107,7 @@ public enum Reason {
 
     private final int number;
     private final boolean isFinal;
+    private final String text = name().toLowerCase(Locale.ROOT);
 
     Reason(final int number, final boolean isFinal) {
         this.number = number;
@@ -115,7 +116,7 @@ public enum Reason {
 
     /** Name in the documentation and in JSON, such as {@code exceeds_credits}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return text;
     }
 
     /** Number in the protocol. */
