@@ -1,12 +1,15 @@
 package io.suanpan.benchmarks;
 
 import io.suanpan.benchmarks.baseline.PlainTarget;
+import io.suanpan.benchmarks.load.Arrival;
 import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Population;
+import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.remote.RivalTarget;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Scenario;
+import io.suanpan.benchmarks.run.SearchGoal;
 import io.suanpan.benchmarks.run.Target;
 import io.suanpan.benchmarks.run.Via;
 import io.suanpan.engine.log.Durability;
@@ -28,7 +31,7 @@ final class BenchOptions {
     private static final int MOST_FLIGHTS = 1 << 20;
     private static final int MOST_THREADS = 4_096;
 
-    @Option(names = "--scenario", paramLabel = "transfer|hold-capture|double11", defaultValue = "transfer",
+    @Option(names = "--scenario", paramLabel = "transfer|hold-capture|double11", defaultValue = "transfer", hidden = true,
         description = "Commands to send: transfer (default); hold-capture: each payment is a hold and its capture; double11: "
             + "payments with fees, holds, refunds, declines and repeats, as on the day of the great sale.")
     private Scenario scenario;
@@ -55,7 +58,7 @@ final class BenchOptions {
             + "a time.")
     private int batch;
 
-    @Option(names = "--sessions", paramLabel = "N", defaultValue = "1",
+    @Option(names = "--sessions", paramLabel = "N", defaultValue = "1", hidden = true,
         description = "Number of clients, each with its own batches in flight (default ${DEFAULT-VALUE}).")
     private int sessions;
 
@@ -71,6 +74,21 @@ final class BenchOptions {
         description = "Sends N commands a second, and measures latency from the time when each was due. Without it, clients send as "
             + "fast as they are answered.")
     private double rate;
+
+    @Option(names = "--payments", paramLabel = "N", description = "The same as --rate, in payments a second.")
+    private double payments;
+
+    @Option(names = "--legs", paramLabel = "N", defaultValue = "1", description = "Transfers in each payment (default ${DEFAULT-VALUE}).")
+    private int legs;
+
+    @Option(names = "--arrival", paramLabel = "constant|poisson|bursty|day", defaultValue = "constant", hidden = true,
+        description = "Arrival of payments; the rate is their mean. constant (default); poisson: at random; bursty: half of each "
+            + "second's payments in its first tenth; day: a day within --seconds, with five times the mean after midnight.")
+    private Arrival arrival;
+
+    @Option(names = "--force-delay", paramLabel = "TIME", converter = TimeText.class, hidden = true,
+        description = "Imitates a slower disk: adds this time to each forced write, for example 1ms.")
+    private double forceDelaySeconds;
 
     @Option(names = "--threading", paramLabel = "shared|dedicated", defaultValue = "shared", hidden = true,
         description = "Threads of the ring: shared (default), or dedicated: one for each stage.")
@@ -121,7 +139,7 @@ final class BenchOptions {
     private boolean history;
 
     @Option(names = "--yardsticks", hidden = true,
-        description = "Also measures the machine without Suanpan: forced writes of the disk, pauses of an idle thread, and, with "
+        description = "Measures the machine without Suanpan for longer: forced writes of the disk, pauses of an idle thread, and, with "
             + "--rate, the latency of an empty pipeline.")
     private boolean yardsticks;
 
@@ -135,6 +153,8 @@ final class BenchOptions {
             + "each session is a thread that waits for its answers. Without a port: runs all benchmarks of the ports, as --suite does.")
     private String via;
 
+    private SearchGoal search;
+
     /** Engine to measure. */
     enum Engine {
         /** This program. */
@@ -145,6 +165,19 @@ final class BenchOptions {
         REDIS,
         /** PostgreSQL, which forces each transaction to disk. */
         POSTGRESQL
+    }
+
+    void search(final SearchGoal goal) {
+        search = goal;
+    }
+
+    /** Whether an option is set that suites, drills and measurements of parts do not support. */
+    boolean needsPlainRun() {
+        return search != null || legs > 1 || payments > 0 || arrival != Arrival.CONSTANT || forceDelaySeconds > 0;
+    }
+
+    boolean isKept() {
+        return keep;
     }
 
     boolean isInMemory() {
@@ -204,6 +237,35 @@ final class BenchOptions {
 
     /** Returns the settings for a cluster with a number of members; 0 = an engine in this process. */
     RunSettings settings(final Path directory, final int members) {
+        checkRanges();
+        checkTraffic(members);
+        require(engine != Engine.HASHMAP || (durability == Durability.MEMORY && scenario == Scenario.TRANSFER && drivers == 1),
+            "--engine", "hashmap supports only --scenario transfer, --durability memory and --drivers 1");
+        require(!history || (durability != Durability.MEMORY && members == 0), "--history",
+            "needs --durability process or disk, and no cluster");
+        final Via port = port();
+        final boolean isRival = engine == Engine.REDIS || engine == Engine.POSTGRESQL;
+        require(port == null || (engine == Engine.SUANPAN && durability != Durability.MEMORY && scenario == Scenario.TRANSFER
+            && members == 0), "--via", "needs --scenario transfer, --durability process or disk, and no cluster");
+        require(!isRival || (durability == Durability.DISK && scenario == Scenario.TRANSFER && members == 0 && !history), "--engine",
+            "redis and postgresql support only --scenario transfer and --durability disk");
+        final double offered = payments > 0 ? payments * legs : rate;
+        final boolean mustWait = port == Via.HTTP || isRival;
+        final int flights = inFlight != null ? inFlight : mustWait ? 1 : offered == 0 && search == null ? CLOSED_IN_FLIGHT : OPEN_IN_FLIGHT;
+        require(!mustWait || flights == 1, "--in-flight", "must be 1 here, because a connection has one request at a time");
+        final boolean haveThreads = flights == 1 && (port != null || isRival);
+        require(!haveThreads || sessions <= MOST_THREADS, "--sessions", "must be at most " + MOST_THREADS + " if each is a thread");
+        require(flights >= 1 && (long) flights * sessions <= MOST_FLIGHTS, "--in-flight",
+            "must be 1 or more, and at most " + MOST_FLIGHTS + " for all sessions together");
+        final int holds = (int) Math.min(60_000_000L, Math.max(1_000_000L, 4L * flights * sessions * batch));
+        return new RunSettings(engine.name().toLowerCase(Locale.ROOT), scenario, new Population(accounts, hotShare, CREDIT_LIMIT), ids,
+            new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, offered, driverIdle.strategy(), PATIENCE_SECONDS,
+                new Traffic(legs, arrival, seconds, seed)),
+            members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, retained, holds, warmup, seconds, seed,
+            yardsticks, members, history, port, Math.round(forceDelaySeconds * 1e9), search);
+    }
+
+    private void checkRanges() {
         require(accounts >= 2, "--accounts", "must be 2 or more");
         require(hotShare >= 0 && hotShare <= 1, "--hot-share", "must be 0 to 1");
         require(scenario != Scenario.DOUBLE11 || (accounts >= 10 && hotShare == 0 && batch >= 3), "--scenario",
@@ -220,28 +282,18 @@ final class BenchOptions {
         require(warmup >= 0 && warmup <= 3_600, "--warmup", "must be 0 to 3600");
         require(seconds > 0 && seconds <= 86_400, "--seconds", "must be more than 0 and at most 86400");
         require(driverIdle != IdleStrategyName.DOORBELL, "--driver-idle", "doorbell is only for --idle");
-        require(engine != Engine.HASHMAP || (durability == Durability.MEMORY && scenario == Scenario.TRANSFER && drivers == 1),
-            "--engine", "hashmap supports only --scenario transfer, --durability memory and --drivers 1");
-        require(!history || (durability != Durability.MEMORY && members == 0), "--history",
-            "needs --durability process or disk, and no cluster");
-        final Via port = port();
-        final boolean isRival = engine == Engine.REDIS || engine == Engine.POSTGRESQL;
-        require(port == null || (engine == Engine.SUANPAN && durability != Durability.MEMORY && scenario == Scenario.TRANSFER
-            && members == 0), "--via", "needs --scenario transfer, --durability process or disk, and no cluster");
-        require(!isRival || (durability == Durability.DISK && scenario == Scenario.TRANSFER && members == 0 && !history), "--engine",
-            "redis and postgresql support only --scenario transfer and --durability disk");
-        final boolean mustWait = port == Via.HTTP || isRival;
-        final int flights = inFlight != null ? inFlight : mustWait ? 1 : rate == 0 ? CLOSED_IN_FLIGHT : OPEN_IN_FLIGHT;
-        require(!mustWait || flights == 1, "--in-flight", "must be 1 here, because a connection has one request at a time");
-        final boolean haveThreads = flights == 1 && (port != null || isRival);
-        require(!haveThreads || sessions <= MOST_THREADS, "--sessions", "must be at most " + MOST_THREADS + " if each is a thread");
-        require(flights >= 1 && (long) flights * sessions <= MOST_FLIGHTS, "--in-flight",
-            "must be 1 or more, and at most " + MOST_FLIGHTS + " for all sessions together");
-        final int holds = (int) Math.min(60_000_000L, Math.max(1_000_000L, 4L * flights * sessions * batch));
-        return new RunSettings(engine.name().toLowerCase(Locale.ROOT), scenario, new Population(accounts, hotShare, CREDIT_LIMIT), ids,
-            new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, rate, driverIdle.strategy(), PATIENCE_SECONDS),
-            members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, retained, holds, warmup, seconds, seed,
-            yardsticks, members, history, port);
+    }
+
+    private void checkTraffic(final int members) {
+        require(legs >= 1 && legs <= Math.min(batch, Traffic.MOST_LEGS), "--legs", "must be 1 to 254, and at most --batch");
+        require(legs == 1 || (scenario == Scenario.TRANSFER && engine == Engine.SUANPAN), "--legs",
+            "needs --scenario transfer and --engine suanpan");
+        require(payments == 0 || (payments >= 1 && payments * legs <= 1e9), "--payments", "must be 1 to 1000000000 / --legs");
+        require(payments == 0 || (rate == 0 && scenario == Scenario.TRANSFER), "--payments", "needs --scenario transfer, and no --rate");
+        require(arrival == Arrival.CONSTANT || rate > 0 || payments > 0 || search != null, "--arrival", "needs --rate or --payments");
+        require(forceDelaySeconds <= 1, "--force-delay", "must be at most 1s");
+        require(forceDelaySeconds == 0 || (durability == Durability.DISK && engine == Engine.SUANPAN && via == null && members == 0),
+            "--force-delay", "needs --durability disk and an engine in this process");
     }
 
     private Via port() {
@@ -260,7 +312,7 @@ final class BenchOptions {
         return settings(directory, 1);
     }
 
-    private static void require(final boolean holds, final String option, final String rule) {
+    static void require(final boolean holds, final String option, final String rule) {
         if (!holds) {
             throw VerbException.badInput(option + ": " + rule);
         }

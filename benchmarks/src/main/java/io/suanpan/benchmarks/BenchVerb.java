@@ -16,6 +16,7 @@ import io.suanpan.benchmarks.run.BenchRun;
 import io.suanpan.benchmarks.run.LogSource;
 import io.suanpan.benchmarks.run.PastRun;
 import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.benchmarks.run.SearchGoal;
 import io.suanpan.benchmarks.run.SnapshotBench;
 import io.suanpan.benchmarks.statement.StatementRun;
 import io.suanpan.benchmarks.suite.Suite;
@@ -43,14 +44,14 @@ import picocli.CommandLine.Spec;
 /**
  * {@code suanpan bench}: measures the throughput and latency of this machine, and checks that all results were right.
  */
-@Command(name = "bench", sortOptions = false, usageHelpAutoWidth = true, subcommands = {CompareVerb.class, HelpVerb.class},
-    customSynopsis = {"suanpan bench [OPTIONS]", "       suanpan bench compare BEFORE AFTER", "       suanpan bench help TOPIC"},
+@Command(name = "bench", sortOptions = false, usageHelpAutoWidth = true,
+    subcommands = {SearchVerb.class, CompareVerb.class, RenderVerb.class, HelpVerb.class},
+    customSynopsis = {"suanpan bench [@SCENARIO-FILE] [OPTIONS]", "       suanpan bench COMMAND"},
     descriptionHeading = "%n", description = {"Measures how many transfers this machine can process, and checks every result.", ""},
     commandListHeading = "%nCommands:%n",
     footer = {"", "More options: suanpan bench help run|cluster|snapshots|parts|reports",
         "Exit codes: 0 measured, 1 a check failed or the rate was missed, 2 usage."})
 public final class BenchVerb implements Verb {
-    @Spec
     private CommandSpec spec;
 
     @Mixin
@@ -71,15 +72,41 @@ public final class BenchVerb implements Verb {
     @Mixin
     private OutputFormat.Choice choice;
 
+    @Spec
+    void spec(final CommandSpec value) {
+        spec = value;
+        spec.parser().overwrittenOptionsAllowed(true); // options after a scenario file replace those in it
+    }
+
+    /** Searches the highest rate, with the options that were parsed. */
+    int search(final SearchGoal goal) throws IOException, InterruptedException {
+        BenchOptions.require(report.repeat() == 1, "--repeat", "a search repeats its periods itself; use --times");
+        options.search(goal);
+        return call();
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
+        BenchOptions.require(isPlainRun() || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
+            "not possible with suites, drills, snapshots or parts");
         if (parts.micro() != null) {
             return MicroBenchmarks.run(parts.micro(), spec.commandLine().getErr());
         }
         options.settings(null);
         report.check();
         cluster.check();
-        return report.isSuite() || cluster.isSuite() || isNetworkSuite() ? runSuite() : runOnce();
+        BenchOptions.require(report.repeat() == 1 || !(cluster.isElsewhere() || options.isKept()), "--repeat",
+            "each run needs an empty ledger; remove --keep and --cluster HOST");
+        return isSuite() ? runSuite() : runOnce();
+    }
+
+    private boolean isSuite() {
+        return report.isSuite() || cluster.isSuite() || isNetworkSuite();
+    }
+
+    private boolean isPlainRun() {
+        return !(isSuite() || cluster.isDrill() || cluster.isSnapshot() || snapshots.isSnapshots() || parts.isStatements()
+            || parts.isPast() || parts.isReconcile() || parts.micro() != null);
     }
 
     private boolean isNetworkSuite() {
@@ -88,10 +115,12 @@ public final class BenchVerb implements Verb {
 
     private int runOnce() throws IOException, InterruptedException {
         final ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), Terminal.of(spec).errInteractive());
-        final Report result = run(progress).put("version", BuildInfo.load().version());
+        final Report result = report.repeat() == 1 ? run(progress).put("version", BuildInfo.load().version())
+            : Suite.of(Map.of("run", ReportOptions.arguments(spec))).repeat(report.repeat(), spec.commandLine().getErr()).get(0);
         progress.clear();
         final String durability = result.text("durability");
-        report.keep(List.of(result), List.of(), result.text("scenario") + (durability.isEmpty() ? "" : "-" + durability), arguments());
+        final String kind = result.isSearch() ? "search" : result.text("scenario");
+        report.keep(List.of(result), List.of(), kind + (durability.isEmpty() ? "" : "-" + durability), spec);
         final PrintWriter out = spec.commandLine().getOut();
         out.print(choice.format() == OutputFormat.JSON ? Json.write(result.members()) + '\n' : ReportText.of(result));
         out.flush();
@@ -155,16 +184,9 @@ public final class BenchVerb implements Verb {
     }
 
     private int runSuite() throws IOException, InterruptedException {
-        final PrintWriter err = spec.commandLine().getErr();
-        final List<Report> reports = suite().run(name -> {
-            err.println("bench: " + name);
-            err.flush();
-        }, run -> {
-            err.println("bench: " + run.name() + ": " + run.headline());
-            err.flush();
-        });
+        final List<Report> reports = suite().repeat(report.repeat(), spec.commandLine().getErr());
         final List<TargetResult> verdicts = Targets.judge(reports);
-        report.keep(reports, verdicts, suiteName(), arguments());
+        report.keep(reports, verdicts, suiteName(), spec);
         final PrintWriter out = spec.commandLine().getOut();
         switch (choice.format()) {
             case TEXT -> verdicts.forEach(verdict -> out.printf("%-8s %-52s %s%n%-61s target: %s%n", verdict.met() ? "met" : "NOT MET",
@@ -196,10 +218,5 @@ public final class BenchVerb implements Verb {
         } catch (final IllegalArgumentException e) {
             throw VerbException.badInput("--only: " + e.getMessage());
         }
-    }
-
-    private List<String> arguments() {
-        final List<String> all = spec.commandLine().getParseResult().originalArgs();
-        return all.subList(all.indexOf(spec.name()) + 1, all.size());
     }
 }

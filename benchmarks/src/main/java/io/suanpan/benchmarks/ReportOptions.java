@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Options of suites and reports, for {@code @Mixin}. */
@@ -31,8 +32,12 @@ final class ReportOptions {
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--report", paramLabel = "DIR",
-        description = "Writes a report into a new folder in DIR: text, all figures as JSON, and raw histograms.")
+        description = "Writes a report into a new folder in DIR: a page with plots, and all data.")
     private Path report;
+
+    @Option(names = "--repeat", paramLabel = "N", defaultValue = "1",
+        description = "Runs N times, each in a new JVM, and reports medians with intervals. Use 5 or more.")
+    private int repeat;
 
     @Option(names = "--name", paramLabel = "NAME", hidden = true, description = "Name of that folder, after the date.")
     private String name;
@@ -53,25 +58,46 @@ final class ReportOptions {
         return only;
     }
 
+    /** Number of runs that this JVM must start or make. A repetition has the options of its parent, and makes one. */
+    int repeat() {
+        return raw == null ? repeat : 1;
+    }
+
     void check() {
+        BenchOptions.require(repeat >= 1 && repeat <= 100, "--repeat", "must be 1 to 100");
         if (name != null && !name.matches("[a-z0-9][a-z0-9.-]*")) {
             throw VerbException.badInput("--name: use small letters, digits, dots and hyphens");
         }
     }
 
     /** Writes the report folder and the raw histograms, if the user wants them. */
-    void keep(final List<Report> reports, final List<TargetResult> verdicts, final String defaultName, final List<String> arguments)
+    void keep(final List<Report> reports, final List<TargetResult> verdicts, final String defaultName, final CommandSpec spec)
         throws IOException {
         if (raw != null) {
             for (final Map.Entry<String, String> hlog : reports.get(0).hlogs().entrySet()) {
                 Files.writeString(raw.resolve(hlog.getKey() + ".hlog"), hlog.getValue());
             }
-        }
-        if (report != null) {
+        } else if (report != null) {
             Files.createDirectories(report);
-            final String command = "./suanpan bench " + String.join(" ", arguments);
-            new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), name == null ? defaultName : name, command,
-                Environment.of(Path.of(""))).write(reports, verdicts);
+            final String command = command(spec);
+            final Path folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), name == null ? defaultName : name,
+                command, Environment.of(Path.of(""))).write(reports, verdicts);
+            announce(spec, folder);
         }
+    }
+
+    /** Arguments after the verb, with the contents of scenario files in the place of their names. */
+    static List<String> arguments(final CommandSpec verb) {
+        final List<String> all = verb.root().commandLine().getParseResult().expandedArgs();
+        return all.subList(all.indexOf(verb.name()) + 1, all.size());
+    }
+
+    /** Command line that repeats a verb. */
+    static String command(final CommandSpec verb) {
+        return "./suanpan " + verb.name() + " " + String.join(" ", arguments(verb));
+    }
+
+    static void announce(final CommandSpec verb, final Path folder) {
+        verb.commandLine().getErr().printf("The report is %s%n", folder.resolve(ReportFolder.PAGE)).flush();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Subcommand {@code bench}: reads its options, starts runs and prints their results. The sub-packages contain the
- * micro-benchmarks and the load generator. Uses every module; no module uses it.
+ * Subcommands {@code bench} and {@code plan}: read their options, start runs and print their results. The sub-packages
+ * contain the planner, the micro-benchmarks and the load generator. Uses every module; no module uses it.
  */
 package io.suanpan.benchmarks;

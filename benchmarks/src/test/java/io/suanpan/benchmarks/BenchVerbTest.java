@@ -69,12 +69,24 @@ class BenchVerbTest {
         "bench --cluster localhost:x                       | --cluster: members: there is no port after the colon of localhost:x",
         "bench --members 3 --ipc                           | --ipc: needs --members 1",
         "bench --failover-drill --timeouts none            | Invalid value for option '--timeouts'",
-        "bench --via udp                                   | --via: must be tcp or http",
+        "bench --via udp                                   | --via: must be tcp, tls or http",
         "bench --via tcp --durability memory               | --via: needs --scenario transfer",
         "bench --via http --in-flight 2                    | --in-flight: must be 1 here",
         "bench --engine redis --durability memory          | --engine: redis and postgresql support only",
         "bench --rivals --only speed                       | --only: no run is called speed",
         "bench --name ../../etc                            | --name: use small letters",
+        "bench --legs 3 --batch 2                          | --legs: must be 1 to 254, and at most --batch",
+        "bench --payments 5 --rate 5                       | --payments: needs",
+        "bench --arrival poisson                           | --arrival: needs --rate",
+        "bench --force-delay 1ms --via tcp                 | --force-delay: needs",
+        "bench --repeat 0                                  | --repeat: must be 1 to 100",
+        "bench search --p99 10                             | must be a number above 0 with a unit",
+        "bench search --p99 10ms --suite                   | not possible with suites",
+        "bench search --p99 10ms --fast                    | Unknown option",
+        "bench --legs 3 search --p99 10ms                  | must follow the word search",
+        "bench render nowhere                              | nowhere contains no results.json",
+        "plan                                              | --payments: is required",
+        "plan --payments 5 --from nowhere                  | --from: nowhere contains no results.json",
         "bench fast                                        | Unmatched argument",
     })
     void shouldRefuseWhatItCannotDo(final String line, final String why) {
@@ -207,6 +219,28 @@ class BenchVerbTest {
             }
         }
         assertTrue(Files.readString(directory.resolve("README.md")).contains("-first-2/report.md"));
+    }
+
+    @Test
+    void shouldRepeatAScenarioFile() throws IOException {
+        final Path file = Files.writeString(directory.resolve("own.args"), "# legs\n--legs 2 --durability memory\n");
+        assertEquals(0, run(SHORT + "@" + file + " --legs 3 --repeat 2"), err::toString);
+        assertTrue(out.toString().contains("payments/s of 3 legs") && out.toString().contains("Medians of 2 runs"), out::toString);
+    }
+
+    /** The verdict depends on the speed of the machine; the checks of the runs and the arithmetic do not. */
+    @Test
+    void shouldPlanTheSameFromItsOwnCalibration() throws IOException {
+        final String plan = "plan --payments 10 --legs 3 --accounts 500 --p99 30s --report " + directory;
+        final int exitCode = run(plan + " --seconds 0.1");
+        final String first = out.toString();
+        assertTrue(first.contains("a standalone node through its TCP port"), err::toString);
+        try (Stream<Path> folders = Files.list(directory)) {
+            final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
+            assertEquals(exitCode, run(plan + " --from " + folder));
+            assertEquals(first + first, out.toString());
+            assertTrue(Files.readString(folder.resolve("report.html")).contains("Load and latency"));
+        }
     }
 
     private int run(final String line) {

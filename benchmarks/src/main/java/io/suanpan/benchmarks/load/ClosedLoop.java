@@ -8,7 +8,7 @@ final class ClosedLoop extends Driver {
 
     ClosedLoop(
         final LoadShape shape, final int number, final Submitter submitter, final Workload workload, final AnswerListener answers) {
-        super(shape, number, submitter, workload, answers);
+        super(shape, number, submitter, workload, answers, System::nanoTime);
         this.batchCommands = shape.batch();
     }
 
@@ -27,7 +27,7 @@ final class ClosedLoop extends Driver {
 
     private void launch(final Flight flight) {
         if (fill(flight, batchCommands) > 0) {
-            flight.isIntendedFor(System.nanoTime(), 0);
+            flight.schedule(clock.nanoTime());
             send(flight);
         }
     }

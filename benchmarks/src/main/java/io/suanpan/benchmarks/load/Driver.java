@@ -5,6 +5,7 @@ import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
@@ -17,6 +18,7 @@ abstract class Driver implements Runnable {
     final Workload workload;
     final IdleStrategy idle;
     final long patienceNs;
+    final NanoClock clock;
     private final Submitter submitter;
     private final OneToOneConcurrentArrayQueue<Flight> returns;
     private final Flight[] grounded;
@@ -28,7 +30,9 @@ abstract class Driver implements Runnable {
     private long overloads;
 
     Driver(
-        final LoadShape shape, final int number, final Submitter submitter, final Workload workload, final AnswerListener answers) {
+        final LoadShape shape, final int number, final Submitter submitter, final Workload workload, final AnswerListener answers,
+        final NanoClock clock) {
+        this.clock = clock;
         this.batch = new CommandBatch(shape.batch());
         this.workload = workload;
         this.idle = shape.idle().get();
@@ -37,9 +41,10 @@ abstract class Driver implements Runnable {
         this.flights = shape.flightsOf(number);
         this.returns = new OneToOneConcurrentArrayQueue<>(Math.max(2, flights));
         this.grounded = new Flight[flights];
+        final Schedule schedule = shape.isClosed() ? null : new Schedule(shape, number);
         for (int i = 0; i < flights; i++) {
             grounded[groundedCount++] = new Flight(answers, returns, workload.memoWords(shape.batch()),
-                workload.expectations(shape.batch()));
+                workload.expectations(shape.batch()), schedule == null ? null : new Schedule(schedule));
         }
     }
 
@@ -117,12 +122,12 @@ abstract class Driver implements Runnable {
     }
 
     private void awaitReturns() {
-        long deadline = System.nanoTime() + patienceNs;
-        while (groundedCount < flights && System.nanoTime() < deadline) {
+        long deadline = clock.nanoTime() + patienceNs;
+        while (groundedCount < flights && clock.nanoTime() < deadline) {
             final Flight flight = returns.poll();
             if (flight != null) {
                 grounded[groundedCount++] = flight;
-                deadline = System.nanoTime() + patienceNs;
+                deadline = clock.nanoTime() + patienceNs;
             } else {
                 idle.idle();
             }

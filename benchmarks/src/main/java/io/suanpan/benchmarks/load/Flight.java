@@ -17,13 +17,16 @@ public final class Flight implements ResultHandler {
     private final Queue<Flight> returns;
     private final long[] memo;
     private final byte[] expected;
+    private final Schedule schedule;
     private int held;
     private long firstIntendedNs;
-    private double intervalNs;
+    private long startNs;
     private long heldLo;
     private long heldHi;
 
-    Flight(final AnswerListener answers, final Queue<Flight> returns, final int memoWords, final int expectations) {
+    Flight(
+        final AnswerListener answers, final Queue<Flight> returns, final int memoWords, final int expectations, final Schedule schedule) {
+        this.schedule = schedule;
         this.answers = answers;
         this.returns = returns;
         this.memo = new long[memoWords];
@@ -32,7 +35,7 @@ public final class Flight implements ResultHandler {
 
     /** Creates a flight that remembers commands but no holds, for callers who do not need the answers. */
     public static Flight none() {
-        return new Flight(null, new ArrayDeque<>(), 0, 0);
+        return new Flight(null, new ArrayDeque<>(), 0, 0, null);
     }
 
     @Override
@@ -56,13 +59,16 @@ public final class Flight implements ResultHandler {
         return firstIntendedNs;
     }
 
-    /**
-     * Interval between the scheduled times of the batch's commands.
-     *
-     * @return nanoseconds; 0 in a closed loop, in which all are sent at once
-     */
-    public double intervalNs() {
-        return intervalNs;
+    /** Whether each command has a time of its own; false in a closed loop, in which all are sent at once. */
+    public boolean hasSchedule() {
+        return schedule != null;
+    }
+
+    /** Returns the scheduled time of the batch's next command. Call it once for each command, if {@link #hasSchedule()}. */
+    public long nextIntendedNs() {
+        final long intendedNs = startNs + schedule.dueNs();
+        schedule.advance();
+        return intendedNs;
     }
 
     /**
@@ -79,9 +85,14 @@ public final class Flight implements ResultHandler {
         expected[index] = (byte) code.number();
     }
 
-    void isIntendedFor(final long firstNs, final double apartNs) {
-        firstIntendedNs = firstNs;
-        intervalNs = apartNs;
+    void schedule(final long nowNs) {
+        firstIntendedNs = nowNs;
+    }
+
+    void schedule(final long loadStartNs, final Schedule first) {
+        startNs = loadStartNs;
+        schedule.moveTo(first);
+        firstIntendedNs = loadStartNs + first.dueNs();
     }
 
     int held() {

@@ -28,7 +28,7 @@ public final class Load {
             final Workload workload = workloads.apply(i);
             final Driver driver = shape.isClosed()
                 ? new ClosedLoop(shape, i, submitter, workload, answers)
-                : new OpenLoop(shape, i, submitter, workload, answers);
+                : new OpenLoop(shape, i, submitter, workload, answers, System::nanoTime);
             final Thread thread = new Thread(driver, THREAD_PREFIX + i);
             thread.setDaemon(true);
             drivers.add(driver);

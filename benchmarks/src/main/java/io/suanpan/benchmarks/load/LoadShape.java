@@ -1,6 +1,8 @@
 package io.suanpan.benchmarks.load;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -14,9 +16,26 @@ import org.agrona.concurrent.IdleStrategy;
  *                 sends when one of its batches is answered
  * @param idle     creates the idle strategy of a driver
  * @param patience seconds that a driver waits at the end for the next answer, before it gives up the rest
+ * @param traffic  size and arrival of payments
  */
 public record LoadShape(int drivers, int sessions, int inFlight, int batch, double rate, Supplier<IdleStrategy> idle,
-    double patience) {
+    double patience, Traffic traffic) {
+    /** Creates a shape for single commands at equal distances. */
+    public LoadShape(
+        final int drivers, final int sessions, final int inFlight, final int batch, final double rate, final Supplier<IdleStrategy> idle,
+        final double patience) {
+        this(drivers, sessions, inFlight, batch, rate, idle, patience, Traffic.EVEN);
+    }
+
+    /** Mean rate of the commands that are due in the first seconds. Uneven arrivals make it differ from {@link #rate()}. */
+    public double dueRate(final double seconds) {
+        if (isClosed() || traffic.arrival() == Arrival.CONSTANT) {
+            return rate;
+        }
+        final long untilNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1));
+        return IntStream.range(0, drivers).mapToLong(driver -> new Schedule(this, driver).advance(untilNs, Long.MAX_VALUE)).sum() / seconds;
+    }
+
     /** Whether sessions wait for answers before they send again; false = commands are sent at a fixed rate. */
     public boolean isClosed() {
         return rate == 0;

@@ -2,9 +2,10 @@ package io.suanpan.benchmarks.load;
 
 import io.suanpan.engine.ring.Submitter;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
 
 /**
- * Sends at a fixed rate, whatever happens to earlier commands. Every command has a scheduled time, from which its
+ * Sends by a schedule, whatever happens to earlier commands. Every command has a scheduled time, from which its
  * latency is measured. So a pause of the engine, or of this thread, shows in all commands that were due meanwhile.
  *
  * <p>All due commands are sent in one batch. After {@link #stop}, commands that are already due are still sent, however
@@ -13,61 +14,64 @@ import java.util.concurrent.TimeUnit;
 final class OpenLoop extends Driver {
     private final int batchCommands;
     private final double commandsPerNs;
-    private final double intervalNs;
-    private final long phaseNs;
-    private long sent;
+    private final Schedule next;
+    private final Schedule ahead;
     private long backlog;
 
     OpenLoop(
-        final LoadShape shape, final int number, final Submitter submitter, final Workload workload, final AnswerListener answers) {
-        super(shape, number, submitter, workload, answers);
+        final LoadShape shape, final int number, final Submitter submitter, final Workload workload, final AnswerListener answers,
+        final NanoClock clock) {
+        super(shape, number, submitter, workload, answers, clock);
         this.batchCommands = shape.batch();
         this.commandsPerNs = shape.rate() / shape.drivers() / TimeUnit.SECONDS.toNanos(1);
-        this.intervalNs = 1 / commandsPerNs;
-        this.phaseNs = (long) (intervalNs * number / shape.drivers());
+        this.next = new Schedule(shape, number);
+        this.ahead = new Schedule(next);
     }
 
-    /** Commands that were due and were not sent before the driver gave up. */
+    /** Commands that were due and were not sent before the driver gave up, estimated from the mean rate. */
     long backlog() {
         return backlog;
     }
 
     @Override
     void work() {
-        final long start = System.nanoTime() + phaseNs;
+        final long start = clock.nanoTime();
         while (!isDone()) {
-            sendDue(start, System.nanoTime());
+            sendDue(start, clock.nanoTime());
         }
         if (isStopping()) {
-            catchUp(start, System.nanoTime());
+            catchUp(start, clock.nanoTime());
         }
     }
 
     private void catchUp(final long start, final long end) {
-        while (due(start, end) >= workload.atOnce() && System.nanoTime() - end < patienceNs && refusal() == null) {
+        while (isDue(end - start) && clock.nanoTime() - end < patienceNs && refusal() == null) {
             sendDue(start, end);
         }
-        final long due = due(start, end);
-        backlog = due < workload.atOnce() ? 0 : due;
+        backlog = isDue(end - start) ? 1 + (long) ((end - start - next.dueNs()) * commandsPerNs) : 0;
     }
 
-    private long due(final long start, final long now) {
-        return (long) ((now - start) * commandsPerNs) - sent;
+    private boolean isDue(final long elapsedNs) {
+        return due(elapsedNs, workload.atOnce()) == workload.atOnce();
+    }
+
+    private int due(final long elapsedNs, final int most) {
+        ahead.moveTo(next);
+        return (int) ahead.advance(elapsedNs, most);
     }
 
     private void sendDue(final long start, final long now) {
-        final long due = due(start, now);
-        final Flight flight = due >= workload.atOnce() ? take() : null;
+        final Flight flight = isDue(now - start) ? take() : null;
         if (flight == null) {
             idle.idle();
             return;
         }
         idle.reset();
-        final int filled = fill(flight, (int) Math.min(due, batchCommands));
+        final int filled = fill(flight, due(now - start, batchCommands));
         if (filled > 0) {
-            flight.isIntendedFor(start + (long) (sent * intervalNs), intervalNs);
+            flight.schedule(start, next);
             send(flight);
-            sent += filled;
+            next.advance(Long.MAX_VALUE, filled);
         }
     }
 }

@@ -27,6 +27,11 @@ final class SplitMix {
         return next() >>> 32 < share;
     }
 
+    /** The n-th number of a seed's sequence, from 0 to below 1. */
+    static double fraction(final long seed, final long n) {
+        return (mix(seed + n * GAMMA) >>> 11) * 0x1p-53;
+    }
+
     static long mix(final long value) {
         long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
         z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;

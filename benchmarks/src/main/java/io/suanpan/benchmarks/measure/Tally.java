@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Counts and latencies of the answers in one phase. The egress thread writes them without allocation. Any thread may
@@ -24,6 +25,7 @@ public final class Tally implements AnswerListener {
     private static final boolean[] PAYS = operations(Operation.TRANSFER, Operation.CAPTURE, Operation.REFUND);
 
     private final LatencyLog latencies;
+    private final NanoClock clock;
     private final AtomicLong answered = new AtomicLong();
     private final AtomicLong accepted = new AtomicLong();
     private final long[] codes = new long[CODES];
@@ -40,12 +42,18 @@ public final class Tally implements AnswerListener {
      * @param latencies takes the time of every command
      */
     public Tally(final LatencyLog latencies) {
+        this(latencies, System::nanoTime);
+    }
+
+    /** Creates counters for a load that has another clock than the system's. */
+    public Tally(final LatencyLog latencies, final NanoClock clock) {
         this.latencies = latencies;
+        this.clock = clock;
     }
 
     @Override
     public void onAnswer(final Flight flight, final ResultBatch results) {
-        final long now = System.nanoTime();
+        final long now = clock.nanoTime();
         final int count = results.count();
         arrived = answered.getPlain() + count;
         final int ok = count(flight, results, count);
@@ -88,14 +96,12 @@ public final class Tally implements AnswerListener {
     }
 
     private void time(final Flight flight, final long now, final int count) {
-        final long first = flight.firstIntendedNs();
-        final double apart = flight.intervalNs();
-        if (apart == 0) {
-            latencies.record(now - first, count);
+        if (!flight.hasSchedule()) {
+            latencies.record(now - flight.firstIntendedNs(), count);
             return;
         }
         for (int i = 0; i < count; i++) {
-            latencies.record(now - first - (long) (i * apart), 1);
+            latencies.record(now - flight.nextIntendedNs(), 1);
         }
     }
 

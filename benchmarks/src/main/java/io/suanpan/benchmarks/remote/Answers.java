@@ -17,6 +17,7 @@ final class Answers {
     private final ResultBatch results = new ResultBatch();
     private UnsafeBuffer frames = new UnsafeBuffer(new byte[ResultFrame.BYTES]);
     private int operation;
+    private int commands;
     private int count;
 
     /**
@@ -27,11 +28,17 @@ final class Answers {
      */
     Answers begin(final int ofAll, final int commands) {
         operation = ofAll;
+        this.commands = commands;
         count = 0;
         if (frames.capacity() < commands * ResultFrame.BYTES) {
             frames = new UnsafeBuffer(new byte[commands * ResultFrame.BYTES]);
         }
         return this;
+    }
+
+    /** Number of commands in the batch. */
+    int commands() {
+        return commands;
     }
 
     /** Adds the result of the next command. */

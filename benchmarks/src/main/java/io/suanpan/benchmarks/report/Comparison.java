@@ -20,7 +20,7 @@ public final class Comparison {
     private static final double LEAST_NOISE = 0.02;
     /** Figures of the machine, single extreme values, and traces of allocation. */
     private static final String IGNORED = "(force|hiccup|empty_pipeline|gc|client_cpu)_.*|.*_allocated_.*|p9999_us|max_us"
-        + "|commands_per_s|heap_bytes|bytes";
+        + "|due_per_s|commands_per_s|heap_bytes|bytes";
 
     private final List<String> lines = new ArrayList<>();
     private boolean isWorse;
@@ -68,7 +68,7 @@ public final class Comparison {
         }
         final Map<String, List<Report>> runs = new TreeMap<>();
         for (final Path file : files) {
-            Report.all(Json.read(Files.readString(file)))
+            Results.read(file.getParent()).runs().stream().filter(run -> !run.isPlan())
                 .forEach(run -> runs.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run));
         }
         return runs;
@@ -89,6 +89,7 @@ public final class Comparison {
         }
         if (after.stream().allMatch(Report::isValid)) {
             before.get(0).members().keySet().stream().filter(name -> Unit.of(name).direction() != 0 && !name.matches(IGNORED))
+                .filter(name -> !before.get(0).isSearch() || name.matches("(found|ceiling)_per_s")) // the others depend on the rate
                 .forEach(name -> compare(run, name, values(before, name), values(after, name)));
         }
     }
@@ -96,13 +97,14 @@ public final class Comparison {
     /** Finds a condition that differs, so that the figures cannot be compared. */
     private static String difference(final Report before, final Report after) {
         return Report.CONDITIONS.stream().sorted().filter(name -> !"version".equals(name) && !"seed".equals(name))
+            .filter(name -> !("offered".equals(name) && before.isSearch() && after.isSearch()))
             .filter(name -> before.members().containsKey(name) && after.members().containsKey(name))
             .filter(name -> !String.valueOf(before.members().get(name)).equals(String.valueOf(after.members().get(name))))
             .map(name -> name + " was " + before.members().get(name) + " and is " + after.members().get(name)).findFirst().orElse(null);
     }
 
     private static double[] values(final List<Report> reports, final String figure) {
-        return reports.stream().mapToDouble(report -> report.number(figure)).filter(value -> value > 0).sorted().toArray();
+        return reports.stream().flatMapToDouble(report -> Repetitions.values(report, figure)).filter(value -> value > 0).sorted().toArray();
     }
 
     private void compare(final String run, final String figure, final double[] before, final double[] after) {

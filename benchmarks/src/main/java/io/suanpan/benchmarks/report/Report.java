@@ -18,7 +18,7 @@ import org.HdrHistogram.Histogram;
 public final class Report {
     /** Names of what the user chose; everything else was measured. */
     static final Set<String> CONDITIONS = Set.of("engine", "scenario", "durability", "members", "threading", "idle", "accounts",
-        "hot_share",
+        "hot_share", "legs", "arrival", "force_delay_us", "limit_us", "times", "history",
         "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "rows",
         "short_postings", "seed", "via", "version");
 
@@ -57,15 +57,11 @@ public final class Report {
         return new Report(name, Json.read(json));
     }
 
-    /** The runs of a {@code results.json}. */
-    static List<Report> all(final Map<String, Object> results) {
-        final List<Report> reports = new ArrayList<>();
-        ((Map<?, ?>) results.get("runs")).forEach((name, members) -> {
-            final Report report = new Report(name.toString(), new LinkedHashMap<>());
-            ((Map<?, ?>) members).forEach((member, value) -> report.put(member.toString(), value));
-            reports.add(report);
-        });
-        return reports;
+    /** Creates a report with a copy of some members. */
+    public static Report of(final String name, final Map<?, ?> members) {
+        final Report report = new Report(name, new LinkedHashMap<>());
+        members.forEach((member, value) -> report.put(member.toString(), value));
+        return report;
     }
 
     /**
@@ -167,9 +163,42 @@ public final class Report {
         return members.get(member) instanceof List<?> list ? list : List.of();
     }
 
+    /** Finds a list of objects; empty if it is absent. */
+    public List<Report> parts(final String member) {
+        return list(member).stream().map(part -> of(member, (Map<?, ?>) part)).toList();
+    }
+
+    /** Finds an object; without members if it is absent. */
+    Report part(final String member) {
+        return of(member, members.get(member) instanceof Map<?, ?> part ? part : Map.of());
+    }
+
+    /** Finds numbers by name; empty if they are absent. */
+    public Map<String, Double> numbers(final String member) {
+        final Report part = part(member);
+        final Map<String, Double> numbers = new LinkedHashMap<>();
+        part.members.keySet().forEach(key -> numbers.put(key, part.number(key)));
+        return numbers;
+    }
+
+    /** Finds a boolean; false if it is absent. */
+    public boolean isTrue(final String member) {
+        return Boolean.TRUE.equals(members.get(member));
+    }
+
+    /** Tells whether the run searched the highest rate within a limit. */
+    public boolean isSearch() {
+        return members.containsKey("found_per_s");
+    }
+
+    /** Tells whether this is a capacity plan. A plan is calculated from other runs. */
+    boolean isPlan() {
+        return "plan".equals(text("scenario"));
+    }
+
     /** Tells whether all checks passed; false = the figures do not count. */
     public boolean isValid() {
-        return Boolean.TRUE.equals(members.get("valid"));
+        return isTrue("valid");
     }
 
     /**
@@ -178,12 +207,13 @@ public final class Report {
      * @return false also if no rate was offered
      */
     public boolean isRateMissed() {
-        return members.containsKey("tps") && (reached() < REACHED * number("offered") || number("backlog") > 0);
+        final double due = number(members.containsKey("due_per_s") ? "due_per_s" : "offered");
+        return members.containsKey("tps") && (reached() < REACHED * due || number("backlog") > 0);
     }
 
-    /** Tells whether the run did what it was asked to do; false = a check failed, or the offered rate was missed. */
+    /** Tells whether the run did what it was asked to do; false = a check failed, or a rate or limit was missed. */
     public boolean isGood() {
-        return isValid() && !isRateMissed();
+        return isValid() && !isRateMissed() && !(isSearch() && number("found_per_s") == 0) && !isTrue("unmet");
     }
 
     /** Answers a second. Older reports have only those that were ok. */
@@ -196,8 +226,13 @@ public final class Report {
         if (!isValid()) {
             return "INVALID: " + text("why_invalid");
         }
+        if (isSearch()) {
+            return (number("found_per_s") == 0 ? "No rate" : throughput(number("found_per_s"))) + " held p99 within "
+                + Unit.MICROSECONDS.text(number("limit_us"));
+        }
         if (isRateMissed()) {
-            return Unit.RATE.text(number("offered")) + " offered, " + Unit.RATE.text(reached()) + " reached";
+            return Unit.RATE.text(number("offered")) + " offered, " + Unit.RATE.text(reached()) + " reached"
+                + (number("legs") > 1 ? " (legs of payments)" : "");
         }
         return switch (text("scenario")) {
             case "reconcile" -> Unit.NONE.text(number("tps")) + " rows/s reconciled";
@@ -205,8 +240,25 @@ public final class Report {
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
-            default -> Unit.NONE.text(number("tps")) + " commands/s, p99 " + Unit.MICROSECONDS.text(number("p99_us"));
+            case "plan" -> text("answer");
+            default -> throughput(number("tps")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
         };
+    }
+
+    private String throughput(final double commands) {
+        final long legs = (long) number("legs");
+        return legs > 1 ? Unit.NONE.text(commands / legs) + " payments/s of " + legs + " legs" : Unit.NONE.text(commands) + " commands/s";
+    }
+
+    /** Sentences that belong below the headline. */
+    List<String> remarks() {
+        final List<String> remarks = new ArrayList<>();
+        list("remarks").forEach(remark -> remarks.add(remark.toString()));
+        if (isValid() && isSearch()) {
+            remarks.add("A rate had to hold for " + (long) number("times") + " × " + Unit.SECONDS.text(number("seconds"))
+                + ". First to give way: " + text("gave_way") + ".");
+        }
+        return remarks;
     }
 
     /** Names the run among others. */

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes a folder of perf-reports: {@code report.md} for people, {@code results.json} for programs, and the raw
- * histograms as {@code .hlog}. Runs with failed checks are included and marked INVALID.
+ * Writes a folder of perf-reports: {@code report.html} and {@code report.md} for people, {@code results.json} for
+ * programs, and the raw histograms as {@code .hlog}. Runs with failed checks are included and marked INVALID.
  */
 public final class ReportFolder {
     /** File for programs. */
     static final String RESULTS = "results.json";
-    /** File for people. */
+    /** File for people with a browser. */
+    public static final String PAGE = "report.html";
+    /** File for people who read the repository. */
     static final String REPORT = "report.md";
 
     private final Path root;
@@ -66,8 +68,37 @@ public final class ReportFolder {
         results.put("environment", environment);
         results.putAll(results(reports, verdicts));
         Files.writeString(folder.resolve(RESULTS), Json.pretty(results));
+        Files.writeString(folder.resolve(PAGE), HtmlReport.of(Results.read(folder)));
         ReportIndex.write(root);
         return folder;
+    }
+
+    /**
+     * Writes the pages of existing reports again from their data, and their index.
+     *
+     * @param path     a report folder, or the directory of all reports
+     * @param hasPlots whether each plot also becomes an SVG file
+     * @return the page to open
+     * @throws IOException if there is no report, or from the disk
+     */
+    public static Path render(final Path path, final boolean hasPlots) throws IOException {
+        if (Files.isDirectory(path) && !ReportIndex.folders(path).isEmpty()) {
+            for (final Path folder : ReportIndex.folders(path)) {
+                render(folder, hasPlots);
+            }
+            ReportIndex.write(path);
+            return path.resolve(ReportIndex.PAGE);
+        }
+        final Results results = Results.read(path);
+        if (hasPlots) {
+            final Map<String, String> plots = new LinkedHashMap<>(Map.of("throughput", Plots.throughput(results.runs())));
+            results.runs().forEach(run -> Plots.of(run).forEach((plot, svg) -> plots.put(run.name() + "-" + plot, svg)));
+            plots.values().removeIf(String::isEmpty);
+            for (final Map.Entry<String, String> plot : plots.entrySet()) {
+                Files.writeString(path.resolve(plot.getKey() + ".svg"), plot.getValue());
+            }
+        }
+        return Files.writeString(path.resolve(PAGE), HtmlReport.of(results));
     }
 
     private Path fresh() throws IOException {

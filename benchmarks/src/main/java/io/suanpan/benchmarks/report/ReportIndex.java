@@ -3,13 +3,20 @@ package io.suanpan.benchmarks.report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the page that lists all reports, from the contents of their folders. */
+/** Writes the pages that list all reports, from the contents of their folders. */
 final class ReportIndex {
+    static final String PAGE = "index.html";
+
+    private static final String TITLE = "Performance reports";
     private static final String HEAD = """
         # Performance reports
 
@@ -23,37 +30,62 @@ final class ReportIndex {
     private ReportIndex() {}
 
     static void write(final Path root) throws IOException {
-        final StringBuilder page = new StringBuilder(HEAD);
+        final List<Results> all = new ArrayList<>();
         for (final Path folder : folders(root)) {
-            page.append(row(folder)).append('\n');
+            all.add(Results.read(folder));
         }
-        Files.writeString(root.resolve("README.md"), page);
+        replace(root.resolve("README.md"), "# " + TITLE, HEAD + all.stream().map(ReportIndex::row).collect(Collectors.joining()));
+        replace(root.resolve(PAGE), "<h1>" + TITLE, page(root, all));
     }
 
-    private static List<Path> folders(final Path root) throws IOException {
+    /** Lists the report folders, newest first. */
+    static List<Path> folders(final Path root) throws IOException {
         try (Stream<Path> folders = Files.list(root)) {
             return folders.filter(folder -> Files.isReadable(folder.resolve(ReportFolder.RESULTS)))
                 .sorted(Comparator.comparing(Path::getFileName, Comparator.reverseOrder())).toList();
         }
     }
 
-    private static String row(final Path folder) throws IOException {
-        final Map<String, Object> results = Json.read(Files.readString(folder.resolve(ReportFolder.RESULTS)));
-        final Map<?, ?> environment = (Map<?, ?>) results.get("environment");
-        final String name = folder.getFileName().toString();
-        return "| [" + name + "](" + name + "/" + ReportFolder.REPORT + ") | " + environment.get("suanpan") + " | "
-            + environment.get("cores") + " × " + environment.get("cpu") + " | " + summary(results) + " |";
+    /** Replaces only an index: {@code --report .} must not destroy the README of a project. */
+    private static void replace(final Path file, final String heading, final String content) throws IOException {
+        if (!Files.exists(file) || Files.readString(file).contains(heading)) {
+            Files.writeString(file, content);
+        }
     }
 
-    private static String summary(final Map<String, Object> results) {
-        final List<?> targets = (List<?>) results.get("targets");
-        final List<Report> reports = Report.all(results);
-        if (targets.isEmpty()) {
-            return reports.get(0).headline();
+    private static String row(final Results results) {
+        return "| [" + results.title() + "](" + results.title() + "/" + ReportFolder.REPORT + ") | " + results.environment().get("suanpan")
+            + " | " + results.machine() + " | " + results.headline() + " |\n";
+    }
+
+    private static String page(final Path root, final List<Results> all) {
+        final Html page = new Html("Suanpan: " + TITLE).add("h1", TITLE).add("p", "The plots follow runs with the same name from suite "
+            + "to suite. Machines and settings can differ between suites, and a shared machine varies by a factor of two.");
+        final List<Results> suites = all.stream().filter(results -> !results.hasLead()).sorted(Comparator.comparing(Results::title))
+            .toList();
+        page.plots(List.of(trend("Commands a second", suites, "tps", Plots::count), trend("Latency, p99", suites, "p99_us", Plots::time)));
+        page.markupTable("rows", List.of("report", "result", "version", "machine"), all.stream().map(results -> {
+            final String title = Html.escape(results.title());
+            final boolean hasPage = Files.exists(root.resolve(results.title()).resolve(ReportFolder.PAGE));
+            return List.of("<a href='./" + title + "/" + (hasPage ? ReportFolder.PAGE : ReportFolder.REPORT) + "'>" + title + "</a>",
+                Html.escape(results.headline()), Html.escape(results.environment().getOrDefault("suanpan", "")),
+                Html.escape(results.machine()));
+        }));
+        return page.finish();
+    }
+
+    /** Plots one figure of the runs that were made most often. */
+    private static String trend(final String title, final List<Results> suites, final String figure, final DoubleFunction<String> text) {
+        final Map<String, List<Chart.Point>> lines = new LinkedHashMap<>();
+        for (int i = 0; i < suites.size(); i++) {
+            for (final Report run : suites.get(i).runs().stream().filter(Report::isGood).toList()) {
+                lines.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(new Chart.Point(i, run.number(figure)));
+            }
         }
-        final long invalid = reports.stream().filter(report -> !report.isValid()).count();
-        return (invalid == 0 ? "" : "**" + invalid + " INVALID**, ")
-            + targets.stream().filter(target -> Boolean.TRUE.equals(((Map<?, ?>) target).get("met"))).count() + " of " + targets.size()
-            + " targets met";
+        final Chart chart = new Chart(title);
+        lines.keySet().stream().filter(name -> lines.get(name).size() > 1).sorted(Comparator.comparingInt(name -> -lines.get(name).size()))
+            .forEach(name -> chart.add(name, lines.get(name).stream()));
+        return chart.lines("suites in order (month and day)",
+            index -> suites.get((int) index).title().replaceFirst("\\d{4}-(\\d\\d-\\d\\d).*", "$1"), text);
     }
 }

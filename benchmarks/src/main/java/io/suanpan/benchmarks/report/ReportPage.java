@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 
 /** Writes {@code report.md}. */
 final class ReportPage {
-    private static final Map<String, String> COLUMNS = columns();
+    /** Main figures of a run, with their titles. */
+    static final Map<String, String> COLUMNS = columns();
 
     private final StringBuilder text = new StringBuilder();
 
     private ReportPage() {}
 
-    /** The figures that the table of all runs shows, with their titles. */
     private static Map<String, String> columns() {
         final Map<String, String> columns = new LinkedHashMap<>();
         columns.put("tps", "ok a second");
@@ -25,6 +25,8 @@ final class ReportPage {
         columns.put("recovery_ms", "recovery");
         columns.put("longest_ms", "longest pause");
         columns.put("leader_cpu_ns_per_command", "leader's CPU a command");
+        columns.put("force_p99_us", "bare disk, p99");
+        columns.put("hiccup_max_us", "longest idle pause");
         columns.put("other_cores", "taken by other programs");
         return columns;
     }
@@ -38,7 +40,7 @@ final class ReportPage {
             .forEach(report -> page.line("**" + report.name() + ": " + report.headline() + "**\n"));
         page.line("```\n" + command + "\n```\n");
         page.writeTargets(verdicts);
-        page.writeTable(reports);
+        page.writeTable(reports.stream().filter(report -> !report.isPlan()).toList());
         reports.forEach(report -> page.line("## " + report.name() + "\n\n```\n" + ReportText.of(report) + "```\n"));
         page.line("## Environment\n");
         environment.forEach((name, value) -> page.line("- " + name + ": " + value));
@@ -81,7 +83,7 @@ final class ReportPage {
             - *Taken by other programs* is CPU time that this run did not get. Distrust latencies where it is above 0.1 cores.
             - *Recovery* is the time from the end of the leader to the first acknowledgement of a command that was due after it.
               *Silence* is the longest time without any acknowledgement. *Repeated* commands were sent again, and had been applied.
-            - `results.json` contains every figure. The `.hlog` files are HdrHistogram logs in nanoseconds.""");
+            - `report.html` has the plots, `results.json` every figure. The `.hlog` files are HdrHistogram logs in nanoseconds.""");
     }
 
     private void line(final String content) {

@@ -8,7 +8,8 @@ import java.util.Set;
 
 /** Text of a report for people: the headline, one line for each group of conditions and figures, and the checks. */
 public final class ReportText {
-    private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks");
+    private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks", "remarks", "gave_way", Step.STEPS,
+        Repetitions.VALUES);
     private static final String PERCENTILE = "(p\\d+|max)_us";
     private static final Map<String, String> GROUPS = Map.of(PERCENTILE, "latency", "tps|accepted|declined|.*_per_s", "rate",
         ".*_cores", "cpu", "seconds|warmup_seconds|steady", "duration");
@@ -28,18 +29,43 @@ public final class ReportText {
     public static String of(final Report report) {
         final ReportText page = new ReportText();
         page.text.append(report.headline()).append("\n\n");
+        for (final String remark : report.remarks()) {
+            page.wrap("", remark);
+            page.text.append('\n');
+        }
+        if (report.isPlan()) {
+            report.parts("sections").forEach(page::section);
+            return page.text.toString();
+        }
+        if (report.isSearch()) {
+            Step.all(report).forEach(step -> page.text.append(
+                String.format("  %12s for %7s   p50 %7s   p99 %7s   %s%n", step.cells(report.number("limit_us")).toArray())));
+            page.text.append('\n');
+        }
         report.members().forEach((name, value) -> {
             if (value != null && !ELSEWHERE.contains(name)) {
                 page.add(Report.CONDITIONS.contains(name) ? "conditions" : group(name), name, value, Unit.NONE);
             }
         });
         page.groups.forEach(page::line);
-        for (final Object check : report.list("checks")) {
-            final Map<?, ?> members = (Map<?, ?>) check;
-            page.text.append(Boolean.TRUE.equals(members.get("passed")) ? "  ok      " : "  FAILED  ")
-                .append(members.get("name")).append(": ").append(members.get("detail")).append('\n');
+        for (final Report check : report.parts("checks")) {
+            page.text.append(check.isTrue("passed") ? "  ok      " : "  FAILED  ")
+                .append(check.text("name")).append(": ").append(check.text("detail")).append('\n');
         }
         return page.text.toString();
+    }
+
+    private void section(final Report section) {
+        text.append(section.text("title")).append('\n');
+        for (final Report line : section.parts("lines")) {
+            text.append(String.format("  %-" + LABEL + "s%s  [%s]%n", line.text("name"), line.text("value"), line.text("basis")));
+            wrap(" ".repeat(LABEL + 2), line.text("formula"));
+        }
+        text.append('\n');
+    }
+
+    private void wrap(final String indent, final String words) {
+        text.append(words.replaceAll("(.{1," + (WIDTH - indent.length()) + "})(?: |$)", indent + "$1\n"));
     }
 
     /** Percentiles stand on one line; so do figures whose names begin with the same word. */

@@ -1,51 +1,53 @@
 package io.suanpan.benchmarks.report;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Unit of a figure. The figure's name contains it, so that programs, people and comparisons read figures alike. */
-enum Unit {
+public enum Unit {
     /** Events per second. More is better. */
     RATE("(^|_)(tps|rate|per_s|per_second)$", 1) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             return NONE.text(value) + "/s";
         }
     },
     /** Microseconds. */
     MICROSECONDS("_us$", -1) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             return time(value);
         }
     },
     /** Milliseconds. */
     MILLISECONDS("_ms$", -1) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             return time(value * 1e3);
         }
     },
     /** Nanoseconds of CPU time. */
     NANOSECONDS("_ns(?=_|$)", -1) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             return NONE.text(value) + " ns";
         }
     },
     /** Seconds. The run decides how long it takes. */
     SECONDS("(^|_)seconds$|^tasks$", 0) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             return time(value * 1e6);
         }
     },
     /** Bytes of memory or disk. */
     BYTES("(^|_)bytes(?=_|$)", -1) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             double rest = value;
             int unit = 0;
             while (rest >= 1024 && unit < BYTE_UNITS.size() - 1) {
@@ -58,14 +60,14 @@ enum Unit {
     /** CPU cores. */
     CORES("_cores$", 0) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             return format("%.2f cores", value);
         }
     },
     /** A plain number. */
     NONE("$", 0) {
         @Override
-        String text(final double value) {
+        public String text(final double value) {
             return format(value == Math.rint(value) || Math.abs(value) >= 100 ? "%,.0f" : "%.2f", value);
         }
     };
@@ -90,7 +92,12 @@ enum Unit {
     }
 
     /** Writes a value with its unit. */
-    abstract String text(double value);
+    public abstract String text(double value);
+
+    /** Rounds to three significant digits. */
+    public static double round(final double value) {
+        return BigDecimal.valueOf(value).round(new MathContext(3)).doubleValue();
+    }
 
     /** Tells whether more is better (1), less is better (-1), or neither (0). */
     int direction() {

@@ -1,2 +1,2 @@
-/** Reports of a run: as text, as one line of JSON, and as a folder of perf-reports. */
+/** Reports of a run: as text, as one line of JSON, as a page with plots, and as a folder of perf-reports. */
 package io.suanpan.benchmarks.report;

@@ -1,7 +1,9 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.measure.GcPauses;
+import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.report.Report;
+import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.LedgerMemory;
@@ -60,7 +62,9 @@ public final class BenchRun {
 
     /** Does everything that needs the engine, and returns its last sequence. Then the engine and its tables are garbage. */
     private long runLive() throws InterruptedException {
-        try (GcPauses pauses = new GcPauses(); Target target = targets.open(settings.engine(logs))) {
+        final SuanpanContext engine = settings.engine(logs);
+        final StageMeter stages = new StageMeter(engine.commandLog(), settings.forceDelayNs(), System::nanoTime);
+        try (GcPauses pauses = new GcPauses(); Target target = targets.open(engine.commandLog(stages))) {
             final Phases phases = new Phases(settings, target, audit, progress);
             phases.openAccounts();
             phases.fillTables();
@@ -68,10 +72,12 @@ public final class BenchRun {
             phases.warmUp();
             final Surveyor surveyor = new Surveyor(settings, progress);
             final Yardsticks before = settings.yardsticks() ? surveyor.survey() : null;
-            phases.measure(pauses).addTo(report);
-            if (settings.yardsticks()) {
-                Yardsticks.sum(before, surveyor.survey()).addTo(report);
+            if (settings.search() == null) {
+                phases.measure(pauses, stages, settings.shape(), settings.seconds()).addTo(report);
+            } else {
+                phases.search(pauses, stages, report);
             }
+            (settings.yardsticks() ? Yardsticks.sum(before, surveyor.survey()) : surveyor.glance()).addTo(report);
             phases.readBooks();
             report.put("warmup_seconds", phases.warmupSeconds()).put("steady", phases.steady());
             addMemory(target.memory());

@@ -1,12 +1,16 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.measure.Effort;
+import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.report.Report;
 import org.HdrHistogram.Histogram;
 
 /**
  * Measurements of the measured period of a run.
  *
+ * @param shape         load that was offered
+ * @param stages        use of the engine's stages
  * @param seconds       duration
  * @param answered      commands answered in it
  * @param accepted      those of them that were answered ok
@@ -22,6 +26,8 @@ import org.HdrHistogram.Histogram;
  * @param backlog       commands that were due and never sent
  */
 public record MeasuredPeriod(
+    LoadShape shape,
+    StageMeter.Use stages,
     double seconds,
     long answered,
     long accepted,
@@ -48,6 +54,13 @@ public record MeasuredPeriod(
             .put("ring_cpu_ns_per_command", perCommand(effort.ringCores() * effort.wallNs()))
             .put("ring_bytes_allocated_per_command", perCommand((double) effort.ringAllocated()))
             .put("gc_pauses", gcPauses).put("gc_pause_ms", gcPauseMs).put("gc_max_pause_ms", gcMaxPauseMs);
+        if (!shape.isClosed()) {
+            report.put("offered", shape.rate()).put("due_per_s", shape.dueRate(seconds));
+        }
+        if (stages.commits() > 0) {
+            report.put("stage_share", stages.shares()).put("stage_longest_us", stages.longestUs())
+                .put("entry_commands", (double) answered / stages.commits());
+        }
     }
 
     private double perCommand(final double whole) {

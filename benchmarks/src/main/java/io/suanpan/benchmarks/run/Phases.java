@@ -1,15 +1,19 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.load.AccountReads;
 import io.suanpan.benchmarks.load.Load;
 import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.load.AccountReads;
+import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.load.Workload;
 import io.suanpan.benchmarks.measure.BookSums;
 import io.suanpan.benchmarks.measure.Effort;
 import io.suanpan.benchmarks.measure.EffortMeter;
 import io.suanpan.benchmarks.measure.GcPauses;
 import io.suanpan.benchmarks.measure.LatencyLog;
+import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.measure.Tally;
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.engine.log.NoLog;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -86,7 +90,8 @@ final class Phases {
         }
         final LatencyLog latencies = new LatencyLog("warm-up");
         final Tally tally = new Tally(latencies);
-        final Load load = new Load(settings.shape(), target.clients(), workloads::get, tally);
+        final Load load = new Load(settings.search() == null ? settings.shape() : at(0, settings.seconds()), target.clients(),
+            workloads::get, tally);
         final SteadyState state = new SteadyState();
         final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         final Stopwatch whole = new Stopwatch();
@@ -109,31 +114,59 @@ final class Phases {
         audit.addLoad("warming up", load, tally);
     }
 
+    /** Searches the highest rate that holds the limit, and adds the result to a report. */
+    void search(final GcPauses pauses, final StageMeter stages, final Report report) throws InterruptedException {
+        new RateSearch(settings.search(), settings.seconds(), (rate, seconds) -> {
+            final Report period = new Report(settings.scenario().toString());
+            measure(pauses, stages, at(rate, seconds), seconds).addTo(period);
+            return period;
+        }).run(settings.shape().rate(), report);
+    }
+
+    /** The load at another rate; 0 = as fast as possible, with no more commands in flight than keep the engine busy. */
+    private LoadShape at(final double rate, final double seconds) {
+        final LoadShape shape = settings.shape();
+        final int inFlight = rate > 0 ? shape.inFlight() : Math.min(shape.inFlight(), BULK_IN_FLIGHT * BULK_BATCH / shape.batch());
+        return new LoadShape(shape.drivers(), shape.sessions(), inFlight, shape.batch(), rate, shape.idle(), shape.patience(),
+            new Traffic(shape.traffic().legs(), shape.traffic().arrival(), seconds, settings.seed()));
+    }
+
+    /** Measures one period, without the stages. */
     MeasuredPeriod measure(final GcPauses pauses) throws InterruptedException {
+        return measure(pauses, new StageMeter(new NoLog(), 0, System::nanoTime), settings.shape(), settings.seconds());
+    }
+
+    MeasuredPeriod measure(final GcPauses pauses, final StageMeter stages, final LoadShape shape, final double duration)
+        throws InterruptedException {
         final LatencyLog latencies = new LatencyLog(settings.scenario() + ", " + settings.promise());
         final Tally tally = new Tally(latencies);
-        final Load load = new Load(settings.shape(), target.clients(), workloads::get, tally);
+        final Load load = new Load(shape, target.clients(), workloads::get, tally);
         final EffortMeter meter = new EffortMeter();
         load.start();
         pauses.reset();
         target.onMeasuring(true);
         meter.start();
+        stages.start();
         final Stopwatch watch = new Stopwatch();
-        for (int second = 1; isGoing(load) && watch.seconds() < settings.seconds(); second++) {
-            await(load, watch, Math.min(second, settings.seconds()),
-                () -> progress.onProgress("measuring", watch.seconds() / settings.seconds(), rate(tally.answered(), watch.seconds())));
+        for (int second = 1; isGoing(load) && watch.seconds() < duration; second++) {
+            await(load, watch, Math.min(second, duration),
+                () -> progress.onProgress("measuring", watch.seconds() / duration, rate(tally.answered(), watch.seconds())));
             latencies.endInterval();
+        }
+        while (shape.isClosed() && tally.answered() == 0 && isGoing(load) && watch.seconds() < shape.patience()) {
+            Thread.sleep(TICK_MS); // a pause can fill a short period; a throughput needs at least one answer
         }
         final double seconds = watch.seconds();
         final Tally.Counts counts = tally.counts();
         final Effort effort = meter.stop();
+        final StageMeter.Use use = stages.stop(effort);
         target.onMeasuring(false);
         final long[] gc = {pauses.count(), pauses.totalMs(), pauses.maxMs()};
         load.stop();
         latencies.endInterval();
         audit.addLoad("measuring", load, tally);
-        return new MeasuredPeriod(seconds, counts.answered(), counts.accepted(), counts.postings(), latencies.total(), latencies.hlog(),
-            effort, gc[0], gc[1], gc[2], load.overloads(), load.backlog());
+        return new MeasuredPeriod(shape, use, seconds, counts.answered(), counts.accepted(), counts.postings(), latencies.total(),
+            latencies.hlog(), effort, gc[0], gc[1], gc[2], load.overloads(), load.backlog());
     }
 
     void readBooks() throws InterruptedException {

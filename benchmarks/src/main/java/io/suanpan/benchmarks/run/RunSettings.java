@@ -36,6 +36,8 @@ import java.util.Locale;
  * @param members       number of members of the measured cluster; 0 = an engine in this process
  * @param history       whether a history on disk remembers every payment
  * @param via           port of a node in another process; null = clients call the engine or the cluster directly
+ * @param forceDelayNs  time that is added to each forced write, to imitate a slower disk
+ * @param search        goal of a search for the highest rate; null = one measurement
  */
 public record RunSettings(
     String engine,
@@ -57,7 +59,9 @@ public record RunSettings(
     boolean yardsticks,
     int members,
     boolean history,
-    Via via) {
+    Via via,
+    long forceDelayNs,
+    SearchGoal search) {
 
     /** Another database in the place of the engine. */
     public static final String REDIS = "redis";
@@ -85,7 +89,9 @@ public record RunSettings(
             .put("accounts", population.accounts()).put("hot_share", population.hotShare()).put("ids", ids.text())
             .put("batch", shape.batch()).put("sessions", shape.sessions()).put("in_flight", shape.inFlight())
             .put("drivers", shape.drivers()).put("retained", retained).put("offered", shape.isClosed() ? null : shape.rate())
-            .put("seed", seed).put("history", history).put("via", via == null ? null : via.toString());
+            .put("seed", seed).put("history", history).put("via", via == null ? null : via.toString())
+            .put("legs", shape.traffic().legs()).put("arrival", shape.traffic().arrival().toString())
+            .put("force_delay_us", forceDelayNs / 1e3);
     }
 
     /** Capacity of the ledger. */

@@ -15,6 +15,7 @@ import org.HdrHistogram.Histogram;
 
 /** Measures the machine's capabilities that make sense for the settings of a run. One thread. */
 final class Surveyor {
+    private static final double GLANCE_SHARE = 0.1;
     private static final double FORCE_SECONDS = 3;
     private static final double HICCUP_SECONDS = 5;
     private static final double PIPELINE_SECONDS = 5;
@@ -28,38 +29,43 @@ final class Surveyor {
         this.progress = progress;
     }
 
+    /** Measures the disk and the hiccups briefly, so that every report shows the state of its machine. */
+    Yardsticks glance() {
+        final double seconds = Math.min(1, GLANCE_SHARE * settings.seconds());
+        progress.onProgress("measuring the machine", 0, "");
+        final Histogram forces = settings.durability() == Durability.DISK ? forces(seconds) : null;
+        return new Yardsticks(forces, forces == null ? 0 : forces.getTotalCount() / seconds, Hiccups.measure(seconds), null);
+    }
+
     Yardsticks survey() throws InterruptedException {
         Histogram forces = null;
         double forceRate = 0;
         if (settings.durability() == Durability.DISK) {
             progress.onProgress("measuring the disk", 0, "");
-            forces = forces();
+            forces = forces(FORCE_SECONDS);
             forceRate = forces.getTotalCount() / FORCE_SECONDS;
-        }
-        if (settings.shape().isClosed()) {
-            return new Yardsticks(forces, forceRate, null, null);
         }
         progress.onProgress("measuring the machine's hiccups", 0, "");
         final Histogram hiccups = Hiccups.measure(HICCUP_SECONDS);
-        progress.onProgress("measuring an empty pipeline", 0, "");
-        return new Yardsticks(forces, forceRate, hiccups, pipeline());
+        return new Yardsticks(forces, forceRate, hiccups, settings.shape().isClosed() ? null : pipeline());
     }
 
-    private Histogram forces() {
+    private Histogram forces(final double seconds) {
         try {
-            return ForceRate.measure(settings.directory(), FORCE_SECONDS);
+            return ForceRate.measure(settings.directory(), seconds);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private Histogram pipeline() throws InterruptedException {
+        progress.onProgress("measuring an empty pipeline", 0, "");
         final LoadShape shape = settings.shape();
         final LatencyLog latencies = new LatencyLog("empty pipeline");
         final Tally tally = new Tally(latencies);
         try (EmptyPipeline pipeline = new EmptyPipeline(shape.batch())) {
             final LoadShape alone = new LoadShape(1, 1, shape.inFlight() * shape.sessions(), shape.batch(), shape.rate(),
-                shape.idle(), shape.patience());
+                shape.idle(), shape.patience(), shape.traffic());
             final Load load = new Load(alone, pipeline, driver -> settings.scenario().workload(settings, ~settings.seed(), driver), tally);
             load.start();
             Thread.sleep(PIPELINE_WARMUP_MS);

@@ -4,13 +4,13 @@ import io.suanpan.benchmarks.report.Report;
 import org.HdrHistogram.Histogram;
 
 /**
- * Capabilities of the machine without the engine, measured in the same run, before and after the measured period.
+ * Capabilities of the machine without the engine, measured in the same run.
  * Latencies are in nanoseconds.
  *
  * @param forces   writes of 4 KiB, each forced to disk; null if there is no disk in the run
  * @param forceRate forces a second
- * @param hiccups  pauses of a thread that does nothing; null in a closed loop
- * @param pipeline latencies of a pipeline that does nothing, at the same rate; null in a closed loop
+ * @param hiccups  pauses of a thread that does nothing
+ * @param pipeline latencies of a pipeline that does nothing, at the same rate; null = not measured
  */
 public record Yardsticks(Histogram forces, double forceRate, Histogram hiccups, Histogram pipeline) {
     /** Combines two measurements. */

@@ -1,11 +1,15 @@
 package io.suanpan.benchmarks.suite;
 
+import io.suanpan.benchmarks.report.Repetitions;
 import io.suanpan.benchmarks.report.Report;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Runs the suite, one run after the other. */
@@ -71,15 +75,30 @@ public final class Suite {
     }
 
     /**
-     * Runs all benchmarks, one after the other.
+     * Runs of the caller's choice.
      *
-     * @param onStart  receives the name of each run when it starts
-     * @param onReport receives the report of each run
-     * @return all reports
-     * @throws IOException          if a run cannot be started, or its files cannot be read
-     * @throws InterruptedException while waiting for a run
+     * @param runs arguments of the subcommand {@code bench}, by the name of the run
      */
-    public List<Report> run(final Consumer<String> onStart, final Consumer<Report> onReport)
+    public static Suite of(final Map<String, List<String>> runs) {
+        return new Suite(runs.entrySet().stream().map(run -> new SuiteRun(run.getKey(), run.getValue())).toList(), List.of(), List.of());
+    }
+
+    /**
+     * Runs all benchmarks several times. They take turns, so that a slow hour of the machine affects all of them.
+     *
+     * @param log receives a line when a run starts, and when it ends
+     * @return one report for each benchmark
+     */
+    public List<Report> repeat(final int times, final PrintWriter log) throws IOException, InterruptedException {
+        final Map<String, List<Report>> reports = new LinkedHashMap<>();
+        for (int i = 0; i < times; i++) {
+            run(name -> log.printf("bench: %s%n", name).flush(), run -> log.printf("bench: %s: %s%n", run.name(), run.headline()).flush())
+                .forEach(run -> reports.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run));
+        }
+        return reports.values().stream().map(Repetitions::combine).toList();
+    }
+
+    private List<Report> run(final Consumer<String> onStart, final Consumer<Report> onReport)
         throws IOException, InterruptedException {
         final List<Report> reports = new ArrayList<>();
         final Path raw = Files.createTempDirectory("bench-raw-");

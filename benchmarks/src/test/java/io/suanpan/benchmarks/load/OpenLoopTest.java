@@ -1,141 +1,160 @@
 package io.suanpan.benchmarks.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.benchmarks.measure.LatencyLog;
+import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
-import io.suanpan.engine.ring.Submitter;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.IntToLongFunction;
 import org.HdrHistogram.Histogram;
-import org.agrona.concurrent.YieldingIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Load at a fixed rate, whatever the engine does. Commands that were sent late are timed from the moment they were due.
- */
+/** The load generator against fake systems whose latencies are known. Time is simulated, so every result is exact. */
 class OpenLoopTest {
-    private static final int RATE = 10_000;
-    private static final long STALL_MS = 300;
-    private static final Population POPULATION = new Population(100, 0, 1L << 40);
+    private static final int RATE = 12_000;
+    private static final long MS = 1_000_000;
+    private static final long TICK_NS = 10_000;
+    private static final long END_NS = 1_000 * MS;
 
-    private final Latencies latencies = new Latencies();
+    private final Deque<Request> open = new ArrayDeque<>();
+    private final UnsafeBuffer zeros = new UnsafeBuffer(new byte[64 * ResultFrame.BYTES]);
+    private long nowNs;
+    private final Tally tally = new Tally(new LatencyLog("fake"), () -> nowNs);
+    private long busyUntilNs;
+    private long answeredInTime;
+    private OpenLoop loop;
 
-    @Test
-    void shouldShowAStallOfTheEngineInEveryCommandThatWasDueMeanwhile() throws InterruptedException {
-        try (StallingSubmitter engine = new StallingSubmitter(500, STALL_MS)) {
-            final Load load = run(engine, 4_096);
-            assertEverythingThatWasDueIsTimed(load);
-            assertTheStallIsSeen();
-        }
+    private record Request(ResultHandler handler, int count, long answerNs) {}
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReportAConstantLatencyAsItIs(final Arrival arrival) {
+        final LoadShape shape = shape(4_096, new Traffic(3, arrival, 1, 7));
+        final Histogram latencies = run(shape, count -> nowNs + 2 * MS);
+        assertEquals(shape.dueRate(1), (double) latencies.getTotalCount(), 3);
+        assertEquals(2, ms(latencies, 0), 0.015);
+        assertEquals(2, ms(latencies, 100), 0.015);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4_096})
+    void shouldReportAStallInFullAlsoIfNothingCouldBeSent(final int inFlight) {
+        assertStall(run(shape(inFlight, Traffic.EVEN), count -> afterStall()));
     }
 
     @Test
-    void shouldShowAStallEvenWhereNothingMoreCouldBeSentMeanwhile() throws InterruptedException {
-        try (StallingSubmitter engine = new StallingSubmitter(500, STALL_MS)) {
-            final Load load = run(engine, 1);
-            assertEverythingThatWasDueIsTimed(load);
-            assertTheStallIsSeen();
-        }
+    void shouldReportAStallOfTheSenderItself() {
+        assertStall(run(shape(4_096, Traffic.EVEN), count -> {
+            nowNs = afterStall();
+            return nowNs;
+        }));
     }
 
     @Test
-    void shouldShowAStallOfTheSenderItself() throws InterruptedException {
-        try (StallingSubmitter engine = new StallingSubmitter(Integer.MAX_VALUE, 0)) {
-            final Load load = run(new StallsOnce(engine), 4_096);
-            assertEverythingThatWasDueIsTimed(load);
-            assertTheStallIsSeen();
-        }
+    void shouldReportACapacityBelowTheRate() {
+        final Histogram latencies = run(shape(4, Traffic.EVEN), count -> {
+            busyUntilNs = Math.max(busyUntilNs, nowNs) + count * MS / 8;
+            return busyUntilNs;
+        });
+        assertEquals(8_000, (double) answeredInTime, 64);
+        assertEquals(RATE, (double) latencies.getTotalCount(), 1);
+        assertEquals(500, ms(latencies, 100), 8);
+        assertEquals(250, ms(latencies, 50), 8);
     }
 
     @Test
-    void shouldSayWhatCouldNeverBeSent() throws InterruptedException {
-        final Load load = new Load(shape(1, 0.05), (batch, handler) -> Submission.ACCEPTED,
-            driver -> new Transfers(POPULATION, IdKind.UUIDV7, 1, driver), latencies);
-        load.start();
-        Thread.sleep(200);
-        load.stop();
-        assertTrue(load.backlog() > 0);
-        assertEquals(1, load.missing());
+    void shouldSayWhatCouldNeverBeSent() {
+        run(shape(1, Traffic.EVEN), count -> Long.MAX_VALUE);
+        assertEquals(RATE, (double) loop.backlog(), 1);
+        assertEquals(1, loop.missing());
     }
 
-    private Load run(final Submitter engine, final int inFlight) throws InterruptedException {
-        final Load load = new Load(shape(inFlight, 10), engine,
-            driver -> new Transfers(POPULATION, IdKind.UUIDV7, 1, driver), latencies);
-        latencies.startNs = System.nanoTime();
-        load.start();
-        Thread.sleep(1_500);
-        latencies.endNs = System.nanoTime();
-        load.stop();
-        return load;
+    @ParameterizedTest
+    @CsvSource({"BURSTY, 3, 3.1, 5", "BURSTY, 3.1, 4, 0.556", "DAY, 12, 13, 5", "DAY, 0, 24, 1", "POISSON, 0, 24, 1"})
+    void shouldFollowThePattern(final Arrival arrival, final double from, final double to, final double timesTheMean) {
+        final LoadShape shape = shape(1, new Traffic(1, arrival, 24, 7));
+        final double due = shape.dueRate(to) * to - (from == 0 ? 0 : shape.dueRate(from) * from);
+        assertEquals(timesTheMean, due / (to - from) / RATE, 0.01);
     }
 
-    private static LoadShape shape(final int inFlight, final double patience) {
-        return new LoadShape(1, 1, inFlight, 64, RATE, () -> YieldingIdleStrategy.INSTANCE, patience);
-    }
-
-    private void assertEverythingThatWasDueIsTimed(final Load load) {
-        final double due = (double) (latencies.endNs - latencies.startNs) * RATE / TimeUnit.SECONDS.toNanos(1);
-        assertEquals(0, load.missing());
-        assertEquals(0, load.backlog());
-        assertEquals(due, (double) latencies.histogram.getTotalCount(), due * 0.1);
-    }
-
-    /** Of 1,500 ms, 300 stood still: a fifth of all commands waited, evenly between 0 and 300 ms. */
-    private void assertTheStallIsSeen() {
-        final long stallNs = TimeUnit.MILLISECONDS.toNanos(STALL_MS);
-        assertTrue(latencies.histogram.getMaxValue() >= 0.95 * stallNs, latencies::toString);
-        assertTrue(latencies.histogram.getValueAtPercentile(99) >= 0.85 * stallNs, latencies::toString);
-        assertTrue(latencies.histogram.getValueAtPercentile(90) >= 0.35 * stallNs, latencies::toString);
-    }
-
-    /** Submitter that sleeps during one submission. */
-    private static final class StallsOnce implements Submitter {
-        private final Submitter engine;
-        private final AtomicLong submissions = new AtomicLong();
-
-        StallsOnce(final Submitter engine) {
-            this.engine = engine;
+    @Test
+    void shouldDrawExponentialDistances() {
+        final Schedule schedule = new Schedule(shape(1, new Traffic(1, Arrival.POISSON, 1, 7)), 0);
+        double aboveMean = 0;
+        for (int i = 0; i < RATE; i++) {
+            final long beforeNs = schedule.dueNs();
+            schedule.advance();
+            aboveMean += schedule.dueNs() - beforeNs > END_NS / RATE ? 1 : 0;
         }
+        assertEquals(1 / Math.E, aboveMean / RATE, 0.02);
+    }
 
+    private long afterStall() {
+        return nowNs >= 400 * MS ? Math.max(nowNs, 500 * MS) : nowNs;
+    }
+
+    /** A tenth of all commands waited, evenly between 0 and 100 ms. */
+    private static void assertStall(final Histogram latencies) {
+        assertEquals(RATE, (double) latencies.getTotalCount(), 1);
+        assertEquals(100, ms(latencies, 100), 0.5);
+        assertEquals(90, ms(latencies, 99), 0.5);
+        assertEquals(50, ms(latencies, 95), 0.5);
+        assertEquals(0, ms(latencies, 89), 0.5);
+    }
+
+    private static double ms(final Histogram latencies, final double percentile) {
+        return (double) latencies.getValueAtPercentile(percentile) / MS;
+    }
+
+    private LoadShape shape(final int inFlight, final Traffic traffic) {
+        return new LoadShape(1, 1, inFlight, 64, RATE, Tick::new, 1, traffic);
+    }
+
+    /** Sends for one second to a system, which tells for a number of commands when it answers them. */
+    private Histogram run(final LoadShape shape, final IntToLongFunction system) {
+        loop = new OpenLoop(shape, 0, (batch, handler) -> {
+            open.add(new Request(handler, batch.count(), system.applyAsLong(batch.count())));
+            return Submission.ACCEPTED;
+        }, new Transfers(new Population(100, 0, 1), IdKind.SEQUENTIAL, 1, 0, shape.traffic().legs()), tally, () -> nowNs);
+        loop.run();
+        return tally.latencies();
+    }
+
+    /** Lets time pass whenever the driver waits. */
+    private final class Tick implements IdleStrategy {
         @Override
-        public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-            if (submissions.incrementAndGet() == RATE / 100) {
-                final long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STALL_MS);
-                while (System.nanoTime() < end) {
-                    LockSupport.parkNanos(1_000_000);
-                }
+        public void idle() {
+            nowNs += TICK_NS;
+            while (!open.isEmpty() && open.peek().answerNs() <= nowNs) {
+                final ResultBatch results = new ResultBatch();
+                results.frames().wrap(zeros, open.peek().count());
+                open.remove().handler().onResults(results);
             }
-            return engine.submit(batch, handler);
-        }
-    }
-
-    private static final class Latencies implements AnswerListener {
-        private final Histogram histogram = new Histogram(1, TimeUnit.MINUTES.toNanos(1), 3);
-        private long startNs;
-        private long endNs;
-
-        @Override
-        public void onAnswer(final Flight flight, final ResultBatch results) {
-            final long now = System.nanoTime();
-            for (int i = 0; i < results.count(); i++) {
-                histogram.recordValue(Math.max(1, now - flight.firstIntendedNs() - (long) (i * flight.intervalNs())));
+            if (nowNs == END_NS) {
+                answeredInTime = tally.answered();
+                loop.stop();
             }
         }
 
         @Override
-        public void onUnknown(final Flight flight, final Throwable cause) {
-            throw new AssertionError(cause);
+        public void idle(final int work) {
+            idle();
         }
 
         @Override
-        public String toString() {
-            return "p90 " + histogram.getValueAtPercentile(90) + " p99 " + histogram.getValueAtPercentile(99) + " max "
-                + histogram.getMaxValue();
+        public void reset() {
+            // A tick has no state.
         }
     }
 }

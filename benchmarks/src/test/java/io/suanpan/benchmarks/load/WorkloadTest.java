@@ -44,6 +44,15 @@ class WorkloadTest {
     }
 
     @Test
+    void shouldChainTheLegsOfWholePayments() {
+        final CommandBatch batch = new CommandBatch(COUNT);
+        assertEquals(6, new Transfers(population(0), IdKind.UUIDV7, 7, 0, 3).fill(batch, Flight.none(), 8));
+        for (int i = 0; i < 6; i++) {
+            assertEquals(i % 3 == 2 ? 0 : TransferFlags.LINKED, CommandFrame.flags(batch.buffer(), i << CommandFrame.SHIFT));
+        }
+    }
+
+    @Test
     void shouldMakeIdsThatAreUuidsOfVersion7() {
         final Transfers transfers = new Transfers(population(0), IdKind.UUIDV7, 7, 0);
         final long before = System.currentTimeMillis();
@@ -211,7 +220,7 @@ class WorkloadTest {
     }
 
     private static Flight flight(final Workload workload) {
-        return new Flight(null, new ArrayDeque<>(), workload.memoWords(COUNT), workload.expectations(COUNT));
+        return new Flight(null, new ArrayDeque<>(), workload.memoWords(COUNT), workload.expectations(COUNT), null);
     }
 
     private static List<Command> commands(final Workload workload, final Flight flight, final int batches) {

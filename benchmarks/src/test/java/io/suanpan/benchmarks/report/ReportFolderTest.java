@@ -1,6 +1,7 @@
 package io.suanpan.benchmarks.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,9 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +60,52 @@ class ReportFolderTest {
         folder("a").write(List.of(report("memory", VALID)), List.of());
         folder("b").write(List.of(report("memory", VALID)), List.of());
         assertTrue(index().indexOf("2026-11-23-b") < index().indexOf("2026-11-23-a"));
+    }
+
+    @Test
+    void shouldPlotValidRunsOnly() throws Exception {
+        final Histogram latencies = new Histogram(3);
+        latencies.recordValueWithCount(812_400, 1_000);
+        final Report run = report("memory", VALID);
+        run.keep("latency", latencies);
+        final Path folder = folder("right").write(List.of(run), List.of());
+        ReportFolder.render(root, true);
+        assertTrue(page(folder).contains(Files.readString(folder.resolve("memory-percentiles.svg"))));
+        assertTrue(Files.readString(root.resolve("index.html")).contains("2026-11-23-right/report.html"));
+        run.check("<digest>", false, "1 & 2");
+        final String wrong = page(folder("wrong").write(List.of(run), List.of(new TargetResult("speed", "1/s", "2/s", true))));
+        assertTrue(wrong.contains("<h1 class='bad'>INVALID: &lt;digest&gt;: 1 &amp; 2") && !wrong.contains("<svg"), wrong);
+    }
+
+    @Test
+    void shouldShowMediansAndHideNoFailure() throws Exception {
+        final List<Report> runs = Stream.of(50, 10, 900, 20, 30).map(tps -> new Report("transfer").put("tps", tps)).toList();
+        final String page = page(folder("five").write(List.of(Repetitions.combine(runs)), List.of()));
+        assertTrue(page.contains("<h1>30 commands/s") && page.contains("10/s to 900/s"), page);
+        runs.get(1).put("offered", 20);
+        assertEquals("20/s offered, 10/s reached", Repetitions.combine(runs).headline());
+        runs.get(3).check("digest", false, "1 = 2");
+        assertFalse(Repetitions.combine(runs).isValid());
+    }
+
+    @Test
+    void shouldKeepAnotherReadme() throws IOException {
+        Files.writeString(root.resolve("README.md"), "# Mine");
+        folder("a").write(List.of(report("memory", VALID)), List.of());
+        assertEquals("# Mine", index());
+    }
+
+    @Test
+    void shouldReadEveryCommittedReport() throws IOException {
+        for (final Path folder : ReportIndex.folders(Path.of("../perf-reports"))) {
+            assertFalse(Results.read(folder).headline().isEmpty(), folder::toString);
+        }
+    }
+
+    /** Reads a page, which must be well-formed. */
+    private static String page(final Path folder) throws Exception {
+        DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(folder.resolve("report.html").toFile());
+        return Files.readString(folder.resolve("report.html"));
     }
 
     private ReportFolder folder(final String name) {

@@ -6,20 +6,26 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.benchmarks.baseline.PlainTarget;
+import io.suanpan.benchmarks.load.Flight;
 import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.load.LoadShape;
+import io.suanpan.benchmarks.load.Openings;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.report.Report;
+import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.ThreadingMode;
+import io.suanpan.engine.sbe.MessageHeaderEncoder;
+import io.suanpan.engine.sbe.TransferCommandEncoder;
 import io.suanpan.node.config.IdleStrategyName;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -148,10 +154,11 @@ class BenchRunTest {
         assertInvalid(report, "every command answered as expected");
     }
 
-    @Test
-    void shouldBeInvalidWhereTheEngineAnsweredOkWithoutDoingIt() throws InterruptedException {
+    @ParameterizedTest
+    @EnumSource(names = {"NOT_DONE", "LOST", "DOUBLED"})
+    void shouldBeInvalidWhereTheEngineDidNotDoWhatItAnswered(final Falsified.Falsehood falsehood) throws InterruptedException {
         final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 0),
-            context -> new Falsified(Target.engine(context), Falsified.Falsehood.NOT_DONE), LogSource::journal);
+            context -> new Falsified(Target.engine(context), falsehood), LogSource::journal);
         assertInvalid(report, "debits posted = amounts acknowledged");
     }
 
@@ -196,12 +203,12 @@ class BenchRunTest {
     private RunSettings settings(final Scenario scenario, final Durability durability, final double rate) {
         return new RunSettings("suanpan", scenario, new Population(500, 0.1, 1L << 40), IdKind.UUIDV7,
             new LoadShape(1, 4, 4, 16, rate, () -> YieldingIdleStrategy.INSTANCE, 1), durability, directory,
-            ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 16_384, 1_024, 2_000, 10_000, 0, 0.3, 1, false, 0, false, null);
+            ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 16_384, 1_024, 2_000, 10_000, 0, 0.3, 1, false, 0, false, null, 0, null);
     }
 
     /** Engine with one deliberate defect. */
     private static final class Falsified implements Target {
-        private enum Falsehood { BALANCE, LOST_ANSWER, NOT_DONE, GENEROUS }
+        private enum Falsehood { BALANCE, LOST_ANSWER, NOT_DONE, GENEROUS, LOST, DOUBLED }
 
         private static final int CREDIT_LIMIT = 8 + 40;
 
@@ -228,6 +235,21 @@ class BenchRunTest {
                 case NOT_DONE -> {
                     addOne(batch.buffer());
                     yield engine.submit(batch, new Poorer(handler));
+                }
+                case LOST -> { // another ledger answers; the books never see the commands
+                    try (Target other = PlainTarget.open(new SuanpanContext().ledger(new LedgerContext().accounts(500).transfers(2_000)))) {
+                        final CommandBatch openings = new CommandBatch(500);
+                        new Openings(new Population(500, 0, 1L << 40)).fill(openings, Flight.none(), 500);
+                        other.submit(openings, new Richer(null));
+                        yield other.submit(batch, handler);
+                    }
+                }
+                case DOUBLED -> {
+                    final CommandBatch again = new CommandBatch(1);
+                    again.add(batch.buffer(), 0);
+                    again.buffer().putLong(MessageHeaderEncoder.ENCODED_LENGTH + TransferCommandEncoder.idLoEncodingOffset(), 1);
+                    engine.submit(again, new Richer(null));
+                    yield engine.submit(batch, handler);
                 }
                 case GENEROUS -> engine.submit(batch, handler);
             };

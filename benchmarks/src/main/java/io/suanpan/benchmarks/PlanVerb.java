@@ -1,0 +1,158 @@
+package io.suanpan.benchmarks;
+
+import static io.suanpan.benchmarks.BenchOptions.require;
+
+import io.suanpan.benchmarks.load.Traffic;
+import io.suanpan.benchmarks.plan.Calibration;
+import io.suanpan.benchmarks.plan.Plan;
+import io.suanpan.benchmarks.plan.Wish;
+import io.suanpan.benchmarks.report.Environment;
+import io.suanpan.benchmarks.report.Json;
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.report.ReportFolder;
+import io.suanpan.benchmarks.report.ReportText;
+import io.suanpan.benchmarks.report.Results;
+import io.suanpan.benchmarks.report.Unit;
+import io.suanpan.benchmarks.suite.Suite;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.OutputFormat;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.cli.VerbException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code suanpan plan}: calculates the machines for a load. */
+@Command(name = "plan", sortOptions = false, usageHelpAutoWidth = true, customSynopsis = "suanpan plan --payments=N [OPTIONS]",
+    descriptionHeading = "%n", description = {"Calculates which machines a load needs.",
+        "It first measures this machine and the disk of the working directory, for about two minutes.", ""},
+    footer = {"", "Exit codes: 0 yes or probably, 1 any other answer, 2 usage."})
+public final class PlanVerb implements Verb {
+    private static final double DAY_SECONDS = 86_400;
+    private static final double TOLERANCE = 0.2;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--payments", paramLabel = "N", description = "Payments a second at the peak.")
+    private double payments;
+
+    @Option(names = "--legs", paramLabel = "N", defaultValue = "1", description = "Transfers in each payment (default ${DEFAULT-VALUE}).")
+    private int legs;
+
+    @Option(names = "--p99", paramLabel = "TIME", defaultValue = "10ms", converter = TimeText.class,
+        description = "Time within which 99 %% of the payments must be answered (default ${DEFAULT-VALUE}).")
+    private double p99Seconds;
+
+    @Option(names = "--accounts", paramLabel = "N", defaultValue = "1000000", description = "Accounts (default ${DEFAULT-VALUE}).")
+    private long accounts;
+
+    @Option(names = "--daily", paramLabel = "N", description = "Payments a day (default: a tenth of the peak rate, all day).")
+    private double daily;
+
+    @Option(names = "--keep", paramLabel = "TIME", defaultValue = "5y", converter = TimeText.class,
+        description = "Time for which the journal is kept (default ${DEFAULT-VALUE}).")
+    private double keepSeconds;
+
+    @Option(names = "--remember", paramLabel = "TIME", converter = TimeText.class,
+        description = "Time for which a node can refund a payment and recognises its id, for example 180d (default: as --keep).")
+    private double rememberSeconds;
+
+    @Option(names = "--members", paramLabel = "1|3|5", defaultValue = "3",
+        description = "Members of a cluster; 1 = a standalone node (default ${DEFAULT-VALUE}).")
+    private int members;
+
+    @Option(names = "--force", paramLabel = "TIME", converter = TimeText.class,
+        description = "Time of a forced write on the disk that you plan to use (default: as measured).")
+    private double forceSeconds;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "5",
+        description = "Duration of each measured period (default ${DEFAULT-VALUE}).")
+    private double seconds;
+
+    @Option(names = "--from", paramLabel = "DIR", description = "Measures nothing, and uses this report folder of plan or bench.")
+    private Path from;
+
+    @Option(names = "--check", paramLabel = "DIR",
+        description = "Tests the planner: predicts the throughput in this report folder from that of --from, within 20 %%.")
+    private Path check;
+
+    @Option(names = "--report", paramLabel = "DIR", defaultValue = "plans",
+        description = "Directory for the folder with the plan's page and measurements (default ${DEFAULT-VALUE}).")
+    private Path report;
+
+    @Mixin
+    private OutputFormat.Choice choice;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (check != null) {
+            require(from != null && choice.format() == OutputFormat.TEXT, "--check", "needs --from, and prints only text");
+            return check(read("--from", from), read("--check", check));
+        }
+        final Wish wish = wish();
+        require(!Files.isRegularFile(report), "--report", "must be a directory");
+        final Calibration calibration = from == null ? calibrate(wish) : read("--from", from);
+        final Report plan = new Plan(wish, calibration).report();
+        spec.commandLine().getOut().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : ReportText.of(plan))
+            .flush();
+        final ReportFolder folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), "plan", ReportOptions.command(spec),
+            calibration.source().environment());
+        ReportOptions.announce(spec, folder.write(Stream.concat(Stream.of(plan), calibration.reports().stream()).toList(), List.of()));
+        return plan.isGood() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private Wish wish() {
+        require(legs >= 1 && legs <= Traffic.MOST_LEGS, "--legs", "must be 1 to " + Traffic.MOST_LEGS);
+        require(payments >= 0.01 && payments * legs <= 1e9, "--payments", "is required, and must be 0.01 to 1000000000 / --legs");
+        require(p99Seconds >= 1e-6 && p99Seconds <= 60, "--p99", "must be 1us to 60s");
+        require(accounts >= 2 && accounts <= 100_000_000_000L, "--accounts", "must be 2 to 100000000000");
+        require(daily >= 0 && daily <= payments * DAY_SECONDS, "--daily", "must be 0 to --payments × 86400");
+        require(keepSeconds >= DAY_SECONDS, "--keep", "must be at least 1d");
+        require(rememberSeconds == 0 || rememberSeconds >= DAY_SECONDS, "--remember", "must be at least 1d");
+        require(members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");
+        require(seconds >= 0.01 && seconds <= 600, "--seconds", "must be 0.01 to 600");
+        return new Wish(payments, legs, p99Seconds * 1e6, accounts, daily, keepSeconds / DAY_SECONDS,
+            (rememberSeconds > 0 ? rememberSeconds : keepSeconds) / DAY_SECONDS, members, forceSeconds * 1e6);
+    }
+
+    private Calibration calibrate(final Wish wish) throws IOException, InterruptedException {
+        final PrintWriter err = spec.commandLine().getErr();
+        err.println("Measuring this machine: first the engine alone, then a node through its TCP port.");
+        final List<Report> runs = Suite.of(Calibration.runs(wish, seconds)).repeat(1, err);
+        try {
+            return Calibration.of(new Results("the calibration", "", Environment.of(Path.of("")), runs, List.of()));
+        } catch (final IllegalArgumentException e) {
+            throw VerbException.failed(e.getMessage(), e);
+        }
+    }
+
+    private static Calibration read(final String option, final Path folder) {
+        try {
+            return Calibration.of(Results.read(folder));
+        } catch (final IOException | IllegalArgumentException e) {
+            throw VerbException.badInput(option + ": " + e.getMessage());
+        }
+    }
+
+    private int check(final Calibration known, final Calibration other) {
+        final double predicted = known.predict(other.forceUs(), other.cores());
+        final double measured = Calibration.ceiling(other.engine());
+        final double error = predicted / measured - 1;
+        spec.commandLine().getOut().printf(Locale.ROOT, "%s, forced write %s: %s predicted, %s measured (%+.0f %%)%n",
+            other.source().machine(), Unit.MICROSECONDS.text(other.forceUs()), Unit.RATE.text(predicted), Unit.RATE.text(measured),
+            100 * error).flush();
+        return Math.abs(error) <= TOLERANCE ? ExitCode.OK : ExitCode.FAILED;
+    }
+}

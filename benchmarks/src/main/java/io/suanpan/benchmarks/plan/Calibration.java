@@ -1,0 +1,108 @@
+package io.suanpan.benchmarks.plan;
+
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.report.Results;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Measurements on which a plan rests, and the model that carries them over to another machine.
+ *
+ * <p>The engine works in rounds: it forces a journal entry to disk, and then applies it. A slower disk adds its extra time
+ * to each round. Fewer cores limit the rate by the CPU time of a command. A faster disk and more cores count for nothing.
+ *
+ * @param source report that contains the runs
+ * @param engine run of the engine alone at full speed
+ * @param port   run through a network port; null = none
+ */
+public record Calibration(Results source, Report engine, Report port) {
+    private static final int MOST_ACCOUNTS = 1_000_000;
+    private static final double MOST_RETAINED = 1_000_000;
+    private static final double RETAINED_A_SECOND = 200_000;
+    /** Fewer payments a second give too few values for a 99th percentile. */
+    private static final double LEAST_PAYMENTS = 1_000;
+    /** Values for older reports, which do not contain them. */
+    private static final double USUAL_ENTRY_COMMANDS = 4_096;
+    private static final double USUAL_FORCE_US = 200;
+
+    /**
+     * Lists the runs that calibrate a plan.
+     *
+     * @param seconds duration of a measured period
+     * @return arguments of {@code bench} by the name of the run
+     */
+    public static Map<String, List<String>> runs(final Wish wish, final double seconds) {
+        final String both = "--history --driver-idle backoff --legs " + wish.legs() + " --seconds " + seconds + " --warmup " + 2 * seconds
+            + " --accounts " + Math.min(wish.accounts(), MOST_ACCOUNTS)
+            + " --retained " + Math.round(Math.min(MOST_RETAINED, seconds * RETAINED_A_SECOND));
+        final String search = "search --times 1 --via tcp --arrival poisson --p99 " + Math.round(wish.p99Us()) + "us --batch " + wish.legs()
+            + " --payments " + Math.max(LEAST_PAYMENTS, wish.payments()) + " " + both;
+        return new TreeMap<>(Map.of("engine", List.of(both.split(" ", -1)), "port", List.of(search.split(" ", -1))));
+    }
+
+    /**
+     * Selects the runs of a report that are most like a node in production.
+     *
+     * @throws IllegalArgumentException if a run is invalid, or none is suitable
+     */
+    public static Calibration of(final Results source) {
+        for (final Report run : source.runs()) {
+            if (!run.isValid()) {
+                throw new IllegalArgumentException("the run " + run.name() + " is " + run.headline());
+            }
+        }
+        final List<Report> durable = source.runs().stream().filter(run -> "suanpan".equals(run.text("engine")) && ceiling(run) > 0
+            && "transfer".equals(run.text("scenario")) && "disk".equals(run.text("durability"))).toList();
+        final Report engine = durable.stream().filter(run -> run.text("via").isEmpty() && run.number("offered") == 0 && !isSingle(run))
+            .max(Comparator.comparing((final Report run) -> run.isTrue("history")).thenComparingDouble(Calibration::ceiling))
+            .orElseThrow(() -> new IllegalArgumentException(source.title()
+                + " has no run of transfers in batches, at full speed, with durability disk; use a report of plan or bench"));
+        return new Calibration(source, engine, durable.stream().filter(run -> !run.text("via").isEmpty() && isSingle(run))
+            .max(Comparator.comparing(Report::isSearch).thenComparingDouble(Calibration::ceiling)).orElse(null));
+    }
+
+    private static boolean isSingle(final Report run) {
+        return run.number("batch") == legs(run);
+    }
+
+    static double legs(final Report run) {
+        return Math.max(1, run.number("legs"));
+    }
+
+    /** Highest throughput of a run, in transfers a second. */
+    public static double ceiling(final Report run) {
+        return run.number(run.isSearch() ? "ceiling_per_s" : "tps");
+    }
+
+    /** The selected runs. */
+    public List<Report> reports() {
+        return port == null ? List.of(engine) : List.of(engine, port);
+    }
+
+    /** Number of cores of the measured machine. */
+    public int cores() {
+        return Integer.parseInt(source.environment().get("cores"));
+    }
+
+    /** Median time of a forced write, with the delay that the run added. */
+    public double forceUs() {
+        return (bareForceUs() > 0 ? bareForceUs() : USUAL_FORCE_US) + engine.number("force_delay_us");
+    }
+
+    /** Median time of a forced write; 0 = no run measured it. */
+    double bareForceUs() {
+        return source.runs().stream().mapToDouble(run -> run.number("force_p50_us")).max().orElse(0);
+    }
+
+    double entryCommands() {
+        return engine.number("entry_commands") > 0 ? engine.number("entry_commands") : USUAL_ENTRY_COMMANDS;
+    }
+
+    /** Predicts the highest throughput of the engine with another disk and number of cores, in transfers a second. */
+    public double predict(final double otherForceUs, final int otherCores) {
+        final double roundSeconds = entryCommands() / ceiling(engine) + Math.max(0, otherForceUs - forceUs()) / 1e6;
+        return Math.min(entryCommands() / roundSeconds, ceiling(engine) * otherCores / engine.number("cpu_cores"));
+    }
+}

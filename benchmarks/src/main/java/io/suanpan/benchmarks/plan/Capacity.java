@@ -1,0 +1,145 @@
+package io.suanpan.benchmarks.plan;
+
+import static io.suanpan.benchmarks.plan.Section.Basis.ASSUMED;
+import static io.suanpan.benchmarks.plan.Section.Basis.CALCULATED;
+import static io.suanpan.benchmarks.plan.Section.Basis.EXTRAPOLATED;
+import static io.suanpan.benchmarks.plan.Section.Basis.MEASURED;
+import static io.suanpan.benchmarks.plan.Section.number;
+import static io.suanpan.benchmarks.plan.Section.rate;
+import static io.suanpan.benchmarks.plan.Section.time;
+
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.report.Step;
+import io.suanpan.engine.ledger.LedgerContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Throughput that one leader carries within the limit of latency, and the number of leaders that a wish needs. Immutable. */
+final class Capacity {
+    /** Share of the highest throughput that a plan uses. Above it, queues grow quickly. */
+    static final double USABLE = 0.5;
+
+    /** Throughput with ten times the accounts: the runs memory-10x-accounts and memory in perf-reports/2026-12-18-suite. */
+    private static final double TENFOLD_ACCOUNTS = 0.78;
+    /** A leader takes 690 ns a command, a standalone node 364 ns: perf-reports/2026-11-24-cluster-with-checksums. */
+    private static final double REPLICATED = 0.5;
+    /** Assumption: one transfer in ten goes to another leader, and then takes three commands. */
+    private static final double SPLIT = 1.2;
+
+    private final Wish wish;
+    private final Calibration calibration;
+
+    Capacity(final Wish wish, final Calibration calibration) {
+        this.wish = wish;
+        this.calibration = calibration;
+    }
+
+    double forceUs() {
+        return wish.forceUs() > 0 ? wish.forceUs() : calibration.forceUs();
+    }
+
+    /** A payment waits for the forced write that has just begun, and then for its own. */
+    boolean isDiskFastEnough() {
+        return 2 * forceUs() < wish.p99Us();
+    }
+
+    /** Extra wait of a payment on the planned disk. At the usable load, a round takes twice as long as its forced write. */
+    double slowerUs() {
+        return 2 * Math.max(0, forceUs() - calibration.forceUs()) / (1 - USABLE);
+    }
+
+    private double engineRate() {
+        return calibration.predict(forceUs(), calibration.cores());
+    }
+
+    private double accountsFactor() {
+        final double ratio = Math.min(wish.accounts(), LedgerContext.MAX_RECORDS) / calibration.engine().number("accounts");
+        return Math.pow(TENFOLD_ACCOUNTS, Math.max(0, Math.log10(ratio)));
+    }
+
+    private double usable() {
+        return Math.min(USABLE, 1 - 2 * forceUs() / wish.p99Us());
+    }
+
+    /** Transfers a second that the engine of one leader carries. */
+    double leaderRate() {
+        return engineRate() * accountsFactor() * (wish.isCluster() ? REPLICATED : 1) * usable();
+    }
+
+    long leaders() {
+        final double byAccounts = Math.ceil((double) wish.accounts() / LedgerContext.MAX_RECORDS);
+        return byAccounts == 1 && wish.transfers() <= leaderRate() ? 1
+            : (long) Math.max(byAccounts, Math.ceil(SPLIT * wish.transfers() / leaderRate()));
+    }
+
+    /** Transfers a second that each leader gets at the peak. */
+    double load() {
+        return leaders() == 1 ? wish.transfers() : SPLIT * wish.transfers() / leaders();
+    }
+
+    List<Step> steps() {
+        return calibration.port() == null ? List.of() : Step.all(calibration.port());
+    }
+
+    /** Lowest full period that missed the limit. */
+    Optional<Step> firstMiss() {
+        return steps().stream().filter(step -> step.isFull() && !holds(step)).min(Comparator.comparingDouble(Step::rate));
+    }
+
+    /** Highest period that held the limit. Luck at a rate does not count if a full period missed the limit at or below it. */
+    Optional<Step> proof() {
+        final double missed = firstMiss().map(Step::rate).orElse(Double.MAX_VALUE);
+        return steps().stream().filter(step -> holds(step) && step.rate() < missed)
+            .max(Comparator.comparingDouble(Step::rate).thenComparing(Step::isFull));
+    }
+
+    private boolean holds(final Step step) {
+        return step.holds(wish.p99Us() - slowerUs());
+    }
+
+    /** Transfers a second that a port carries. A port works for each request, so smaller payments give fewer transfers. */
+    private double portRate() {
+        final double rate = steps().isEmpty() ? USABLE * Calibration.ceiling(calibration.port()) : proof().map(Step::rate).orElse(0.0);
+        return rate * Math.min(1, wish.legs() / Calibration.legs(calibration.port()));
+    }
+
+    double headRoom() {
+        return (calibration.port() == null ? leaderRate() : Math.min(leaderRate(), portRate())) / load();
+    }
+
+    Section explain() {
+        final Report engine = calibration.engine();
+        final boolean isDiskKnown = calibration.bareForceUs() > 0;
+        final Section section = new Section("Throughput")
+            .add("load", rate(wish.transfers()), CALCULATED, number(wish.payments()) + " payments/s × " + wish.legs() + " legs")
+            .add("engine at full speed", rate(Calibration.ceiling(engine)), MEASURED, "Run " + engine.name() + ": in batches, forced to "
+                + "disk, " + number(engine.number("accounts")) + " accounts, no network"
+                + (engine.isTrue("history") ? "" : ". It had no history, which costs a node about a third"))
+            .add("forced write", time(calibration.forceUs()), isDiskKnown ? MEASURED : ASSUMED,
+                isDiskKnown ? "Median for 4 KiB on the measured disk" : "The report does not contain this time");
+        if (slowerUs() > 0) {
+            section.add("engine on your disk", rate(engineRate()), EXTRAPOLATED, "Each journal entry of "
+                + number(calibration.entryCommands()) + " transfers takes " + time(forceUs() - calibration.forceUs()) + " longer");
+        }
+        section.add("one leader", rate(leaderRate()), EXTRAPOLATED, number(engineRate()) + " × " + number(accountsFactor())
+            + " for the number of accounts" + (wish.isCluster() ? " × " + REPLICATED + " for replication" : "") + " × " + number(usable())
+            + " to keep queues short. The factors were not measured on this machine");
+        if (calibration.port() != null) {
+            explainPort(section);
+        }
+        return section.add("leaders", Long.toString(leaders()), EXTRAPOLATED, (leaders() == 1 ? "Load" : SPLIT + " × load")
+            + " / one leader, and at most " + number(LedgerContext.MAX_RECORDS) + " accounts for each")
+            .add("head-room", number(headRoom()) + " ×", EXTRAPOLATED,
+                (calibration.port() == null ? "One leader" : "The lower of one leader and network port") + " / " + rate(load()));
+    }
+
+    private void explainPort(final Section section) {
+        final Report port = calibration.port();
+        final boolean isAsMeasured = !steps().isEmpty() && slowerUs() == 0 && wish.legs() == Calibration.legs(port);
+        section.add("network port", rate(portRate()), isAsMeasured ? MEASURED : EXTRAPOLATED, "Run " + port.name() + ": "
+            + (steps().isEmpty() ? "half of the highest throughput" : "highest rate with p99 within " + time(wish.p99Us()))
+            + (slowerUs() > 0 && !steps().isEmpty() ? ", less " + time(slowerUs()) + " for your disk" : "") + "; one payment of "
+            + number(Calibration.legs(port)) + " legs in each request");
+    }
+}

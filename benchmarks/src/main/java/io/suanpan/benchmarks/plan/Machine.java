@@ -1,0 +1,171 @@
+package io.suanpan.benchmarks.plan;
+
+import static io.suanpan.benchmarks.plan.Section.Basis.ASSUMED;
+import static io.suanpan.benchmarks.plan.Section.Basis.CALCULATED;
+import static io.suanpan.benchmarks.plan.Section.Basis.EXTRAPOLATED;
+import static io.suanpan.benchmarks.plan.Section.bytes;
+import static io.suanpan.benchmarks.plan.Section.number;
+import static io.suanpan.benchmarks.plan.Section.rate;
+import static io.suanpan.benchmarks.plan.Section.time;
+
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.LedgerContext;
+import org.agrona.BitUtil;
+
+/** Size of each machine of a plan. The sizes of records are those of docs/plan.md. Immutable. */
+final class Machine {
+    private static final double DAY_SECONDS = 86_400;
+    private static final double HOUR_SECONDS = 3_600;
+    private static final double GIB = 1 << 30;
+    /** Assumed ratio of the mean rate to the peak. */
+    private static final double MEAN_SHARE = 0.1;
+    private static final double RESERVE = 1.25;
+    private static final double HEAP_SHARE = 0.6;
+    /** Filters and cache of the history, changes during a snapshot, and requests of the ports, with default settings. */
+    private static final double BUFFER_BYTES = 0.75 * GIB;
+    private static final int RETAINED = 4_000_000;
+    private static final int HOLDS = 1_000_000;
+    private static final int JOURNAL_BYTES = 25;
+    private static final int ENTRY_BYTES = 120;
+    private static final int HISTORY_BYTES = 60;
+    private static final int BLOCK_BYTES = 4_096;
+    private static final int LOCAL_JOURNAL_DAYS = 7;
+    private static final int SNAPSHOTS = 4;
+    /** A member keeps its log since the older of two hourly snapshots. */
+    private static final int LOG_HOURS = 2;
+    /** From perf-reports/2026-11-24-snapshot-ledger-thread. */
+    private static final double SNAPSHOT_BYTES_A_SECOND = 1e9;
+    /** From perf-reports/2026-11-24-cluster-snapshot. */
+    private static final double PAUSE_US_AN_ACCOUNT = 0.154;
+    private static final double LEAST_PAUSE_US = 300_000;
+
+    private final Wish wish;
+    private final Calibration calibration;
+    private final Capacity capacity;
+    private final int accounts;
+    private final double tableBytes;
+    private final double dailyTransfers;
+
+    Machine(final Wish wish, final Calibration calibration, final Capacity capacity) {
+        this.wish = wish;
+        this.calibration = calibration;
+        this.capacity = capacity;
+        this.accounts = (int) Math.ceil((double) wish.accounts() / capacity.leaders());
+        this.tableBytes = (double) new LedgerContext().accounts(accounts).transfers(RETAINED).holds(HOLDS).remembersAll(true).conclude()
+            .sizes().bytes();
+        this.dailyTransfers = dailyPayments() * capacity.load() / wish.payments();
+    }
+
+    double dailyPayments() {
+        return wish.daily() > 0 ? wish.daily() : MEAN_SHARE * wish.payments() * DAY_SECONDS;
+    }
+
+    long cores() {
+        return powerOfTwo(calibration.cores() * capacity.load() / ceiling() / Capacity.USABLE + otherCores());
+    }
+
+    private double ceiling() {
+        return Calibration.ceiling(calibration.port() == null ? calibration.engine() : calibration.port());
+    }
+
+    private int otherCores() {
+        return wish.isCluster() ? 4 : 2;
+    }
+
+    long memoryGib() {
+        return powerOfTwo((tableBytes + BUFFER_BYTES) * RESERVE / HEAP_SHARE / GIB);
+    }
+
+    private static long powerOfTwo(final double least) {
+        return BitUtil.findNextPositivePowerOfTwo((long) Math.ceil(least));
+    }
+
+    /** Transfers that share a journal entry at the mean rate. */
+    private double entryTransfers() {
+        return Math.max(wish.legs(), dailyTransfers / DAY_SECONDS * capacity.forceUs() / 1e6);
+    }
+
+    private double dailyJournalBytes() {
+        return dailyTransfers * (JOURNAL_BYTES + ENTRY_BYTES / entryTransfers());
+    }
+
+    double historyBytes() {
+        return dailyTransfers * HISTORY_BYTES * wish.rememberDays();
+    }
+
+    private double logBytes() {
+        return wish.isCluster() ? Math.min(dailyTransfers, capacity.load() * LOG_HOURS * HOUR_SECONDS) * CommandFrame.BYTES : 0;
+    }
+
+    double diskBytes() {
+        return RESERVE * (historyBytes() + LOCAL_JOURNAL_DAYS * dailyJournalBytes() + SNAPSHOTS * tableBytes + logBytes());
+    }
+
+    /** Journals of all leaders, one copy. */
+    double archiveBytes() {
+        return dailyJournalBytes() * wish.keepDays() * capacity.leaders();
+    }
+
+    /** Time in which a cluster answers nothing, because it takes a snapshot. */
+    double pauseUs() {
+        return Math.max(LEAST_PAUSE_US, PAUSE_US_AN_ACCOUNT * accounts);
+    }
+
+    Section explainMachine() {
+        final double forces = Math.min(capacity.load() / wish.legs(), 1e6 / capacity.forceUs());
+        final int written = JOURNAL_BYTES + HISTORY_BYTES + (wish.isCluster() ? CommandFrame.BYTES : JOURNAL_BYTES);
+        return new Section("Each machine")
+            .add("cores", Long.toString(cores()), EXTRAPOLATED, calibration.cores() + " measured cores × " + number(capacity.load()) + " / "
+                + rate(ceiling()) + " at full speed / " + Capacity.USABLE + " + " + otherCores() + " for "
+                + (wish.isCluster() ? "replication, " : "") + "snapshots and the system; rounded up to a power of two")
+            .add("memory", memoryGib() + " GB", CALCULATED, "(" + bytes(tableBytes) + " of tables + " + bytes(BUFFER_BYTES)
+                + " of buffers) × " + RESERVE + " / " + HEAP_SHARE + " for the heap's share; rounded up. The tables hold "
+                + number(accounts) + " accounts, " + number(RETAINED) + " transfers and " + number(HOLDS) + " open holds")
+            .add("forced writes", number(forces) + "/s", CALCULATED,
+                "At most one for each payment, and one in " + time(capacity.forceUs()) + "; payments that wait share one")
+            .add("disk writes", bytes(forces * BLOCK_BYTES + capacity.load() * written) + "/s", CALCULATED,
+                "Forced writes × 4 KiB + " + rate(capacity.load()) + " × " + written + " bytes; without snapshots")
+            .add("network", bits(CommandFrame.BYTES * wish.members() + ResultFrame.BYTES), CALCULATED, rate(capacity.load()) + " × ("
+                + CommandFrame.BYTES + " bytes in + " + ResultFrame.BYTES + " out + " + CommandFrame.BYTES + " × " + (wish.members() - 1)
+                + " followers); without headers");
+    }
+
+    Section explainDisk() {
+        return new Section("Disk")
+            .add("payments a day", number(dailyPayments()), ASSUMED,
+                wish.daily() > 0 ? "From --daily" : "A tenth of the peak rate, all day; set your own number with --daily")
+            .add("journal a day", bytes(dailyJournalBytes()), CALCULATED, number(dailyTransfers) + " transfers × (" + JOURNAL_BYTES
+                + " bytes + " + ENTRY_BYTES + " bytes / " + number(entryTransfers()) + " transfers in a journal entry)")
+            .add("history a day", bytes(dailyTransfers * HISTORY_BYTES), CALCULATED,
+                number(dailyTransfers) + " transfers × " + HISTORY_BYTES + " bytes, with UUIDv7 ids and without references")
+            .add("history", bytes(historyBytes()), EXTRAPOLATED, "History a day × " + Math.round(wish.rememberDays())
+                + " days (--remember). After that time, a repeated payment is paid again")
+            .add("disk of a machine", bytes(diskBytes()), EXTRAPOLATED, "(History + " + LOCAL_JOURNAL_DAYS + " days of journal + "
+                + SNAPSHOTS + " snapshots of at most " + bytes(tableBytes) + (wish.isCluster() ? " + " + bytes(logBytes()) + " of log" : "")
+                + ") × " + RESERVE)
+            .add("archive", bytes(archiveBytes()), CALCULATED,
+                "Journal a day × " + Math.round(wish.keepDays()) + " days (--keep) × leaders; one copy, before compression");
+    }
+
+    Section explainOperation() {
+        final double snapshotUs = 1e6 * tableBytes / SNAPSHOT_BYTES_A_SECOND;
+        final double replayRate = Math.max(calibration.engine().number("replay_tps"), Calibration.ceiling(calibration.engine()));
+        return new Section("Operation")
+            .add("snapshot", time(wish.isCluster() ? pauseUs() : snapshotUs), EXTRAPOLATED, wish.isCluster()
+                ? "1.54 s for 10,000,000 accounts on the project's machine, at least 0.3 s. Payments wait meanwhile"
+                : "Tables / 1 GB/s, as on the project's machine. Payments continue meanwhile")
+            .add("restart", time(snapshotUs + 1e6 * capacity.load() * HOUR_SECONDS / replayRate), EXTRAPOLATED,
+                "Tables / 1 GB/s + one hour at the peak rate / " + rate(replayRate) + " of replay")
+            .add("second site", bits(CommandFrame.BYTES), CALCULATED, rate(capacity.load()) + " × " + CommandFrame.BYTES
+                + " bytes, and one such machine as standby, for each leader"
+                + (wish.isCluster() ? "; " + wish.members() + " machines to take over" : ". A standby needs a cluster"))
+            .add("one more leader", "+" + wish.members() + (wish.isCluster() ? " machines" : " machine"), ASSUMED,
+                "Your gateway must split the accounts; Suanpan does not. A transfer between two leaders takes three commands (hold, "
+                    + "transfer, capture) and is not atomic. The plan assumes one such transfer in ten");
+    }
+
+    private String bits(final int bytesATransfer) {
+        return number(Math.ceil(capacity.load() * bytesATransfer * Byte.SIZE / 1e6)) + " Mbit/s";
+    }
+}

@@ -1,0 +1,139 @@
+package io.suanpan.benchmarks.plan;
+
+import static io.suanpan.benchmarks.plan.Section.Basis.ASSUMED;
+import static io.suanpan.benchmarks.plan.Section.Basis.PUBLISHED;
+import static io.suanpan.benchmarks.plan.Section.bytes;
+import static io.suanpan.benchmarks.plan.Section.number;
+import static io.suanpan.benchmarks.plan.Section.rate;
+import static io.suanpan.benchmarks.plan.Section.time;
+
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.report.Step;
+import io.suanpan.benchmarks.report.Unit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Capacity plan: the answer to a wish in plain sentences, and then each figure with its basis and formula. */
+public final class Plan {
+    private static final List<Peak> PEAKS = List.of(
+        new Peak("a small shop", 1_000 / 86_400.0, "1,000 a day", ASSUMED, "Payments of one merchant"),
+        new Peak("NetsUnion, 2019", 71_500, "71,500/s", PUBLISHED, "Payments through China's national clearing; a whole fleet"),
+        new Peak("Alipay, 2017", 256_000, "256,000/s", PUBLISHED, "Payments at the peak of the great sale; a whole fleet"),
+        new Peak("Tmall, 2020", 583_000, "583,000/s", PUBLISHED, "Orders that were created, not payments; a whole fleet"));
+    /** Share of the machine that other programs may take during a calibration. */
+    private static final double BUSY_SHARE = 0.25;
+
+    private final Wish wish;
+    private final Calibration calibration;
+    private final Capacity capacity;
+
+    private record Peak(String name, double rate, String text, Section.Basis basis, String counted) {}
+
+    /** Prepares a plan. */
+    public Plan(final Wish wish, final Calibration calibration) {
+        this.wish = wish;
+        this.calibration = calibration;
+        this.capacity = new Capacity(wish, calibration);
+    }
+
+    /** Calculates the plan. The report is good unless the measurements speak against the wish. */
+    public Report report() {
+        final Report report = Report.of("plan", new Report("plan").members());
+        if (!capacity.isDiskFastEnough()) {
+            return report.put("unmet", true).put("answer", "No: this disk is too slow for p99 within " + time(wish.p99Us()))
+                .put("remarks", List.of(question(), "A payment waits for up to two forced writes of " + time(capacity.forceUs())
+                    + " each. More machines do not help. You need a disk that forces a write in " + time(wish.p99Us() / 4) + "."));
+        }
+        final Machine machine = new Machine(wish, calibration, capacity);
+        return report.put("unmet", isDisturbed() || capacity.headRoom() < 1).put("answer", answer(machine)).put("remarks", remarks(machine))
+            .put("leaders", capacity.leaders()).put("machines", machines()).put("cores", machine.cores())
+            .put("memory_bytes", machine.memoryGib() << 30).put("disk_bytes", Math.round(machine.diskBytes()))
+            .put("archive_bytes", Math.round(machine.archiveBytes())).put("head_room", capacity.headRoom())
+            .put("sections", Stream.of(capacity.explain(), machine.explainMachine(), machine.explainDisk(), machine.explainOperation(),
+                ladder()).map(Section::members).toList());
+    }
+
+    private boolean isDisturbed() {
+        return calibration.engine().number("other_cores") > BUSY_SHARE * calibration.cores();
+    }
+
+    private long machines() {
+        return capacity.leaders() * wish.members();
+    }
+
+    private String answer(final Machine machine) {
+        if (isDisturbed()) {
+            return "No reliable answer: other programs took " + Unit.CORES.text(calibration.engine().number("other_cores"))
+                + " during the measurement. Repeat it on a quiet machine";
+        }
+        final String purchase = machines() + (machines() == 1 ? " machine" : " machines") + " of " + machine.cores() + " cores, "
+            + machine.memoryGib() + " GB, " + bytes(machine.diskBytes()) + " of disk that forces in " + time(capacity.forceUs());
+        if (capacity.headRoom() < 1) {
+            return "Not shown on the measured machine. Test " + purchase;
+        }
+        final boolean isShown = capacity.proof().isPresent() && capacity.slowerUs() == 0 && capacity.leaders() == 1;
+        return (isShown ? "Yes: " : "Probably: ") + purchase + "; head-room " + number(Math.floor(10 * capacity.headRoom()) / 10) + " ×";
+    }
+
+    private String question() {
+        return "You asked for " + Unit.NONE.text(wish.payments()) + " payments a second of " + wish.legs()
+            + (wish.legs() == 1 ? " leg" : " legs") + " between " + Unit.NONE.text((double) wish.accounts())
+            + " accounts, forced to disk, 99 % answered within " + time(wish.p99Us()) + ".";
+    }
+
+    private List<String> remarks(final Machine machine) {
+        final List<String> remarks = new ArrayList<>(List.of(question(), measured(), notMeasured(machine)));
+        if (capacity.leaders() > 1) {
+            remarks.add("One leader is not enough. Your gateway must split the accounts over " + capacity.leaders()
+                + (wish.isCluster() ? " clusters" : " nodes") + ", each with " + rate(capacity.load()) + ".");
+        }
+        if (wish.isCluster()) {
+            remarks.add("A cluster answers nothing for about " + time(machine.pauseUs()) + " during each snapshot. Take one an hour "
+                + "(cluster.snapshot.every-commands = 0): then fewer than 1 % of that hour's payments wait for it.");
+        }
+        remarks.add("The disk is for " + number(machine.dailyPayments()) + " payments a day" + (wish.daily() > 0 ? "" : " (assumed)")
+            + ". The journal also needs an archive of " + bytes(machine.archiveBytes()) + ".");
+        return remarks;
+    }
+
+    private String measured() {
+        final String where = "Measured on " + calibration.source().machine() + ", which also made the load: ";
+        if (capacity.steps().isEmpty()) {
+            return where + "only the highest throughput" + (calibration.port() == null ? " of the engine, without a network port" : "")
+                + ". No run shows the latency at your rate.";
+        }
+        final Optional<Step> nearest = capacity.steps().stream().filter(step -> step.rate() >= capacity.load())
+            .min(Comparator.comparingDouble(Step::rate));
+        return where + "a standalone node through its " + calibration.port().text("via").toUpperCase(Locale.ROOT) + " port. "
+            + (capacity.proof().isEmpty() ? "No rate held the limit. " : "")
+            + Stream.of(nearest, capacity.proof(), capacity.firstMiss()).flatMap(Optional::stream).distinct().map(this::period)
+                .collect(Collectors.joining(" "));
+    }
+
+    private String period(final Step step) {
+        return "At " + number(step.rate() / Calibration.legs(calibration.port())) + " payments/s for " + time(step.seconds() * 1e6)
+            + ", p99 was " + time(step.p99Us()) + (step.isMissed() ? ", and the rate was missed." : ".");
+    }
+
+    private String notMeasured(final Machine machine) {
+        final double accounts = calibration.engine().number("accounts");
+        return "Not measured: " + (wish.isCluster() ? "a cluster with durability cluster+disk, " : "")
+            + (wish.accounts() > accounts ? "more than " + number(accounts) + " accounts, " : "")
+            + (wish.forceUs() > 0 ? "your disk, " : "") + "a history of " + bytes(machine.historyBytes())
+            + ", snapshots under load, ids that are not ordered by time, a real network, TLS, and hours of load. "
+            + "Test the real machines before you promise the limit.";
+    }
+
+    private Section ladder() {
+        final Section section = new Section("Your peak among others");
+        final Peak own = new Peak("YOUR PEAK", wish.payments(), number(wish.payments()) + "/s", ASSUMED, "Payments in the ledger alone");
+        Stream.concat(PEAKS.stream(), Stream.of(own)).sorted(Comparator.comparingDouble(Peak::rate))
+            .forEach(peak -> section.add(peak.name(), peak.text(), peak.basis(), peak.counted()));
+        return section;
+    }
+}

@@ -1,0 +1,28 @@
+package io.suanpan.benchmarks.plan;
+
+/**
+ * Requirements that a plan must meet.
+ *
+ * @param payments     payments a second at the peak
+ * @param legs         transfers in a payment
+ * @param p99Us        time within which 99 % of the payments must be answered
+ * @param accounts     number of accounts
+ * @param daily        payments a day; 0 = unknown
+ * @param keepDays     time for which the journal is kept
+ * @param rememberDays time for which the history is kept
+ * @param members      members of a cluster; 1 = a standalone node
+ * @param forceUs      time of a forced write on the planned disk; 0 = as on the measured disk
+ */
+public record Wish(
+    double payments, int legs, double p99Us, long accounts, double daily, double keepDays, double rememberDays, int members,
+    double forceUs) {
+
+    /** Transfers a second at the peak. */
+    double transfers() {
+        return payments * legs;
+    }
+
+    boolean isCluster() {
+        return members > 1;
+    }
+}

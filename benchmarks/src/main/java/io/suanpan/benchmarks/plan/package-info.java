@@ -1,0 +1,5 @@
+/**
+ * Capacity planner: calculates machines from a wish and from the reports of runs, and names the basis of each figure.
+ * Measures nothing itself. Runs on the calling thread; uses the reports, and the table sizes of the engine.
+ */
+package io.suanpan.benchmarks.plan;

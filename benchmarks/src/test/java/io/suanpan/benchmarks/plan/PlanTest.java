@@ -1,0 +1,104 @@
+package io.suanpan.benchmarks.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.report.ReportText;
+import io.suanpan.benchmarks.report.Results;
+import io.suanpan.benchmarks.report.Step;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans from invented measurements; the expected figures were calculated by hand. */
+class PlanTest {
+    private final Report engine = run("engine").put("batch", 256).put("tps", 2_000_000).put("entry_commands", 4_000)
+        .put("force_p50_us", 200).put("cpu_cores", 1.6);
+    private final Report port = run("port").put("batch", 3).put("via", "tcp").put("tps", 180_000).put("found_per_s", 180_000)
+        .put("ceiling_per_s", 400_000).put(Step.STEPS, List.of(step(60_000, 2_000), step(180_000, 8_000), step(240_000, 30_000)));
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        // payments, p99, accounts, members, forced write
+        "20000  | 10000 | 50000000  | 3 | 0    | true  | Yes: 3 machines of 8 cores, 32 GB, 71.4 TB of disk that forces in 200 µs; head-room 3 ×",
+        "20000  | 10000 | 1000000   | 1 | 0    | true  | Yes: 1 machine of 4 cores,",
+        "20000  | 10000 | 1000000   | 3 | 1000 | true  | Probably: 3 machines",
+        "20000  | 10000 | 130000000 | 3 | 0    | true  | Probably: 9 machines",
+        "20000  | 1500  | 1000000   | 3 | 0    | false | Not shown on the measured machine. Test 3 machines",
+        "20000  | 10000 | 1000000   | 3 | 3000 | false | Not shown",
+        "583000 | 10000 | 1000000   | 3 | 0    | false | Not shown on the measured machine. Test 15 machines",
+        "20000  | 10000 | 1000000   | 3 | 5000 | false | No: this disk is too slow",
+    })
+    void shouldAnswer(final int payments, final int p99Us, final long accounts, final int members, final int forceUs, final boolean isMet,
+        final String answer) {
+        final Report plan = new Plan(new Wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs), of(engine, port)).report();
+        assertTrue(plan.headline().startsWith(answer), plan::headline);
+        assertEquals(isMet, plan.isGood());
+    }
+
+    @Test
+    void shouldRecommendNothingFromABusyMachine() {
+        engine.put("other_cores", 1.4);
+        final Report plan = plan(3, of(engine, port));
+        assertTrue(plan.headline().startsWith("No reliable answer") && !plan.isGood(), plan::headline);
+    }
+
+    @Test
+    void shouldNotSayYesWithoutAMeasuredLatency() {
+        final String text = ReportText.of(plan(3, of(engine)));
+        assertTrue(text.startsWith("Probably: ") && text.contains("Not measured: a cluster"), text);
+    }
+
+    @Test
+    void shouldNotCountLuckAboveAMissedRate() {
+        port.put(Step.STEPS, List.of(step(60_000, 20_000), step(180_000, 8_000)));
+        assertFalse(plan(3, of(engine, port)).isGood());
+    }
+
+    @Test
+    void shouldNotTurnLegsIntoRequests() {
+        assertEquals(3, plan(1, of(engine, port)).number("head_room"), 1e-9);
+    }
+
+    @Test
+    void shouldSizeTheArchiveFromThePaymentsOfADay() {
+        assertEquals(1e6 * (3 * 25 + 120) * 100, plan(3, of(engine)).number("archive_bytes"));
+    }
+
+    @Test
+    void shouldPredictLessForAWorseMachineAndNoMoreForABetterOne() {
+        assertEquals(1_000_000, of(engine).predict(2_200, 2), 1);
+        assertEquals(1_250_000, of(engine).predict(200, 1), 1);
+        assertEquals(2_000_000, of(engine).predict(20, 64), 1);
+    }
+
+    @Test
+    void shouldRefuseRunsThatProveNothing() {
+        port.check("digest", false, "1 = 2");
+        assertThrows(IllegalArgumentException.class, () -> of(engine, port));
+        engine.put("durability", "memory");
+        assertThrows(IllegalArgumentException.class, () -> of(engine));
+    }
+
+    private static Report plan(final int legs, final Calibration calibration) {
+        return new Plan(new Wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0), calibration).report();
+    }
+
+    private static Calibration of(final Report... runs) {
+        return Calibration.of(new Results("test", "", Map.of("cores", "2", "cpu", "abacus"), List.of(runs), List.of()));
+    }
+
+    private static Report run(final String name) {
+        return Report.of(name, Map.of("valid", true, "scenario", "transfer", "engine", "suanpan", "durability", "disk", "legs", 3,
+            "accounts", 1_000_000, "history", true));
+    }
+
+    private static Map<String, Object> step(final double rate, final double p99Us) {
+        return new Step(rate, false, 500, p99Us, 5, true).members();
+    }
+}
