@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,7 +97,7 @@ class ServeLifeTest {
             final Program.Ended refused = new Program(home).run("serve", "--config", ServingNode.settings(home).toString(),
                 "--data", other.toString(), "--http", Integer.toString(node.port()));
             assertEquals(1, refused.exitCode());
-            assertEquals("suanpan serve: cannot listen at 127.0.0.1:" + node.port() + ": Address already in use. End the process that has"
+            assertEquals("suanpan serve: cannot listen at 127.0.0.1:" + node.port() + ": Address already in use. End the process that uses"
                 + " the port, or choose another port with --http or http.port", refused.complaint());
             assertFalse(Files.exists(other));
         }
@@ -132,13 +133,13 @@ class ServeLifeTest {
                 payers.open(node);
                 assertStops(payers.payUntilRefused(node, 2_000));
                 assertEquals(1, node.exitCode());
-                assertTrue(node.err().contains("THE NODE STOPS") && node.err().contains("no space left"), node::err);
+                assertTrue(node.err().contains("THE NODE STOPS") && saysNoSpace(node.err(), data), node::err);
             }
             disk.fill();
             final Program.Ended full = new Program(home).input(moreThanReserved()).run(
                 "exec", "--config", ServingNode.settings(home).toString(), "--data", data.toString());
             assertEquals(1, full.exitCode(), full::err);
-            assertTrue(full.err().contains("no space left for " + data), full::err);
+            assertTrue(saysNoSpace(full.err(), data), full::err);
             disk.makeRoom();
             try (ServingNode node = new ServingNode(home, data)) {
                 payers.requireAsMuch(node);
@@ -146,6 +147,11 @@ class ServeLifeTest {
                 assertEquals(0, node.terminate(), node::err);
             }
         }
+    }
+
+    /** The journal or the history can be the first to find the disk full. Both must name their file. */
+    private static boolean saysNoSpace(final String log, final Path data) {
+        return log.lines().anyMatch(line -> line.contains(data.toString()) && line.toLowerCase(Locale.ROOT).contains("no space left"));
     }
 
     /** Size of a load that is twice as large as the space that was reserved before the disk was full. */
@@ -162,7 +168,7 @@ class ServeLifeTest {
     private static void assertStops(final HttpResponse<String> last) {
         if (last != null) {
             final Map<String, String> problem = FlatJson.of(last.body());
-            assertTrue(problem.get("detail").contains("no space left") || last.statusCode() == 503, last::body);
+            assertTrue(problem.get("detail").contains("disk is full") || last.statusCode() == 503, last::body);
             assertEquals(last.statusCode() == 500 ? "unknown" : "no", problem.get("applied"), last::body);
         }
     }

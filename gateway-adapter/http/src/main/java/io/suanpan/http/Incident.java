@@ -57,7 +57,7 @@ public final class Incident {
             if (cause instanceof OutOfMemoryError) {
                 return "the node ran out of memory";
             }
-            if (String.valueOf(cause.getMessage()).contains("No space left on device")) {
+            if (String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT).contains("no space left")) {
                 return "the node's disk is full";
             }
             if (cause instanceof IOException || cause instanceof UncheckedIOException) {
