@@ -1,10 +1,14 @@
 package io.suanpan.client;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Function;
 
 /** Account with its balances, in the smallest unit of the currency. */
 public final class Account {
-    private static final int LOOKUP_TEMPLATE = 3;
+    static final int LOOKUP_TEMPLATE = 3;
     private static final int LOOKUP_ACCOUNT = 20;
 
     private final long id;
@@ -14,6 +18,7 @@ public final class Account {
     private final long creditsPending;
     private final long creditsPosted;
     private final long creditLimit;
+    private final UUID userData128;
     private final int ledger;
     private final int code;
     private final long available;
@@ -26,6 +31,7 @@ public final class Account {
         creditsPending = answer.longAt(frame + 64);
         creditsPosted = answer.longAt(frame + 72);
         creditLimit = answer.longAt(frame + 80);
+        userData128 = answer.id(frame + 88);
         ledger = answer.intAt(frame + 116);
         code = answer.unsignedShort(frame + 120);
         available = answer.longAt(frame + 144);
@@ -38,7 +44,12 @@ public final class Account {
      * @return a request whose answer is null if there is no such account
      */
     public static Request<Account> read(final long accountId) {
-        return new Read(accountId);
+        return new Read<>(accounts -> accounts.get(0), accountId);
+    }
+
+    /** Reads several accounts at the same moment. The answer has null in the place of an account that does not exist. */
+    public static Request<List<Account>> readAll(final long... accountIds) {
+        return new Read<>(Function.identity(), accountIds.clone());
     }
 
     /** Id of the account. */
@@ -76,6 +87,11 @@ public final class Account {
         return creditLimit;
     }
 
+    /** Your own number. */
+    public UUID userData128() {
+        return userData128;
+    }
+
     /** Currency. */
     public int ledger() {
         return ledger;
@@ -91,30 +107,38 @@ public final class Account {
         return available == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(available);
     }
 
-    private static final class Read extends Request<Account> {
-        private final long accountId;
+    private static final class Read<T> extends Request<T> {
+        private final Function<List<Account>, T> toAnswer;
+        private final long[] accountIds;
 
-        Read(final long accountId) {
-            this.accountId = accountId;
+        Read(final Function<List<Account>, T> toAnswer, final long... accountIds) {
+            this.toAnswer = toAnswer;
+            this.accountIds = accountIds;
         }
 
         @Override
         int commands() {
-            return 1;
+            return accountIds.length;
         }
 
         @Override
         void write(final Message message) {
-            message.id(message.add(Layout.command(LOOKUP_TEMPLATE, LOOKUP_ACCOUNT)), 0, accountId);
+            for (final long accountId : accountIds) {
+                message.id(message.add(Layout.command(LOOKUP_TEMPLATE, LOOKUP_ACCOUNT)), 0, accountId);
+            }
         }
 
         @Override
-        Account read(final Answer answer, final int first, final boolean wasLost) {
-            return answer.reason(first) == Reason.OK ? new Account(answer, answer.result(first)) : null;
+        T read(final Answer answer, final int first, final boolean wasLost) {
+            final List<Account> accounts = new ArrayList<>(accountIds.length);
+            for (int i = first; i < first + accountIds.length; i++) {
+                accounts.add(answer.reason(i) == Reason.OK ? new Account(answer, answer.result(i)) : null);
+            }
+            return toAnswer.apply(accounts);
         }
 
         @Override
-        Account missing(final boolean isUnknown, final String why) {
+        T missing(final boolean isUnknown, final String why) {
             throw new UnansweredException(why);
         }
     }

@@ -16,6 +16,7 @@ import java.util.UUID;
  * integers in the smallest unit of the currency. Not thread-safe; the client copies the command when you send it.
  */
 public final class Command extends Request<Outcome> {
+    static final int LINKED = 1;
     private static final int ACCOUNT_TEMPLATE = 1;
     private static final int TRANSFER_TEMPLATE = 2;
     private static final int OPEN_ACCOUNT = 1;
@@ -33,7 +34,6 @@ public final class Command extends Request<Outcome> {
     private static final int NOT_FINAL = 1 << 5;
     private static final int DEBITS_MUST_NOT_EXCEED_CREDITS = 1 << 1;
     private static final int CREDITS_MUST_NOT_EXCEED_DEBITS = 1 << 2;
-    private static final int LINKED = 1;
 
     private final int operation;
     private final ByteBuffer frame;

@@ -47,6 +47,11 @@ final class Message {
         return offset;
     }
 
+    /** Offset of the newest command frame. */
+    int last() {
+        return HEADER_BYTES + (count - 1) * Layout.COMMAND_BYTES;
+    }
+
     /** Sets the id of a transfer-like command. */
     void id(final int offset, final long hi, final long lo) {
         bytes.putLong(offset + Layout.ID_LO, lo).putLong(offset + Layout.ID_HI, hi);
