@@ -21,5 +21,6 @@
         <module>client</module>
         <module>tcp</module>
         <module>testkit</module>
+        <module>spring-boot-starter</module>
     </modules>
 </project>

@@ -1,0 +1,41 @@
+package io.suanpan.spring;
+
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/** Figures for metrics and health, without a dependency on Micrometer. Thread-safe. */
+final class Counters {
+    final Calls succeeded = new Calls();
+    final Calls declined = new Calls();
+    final Calls unknown = new Calls();
+    final Calls failed = new Calls();
+    /** Rows in the outbox. Only the thread of the outbox writes it. */
+    volatile long outboxRows;
+    /** Rows in the outbox that the ledger has declined. Only the thread of the outbox writes it. */
+    volatile long stuckRows;
+
+    Receipt count(final Supplier<Receipt> call) {
+        final long startNs = System.nanoTime();
+        Calls outcome = failed;
+        try {
+            final Receipt receipt = call.get();
+            outcome = succeeded;
+            return receipt;
+        } catch (final WalletDeclinedException e) {
+            outcome = declined;
+            throw e;
+        } catch (final OutcomeUnknownException e) {
+            outcome = unknown;
+            throw e;
+        } finally {
+            outcome.count.increment();
+            outcome.totalNs.add(System.nanoTime() - startNs);
+        }
+    }
+
+    /** Calls with one outcome. */
+    static final class Calls {
+        final LongAdder count = new LongAdder();
+        final LongAdder totalNs = new LongAdder();
+    }
+}

@@ -1,0 +1,28 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.Account;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.UnansweredException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Health of the connection to the ledger, for the health classes of every Spring Boot line. */
+final class HealthCheck {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    final String status;
+    final Map<String, Object> details = new HashMap<>();
+
+    /** Asks the ledger. Stuck rows do not change the status: stopping the application would not help them. */
+    HealthCheck(final SuanpanClient client, final Counters counters) {
+        try {
+            client.within(TIMEOUT).execute(Account.read(1));
+        } catch (final UnansweredException e) {
+            details.put("error", e.getMessage());
+        }
+        status = details.isEmpty() ? "UP" : "DOWN";
+        details.put("outboxRows", counters.outboxRows);
+        details.put("stuckRows", counters.stuckRows);
+    }
+}

@@ -1,0 +1,153 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.spring.Movement.Kind;
+import java.util.Currency;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Wallet operations on a ledger: posts a call at once, or gives it to the outbox inside a transaction. Thread-safe. */
+final class LedgerWallets implements WalletOperations {
+    private static final int MAX_KIND = 0xFFFF;
+
+    private final Accounts accounts;
+    private final Postings postings;
+    /** Null if the application has no database. */
+    private final Outbox outbox;
+    private final Counters counters;
+
+    LedgerWallets(final SuanpanClient client, final Outbox outbox, final Counters counters) {
+        this.accounts = new Accounts(client);
+        this.postings = new Postings(client);
+        this.outbox = outbox;
+        this.counters = counters;
+    }
+
+    static Currency currency(final String field, final String code) {
+        final String rule = field + ": must be the ISO 4217 code of a currency, such as CNY; is " + code;
+        final Currency currency;
+        try {
+            currency = Currency.getInstance(String.valueOf(code));
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalArgumentException(rule, e);
+        }
+        if (currency.getDefaultFractionDigits() < 0) {
+            throw new IllegalArgumentException(rule);
+        }
+        return currency;
+    }
+
+    @Override
+    public Wallet open(final String owner, final int kind, final String currency) {
+        if (kind < 1 || kind > MAX_KIND || kind == Wallet.OUTSIDE) {
+            throw new IllegalArgumentException("kind: must be 1 to " + MAX_KIND + " and not " + Wallet.OUTSIDE + ", is " + kind);
+        }
+        final Wallet wallet = new Wallet(owner, kind, currency("currency", currency));
+        accounts.open(wallet);
+        return wallet;
+    }
+
+    @Override
+    public WalletBalance balance(final Wallet wallet) {
+        if (outbox != null) {
+            outbox.rows.mark(wallet);
+        }
+        return accounts.balance(wallet);
+    }
+
+    @Override
+    public Receipt credit(final String number, final Wallet wallet, final Amount amount) {
+        return move(new Movement(Kind.CREDIT, number, number, wallet, Share.of(wallet.outside(), amount)));
+    }
+
+    @Override
+    public Receipt debit(final String number, final Wallet wallet, final Amount amount) {
+        return pay(number, wallet, Share.of(wallet.outside(), amount));
+    }
+
+    @Override
+    public Receipt pay(final String number, final Wallet payer, final Share... shares) {
+        return move(new Movement(Kind.PAY, number, number, payer, shares));
+    }
+
+    @Override
+    public Receipt refund(final String number, final String paymentNumber, final Wallet payer, final Share... shares) {
+        return move(new Movement(Kind.REFUND, number, paymentNumber, payer, shares));
+    }
+
+    @Override
+    public Receipt refund(final String number, final String paymentNumber, final Wallet payer, final Amount amount) {
+        return refund(number, paymentNumber, payer, Share.of(payer.outside(), amount));
+    }
+
+    @Override
+    public Receipt freeze(final String number, final Wallet wallet, final Amount amount) {
+        return move(new Movement(Kind.FREEZE, number, number, wallet, Share.of(wallet, amount)));
+    }
+
+    @Override
+    public Receipt freeze(final Wallet wallet, final Amount amount) {
+        return freeze(newNumber(), wallet, amount);
+    }
+
+    @Override
+    public Receipt unfreeze(final String number, final Wallet wallet, final Amount amount) {
+        return move(new Movement(Kind.UNFREEZE, number, number, wallet, Share.of(wallet, amount)));
+    }
+
+    @Override
+    public Receipt unfreeze(final Wallet wallet, final Amount amount) {
+        return unfreeze(newNumber(), wallet, amount);
+    }
+
+    @Override
+    public Receipt takeFrozen(final String number, final Wallet wallet, final Amount amount) {
+        return move(new Movement(Kind.TAKE_FROZEN, number, number, wallet, Share.of(wallet.outside(), amount)));
+    }
+
+    @Override
+    public Optional<UUID> resolvePayment(final String number) {
+        return postings.resolvePayment(Movement.checked("number", number));
+    }
+
+    @Override
+    public WalletStatement statement(final Wallet wallet, final long cursor, final int limit) {
+        return WalletStatement.read(accounts, wallet, cursor, limit);
+    }
+
+    private Receipt move(final Movement movement) {
+        return counters.count(() -> isInTransaction() ? enlist(movement) : post(movement));
+    }
+
+    private Receipt enlist(final Movement movement) {
+        if (outbox == null) {
+            throw new IllegalStateException(movement + " runs in a transaction, but there is no outbox; "
+                + "add spring-jdbc and one primary DataSource, or call it outside the transaction");
+        }
+        return outbox.enlist(movement);
+    }
+
+    private Receipt post(final Movement movement) {
+        try {
+            final Postings.Attempt attempt = postings.post(movement);
+            return new Receipt(attempt.id, attempt.isMade, accounts.balance(movement.wallet));
+        } finally {
+            if (outbox != null) {
+                outbox.rows.mark(movement);
+            }
+        }
+    }
+
+    private static String newNumber() {
+        if (!isInTransaction()) {
+            throw new IllegalStateException("number: is needed outside a database transaction, or a retry would move the money twice");
+        }
+        return UUID.randomUUID().toString();
+    }
+
+    /** Spring still calls a transaction active while it tells the listeners of its end, but without synchronization. */
+    private static boolean isInTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive() && TransactionSynchronizationManager.isSynchronizationActive();
+    }
+}

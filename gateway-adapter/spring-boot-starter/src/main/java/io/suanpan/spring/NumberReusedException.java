@@ -1,0 +1,10 @@
+package io.suanpan.spring;
+
+/** Thrown when a business number has already moved money with other wallets or amounts. This call has moved none. */
+public final class NumberReusedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    NumberReusedException(final Movement movement) {
+        super("number: " + movement + " was already made with other wallets or amounts; a new operation needs a new number");
+    }
+}

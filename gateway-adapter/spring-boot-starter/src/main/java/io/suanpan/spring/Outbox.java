@@ -1,0 +1,260 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.spring.OutboxTable.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Ties movements to database transactions ({@code docs/decisions/wallet-transactions.md}). A call reserves its money and
+ * writes a row in the caller's transaction. Only a committed row moves money.
+ *
+ * <p>The caller's thread delivers the row after the commit, and never takes a second connection from the pool. One
+ * background thread deletes delivered rows, and delivers those that any instance has left behind.
+ */
+final class Outbox implements AutoCloseable {
+    static final long RETRY_MS = 60_000;
+    /** Time in which the background thread leaves a new row to its caller. */
+    private static final long GRACE_MS = 5_000;
+    private static final long SWEEP_MS = 200;
+    private static final long CLOSE_S = 5;
+    private static final int MAX_QUEUED = 100_000;
+    private static final int MAX_CLAIMS = 100;
+    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+
+    final RowWriter rows;
+    private final OutboxTable table;
+    private final Accounts accounts;
+    private final Postings postings;
+    private final Counters counters;
+    private final LongSupplier clockMs;
+    private final int reservationS;
+    /** Rows to delete. A row that is lost from here is delivered again, without effect. */
+    private final BlockingQueue<Row> delivered = new LinkedBlockingQueue<>(MAX_QUEUED);
+    /** Reservations to release. A reservation that is lost from here expires. */
+    private final Queue<Row> abandoned = new LinkedBlockingQueue<>(MAX_QUEUED);
+    private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor(task -> {
+        final Thread thread = new Thread(task, "suanpan-outbox");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private boolean isFailing;
+
+    Outbox(final SuanpanClient client, final DataSource dataSource, final SuanpanProperties properties, final Counters counters,
+        final LongSupplier clockMs) {
+        this.table = new OutboxTable(dataSource);
+        this.accounts = new Accounts(client);
+        this.postings = new Postings(client);
+        this.rows = new RowWriter(accounts, new JdbcTemplate(dataSource), table.background, properties.getRows());
+        this.counters = counters;
+        this.clockMs = clockMs;
+        this.reservationS = (int) TimeUnit.MILLISECONDS.toSeconds(properties.getReservationTimeout().toMillis());
+        table.create();
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task logs its failures
+    void start() {
+        sweeper.scheduleWithFixedDelay(this::sweepAndLog, 0, SWEEP_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Makes a movement part of the transaction of this thread. If this throws, the call moves no money. */
+    Receipt enlist(final Movement movement) {
+        table.requireTransaction();
+        final Row row = new Row(movement.lock().toString(), UUID.randomUUID(), movement.encode());
+        for (int i = 0; i < MAX_CLAIMS; i++) {
+            if (table.claim(row)) {
+                return reserve(movement, row);
+            }
+            final Optional<Row> earlier = table.lock(row.id);
+            final Optional<Enlisted> own = earlier.flatMap(Outbox::inThisTransaction);
+            if (own.isPresent()) {
+                return own.get().repeat(movement);
+            }
+            earlier.ifPresent(this::takeOver);
+        }
+        throw new OutcomeUnknownException("other transactions are working on " + movement, null);
+    }
+
+    /** Does the background work once. One thread at a time. */
+    void sweep() {
+        try {
+            deleteDelivered();
+            List<Row> due;
+            do {
+                due = table.due(clockMs.getAsLong());
+                due.forEach(this::redeliver);
+                deleteDelivered();
+            } while (due.size() == OutboxTable.PAGE);
+            for (Row row = abandoned.peek(); row != null; row = abandoned.peek()) {
+                postings.release(Movement.decode(row.movement), row.reservation);
+                abandoned.remove();
+            }
+        } finally {
+            table.count(counters);
+        }
+    }
+
+    @Override
+    public void close() {
+        sweeper.execute(this::sweepAndLog);
+        sweeper.shutdown();
+        try {
+            if (!sweeper.awaitTermination(CLOSE_S, TimeUnit.SECONDS)) {
+                LOG.warn("The outbox has unfinished work; another instance or the next start continues it");
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Receipt reserve(final Movement movement, final Row row) {
+        final Receipt receipt;
+        try {
+            final Postings.Attempt attempt = postings.reserve(movement, row.reservation, reservationS);
+            final WalletBalance now = accounts.balance(movement.wallet);
+            receipt = new Receipt(attempt.id, attempt.isMade, attempt.isMade ? now : movement.forecast(now));
+        } catch (final OutcomeUnknownException e) {
+            abandoned.offer(row);
+            throw e;
+        }
+        if (receipt.isRepeat()) {
+            table.delete(row);
+        } else {
+            TransactionSynchronizationManager.registerSynchronization(new Enlisted(movement, row, receipt));
+            table.promise(row, clockMs.getAsLong() + GRACE_MS);
+        }
+        return receipt;
+    }
+
+    private static Optional<Enlisted> inThisTransaction(final Row row) {
+        return TransactionSynchronizationManager.getSynchronizations().stream().filter(Enlisted.class::isInstance).map(Enlisted.class::cast)
+            .filter(enlisted -> row.movement != null && enlisted.row.reservation.equals(row.reservation)).findFirst();
+    }
+
+    /** Finishes the row of an earlier transaction, so that the ledger judges this call after it. */
+    private void takeOver(final Row row) {
+        try {
+            deliver(row);
+        } catch (final WalletDeclinedException e) { // not a decline for this caller: the row will be paid later
+            throw new OutcomeUnknownException("an earlier call waits in suanpan_outbox: " + e.getMessage(), e);
+        }
+        table.delete(row);
+    }
+
+    private void deliver(final Row row) {
+        if (row.movement != null) {
+            final Movement movement = Movement.decode(row.movement);
+            postings.deliver(movement, row.reservation);
+            rows.mark(movement);
+        }
+    }
+
+    private void redeliver(final Row row) {
+        try {
+            deliver(row);
+            delivered.offer(row);
+        } catch (final OutcomeUnknownException e) {
+            throw e;
+        } catch (final RuntimeException e) {
+            LOG.error("Row {} of suanpan_outbox is committed, but its money has not moved; next try in a minute: {}", row.id, e.toString());
+            table.postpone(row, clockMs.getAsLong() + RETRY_MS, e.toString());
+        }
+    }
+
+    /** Writes the wallet rows first, so that the outbox rows repeat the writing after a crash. */
+    private void deleteDelivered() {
+        final List<Row> done = new ArrayList<>();
+        delivered.drainTo(done);
+        rows.flush();
+        table.deleteAll(done);
+    }
+
+    private void sweepAndLog() {
+        try {
+            sweep();
+            isFailing = false;
+        } catch (final RuntimeException e) {
+            if (!isFailing) {
+                LOG.warn("The outbox cannot use the ledger or the database; it keeps trying", e);
+            }
+            isFailing = true;
+        }
+    }
+
+    /** Reserved movement that waits for the end of its transaction. */
+    private final class Enlisted implements TransactionSynchronization {
+        private final Movement movement;
+        private final Row row;
+        private final Receipt receipt;
+        private boolean isFinished;
+
+        Enlisted(final Movement movement, final Row row, final Receipt receipt) {
+            this.movement = movement;
+            this.row = row;
+            this.receipt = receipt;
+        }
+
+        Receipt repeat(final Movement again) {
+            if (again.encode().equals(row.movement)) {
+                return new Receipt(receipt.id(), true, receipt);
+            }
+            if (again.kind == movement.kind && again.number.equals(movement.number)) {
+                throw new NumberReusedException(again);
+            }
+            throw new IllegalStateException(again + " and " + movement + " belong to the same payment; use one transaction for each");
+        }
+
+        /** Runs first, so that the application's listeners see the money. */
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void afterCommit() {
+            afterCompletion(STATUS_COMMITTED);
+        }
+
+        /** Asks the table, because the status does not tell of savepoints, or of a commit that the database made a rollback. */
+        @Override
+        public void afterCompletion(final int status) {
+            if (isFinished || status == STATUS_UNKNOWN) {
+                return;
+            }
+            isFinished = true;
+            try {
+                if (!table.isPromised(row)) {
+                    release();
+                } else if (status == STATUS_COMMITTED) {
+                    deliver(row);
+                    delivered.offer(row);
+                }
+            } catch (final RuntimeException e) {
+                LOG.warn("{} is not finished; if its transaction has committed, the outbox delivers it later: {}", movement, e.toString());
+            }
+        }
+
+        private void release() {
+            try {
+                postings.release(movement, row.reservation);
+            } catch (final OutcomeUnknownException e) {
+                abandoned.offer(row);
+            }
+        }
+    }
+}

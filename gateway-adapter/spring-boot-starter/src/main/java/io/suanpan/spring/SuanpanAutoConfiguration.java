@@ -1,0 +1,122 @@
+package io.suanpan.spring;
+
+import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.suanpan.client.ClientBuilder;
+import io.suanpan.client.SuanpanClient;
+import java.io.IOException;
+import java.security.NoSuchAlgorithmException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/** Beans of the starter: the client and the wallets; the outbox, health and metrics if the application has their libraries. */
+@AutoConfiguration
+@EnableConfigurationProperties(SuanpanProperties.class)
+public class SuanpanAutoConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    SuanpanClient suanpanClient(final SuanpanProperties properties) throws IOException, NoSuchAlgorithmException {
+        final ClientBuilder builder = SuanpanClient.at(properties.getAddresses().toArray(new String[0]));
+        if (properties.getKey() != null) {
+            builder.key(properties.getKey());
+        }
+        if (properties.getCertificate() != null) {
+            builder.tls(properties.getCertificate().toPath());
+        } else if (properties.isTls()) {
+            builder.tls(SSLContext.getDefault());
+        }
+        return builder.connect().within(properties.getTimeout());
+    }
+
+    @Bean
+    Counters suanpanCounters() {
+        return new Counters();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    WalletOperations walletOperations(final SuanpanClient client, final ObjectProvider<Outbox> outbox, final Counters counters) {
+        return new LedgerWallets(client, outbox.getIfAvailable(), counters);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.jdbc.core.JdbcTemplate")
+    static class Database {
+        /** A condition would miss a DataSource that a later auto-configuration defines. So this bean is null without one. */
+        @Bean
+        @Lazy(false)
+        @DependsOnDatabaseInitialization
+        Outbox suanpanOutbox(final SuanpanClient client, final ObjectProvider<DataSource> dataSources, final SuanpanProperties properties,
+            final Counters counters) {
+            final DataSource dataSource = dataSources.getIfUnique();
+            if (dataSource == null) {
+                return null;
+            }
+            final Outbox outbox = new Outbox(client, dataSource, properties, counters, System::currentTimeMillis);
+            outbox.start();
+            return outbox;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+    static class HealthBeforeBoot4 {
+        @Bean
+        @ConditionalOnMissingBean(name = "suanpanHealthIndicator")
+        org.springframework.boot.actuate.health.HealthIndicator suanpanHealthIndicator(final SuanpanClient client,
+            final Counters counters) {
+            return () -> {
+                final HealthCheck check = new HealthCheck(client, counters);
+                return org.springframework.boot.actuate.health.Health.status(check.status).withDetails(check.details).build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+    static class HealthSinceBoot4 {
+        @Bean
+        @ConditionalOnMissingBean(name = "suanpanHealthIndicator")
+        org.springframework.boot.health.contributor.HealthIndicator suanpanHealthIndicator(final SuanpanClient client,
+            final Counters counters) {
+            return () -> {
+                final HealthCheck check = new HealthCheck(client, counters);
+                return org.springframework.boot.health.contributor.Health.status(check.status).withDetails(check.details).build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
+    static class Metrics {
+        @Bean
+        MeterBinder suanpanMetrics(final Counters counters) {
+            return registry -> {
+                timer(registry, "succeeded", counters.succeeded);
+                timer(registry, "declined", counters.declined);
+                timer(registry, "unknown", counters.unknown);
+                timer(registry, "failed", counters.failed);
+                Gauge.builder("suanpan.outbox.rows", () -> counters.outboxRows).description("Rows in suanpan_outbox").register(registry);
+                Gauge.builder("suanpan.outbox.stuck", () -> counters.stuckRows).description("Committed calls that the ledger declines")
+                    .register(registry);
+            };
+        }
+
+        private static void timer(final MeterRegistry registry, final String outcome, final Counters.Calls calls) {
+            FunctionTimer.builder("suanpan.wallet.calls", calls, c -> c.count.sum(), c -> c.totalNs.doubleValue(), TimeUnit.NANOSECONDS)
+                .description("Calls that move money").tag("outcome", outcome).register(registry);
+        }
+    }
+}

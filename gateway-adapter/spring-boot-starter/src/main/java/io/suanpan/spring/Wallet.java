@@ -1,0 +1,84 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.Ids;
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.UUID;
+
+/**
+ * Name of an open wallet; get it from {@link WalletOperations#open}. Immutable.
+ *
+ * <p>A wallet has two accounts: one for its balance, and one for its frozen amount. Their ids are 2^62 or more, and
+ * follow from a hash of owner, kind and currency.
+ */
+public final class Wallet {
+    /** Kind of a merchant's wallet in {@code docs/chart-of-accounts.md}. */
+    public static final int MERCHANT = 2002;
+    /** Kind of a user's wallet. */
+    public static final int USER = 2004;
+    /** Kind of the wallet for the platform's fees. */
+    public static final int FEES = 4001;
+    /** Kind of the one account in each currency that stands for all money outside the wallets. It has no guard. */
+    static final int OUTSIDE = 1001;
+
+    final UUID hash;
+    private final String owner;
+    private final int kind;
+    private final Currency currency;
+
+    Wallet(final String owner, final int kind, final Currency currency) {
+        this.owner = Movement.checked("owner", owner);
+        this.kind = kind;
+        this.currency = currency;
+        this.hash = Ids.of("wallet " + currency.getCurrencyCode(), owner, kind);
+    }
+
+    /** Your id of the owner. */
+    public String owner() {
+        return owner;
+    }
+
+    /** Code of the two accounts. */
+    public int kind() {
+        return kind;
+    }
+
+    /** Currency. Its numeric code is the ledger of the two accounts. */
+    public Currency currency() {
+        return currency;
+    }
+
+    /** Account of the balance. */
+    public long accountId() {
+        return 1L << 62 | (hash.getLeastSignificantBits() & ((1L << 62) - 2));
+    }
+
+    /** Account of the frozen amount. */
+    public long frozenAccountId() {
+        return accountId() + 1;
+    }
+
+    /** Converts minor units to the main unit of the currency: 9940 to 99.40. */
+    public BigDecimal decimal(final long minorUnits) {
+        return BigDecimal.valueOf(minorUnits, currency.getDefaultFractionDigits());
+    }
+
+    Wallet outside() {
+        return new Wallet("outside", OUTSIDE, currency);
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof Wallet && hash.equals(((Wallet) other).hash);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return owner + " (" + kind + ", " + currency + ")";
+    }
+}

@@ -1,0 +1,85 @@
+package io.suanpan.spring;
+
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Wallets in the ledger. Thread-safe. {@code docs/spring-boot.md} is the guide.
+ *
+ * <pre>{@code
+ * Wallet user = wallets.open("alice", Wallet.USER, "CNY");
+ * Wallet shop = wallets.open("shop", Wallet.MERCHANT, "CNY");
+ * wallets.credit("TOP-UP-1", user, Amount.minor(10_000));
+ * wallets.pay("ORDER-1", user, Share.of(shop, Amount.minor(9_940)));
+ * wallets.refund("REFUND-1", "ORDER-1", user, Share.of(shop, Amount.minor(3_000)));
+ * }</pre>
+ *
+ * <p><strong>Numbers.</strong> {@code number} is your business number, such as the order number: 1 to 100 bytes, and the
+ * same in every retry. It moves money once, in the whole ledger. Each operation has its own numbers; {@code debit} and
+ * {@code pay} share theirs.
+ *
+ * <p><strong>Outcomes.</strong> A call that returns has succeeded. Otherwise it throws {@link WalletDeclinedException},
+ * {@link OutcomeUnknownException}, {@link NumberReusedException}, or {@link IllegalArgumentException} for bad input.
+ *
+ * <p><strong>Transactions.</strong> Inside a database transaction a call only reserves the money. The money moves after
+ * the commit, and never after a rollback. So nobody can spend it before the commit, not even the same transaction.
+ */
+public interface WalletOperations {
+    /**
+     * Returns a wallet, and opens it if it is new. A rollback does not close it. You can keep the result.
+     *
+     * @param owner    your id of the owner: 1 to 100 bytes
+     * @param kind     account code, such as {@link Wallet#USER}: 1 to 65,535, but not 1001
+     * @param currency code of ISO 4217, such as {@code CNY}
+     */
+    Wallet open(String owner, int kind, String currency);
+
+    /** Reads the current balance. */
+    WalletBalance balance(Wallet wallet);
+
+    /** Adds money that comes from outside, such as a top-up. */
+    Receipt credit(String number, Wallet wallet, Amount amount);
+
+    /** Takes money that goes to no other wallet. */
+    Receipt debit(String number, Wallet wallet, Amount amount);
+
+    /** Pays 1 to 100 different wallets: all of them or none. */
+    Receipt pay(String number, Wallet payer, Share... shares);
+
+    /** Gives back money of a {@link #pay}. Each wallet gives back its share, in total at most what it has received. */
+    Receipt refund(String number, String paymentNumber, Wallet payer, Share... shares);
+
+    /** Gives back money of a {@link #debit}, in total at most its amount. */
+    Receipt refund(String number, String paymentNumber, Wallet payer, Amount amount);
+
+    /** Moves money from the balance to the frozen amount, for example while a withdrawal runs. */
+    Receipt freeze(String number, Wallet wallet, Amount amount);
+
+    /** Freezes without a business number. It needs a database transaction, and happens once if that commits. */
+    Receipt freeze(Wallet wallet, Amount amount);
+
+    /** Moves money from the frozen amount back to the balance. */
+    Receipt unfreeze(String number, Wallet wallet, Amount amount);
+
+    /** Unfreezes without a business number. It needs a database transaction, and happens once if that commits. */
+    Receipt unfreeze(Wallet wallet, Amount amount);
+
+    /** Takes frozen money out of the wallet, for example when the bank has paid a withdrawal. */
+    Receipt takeFrozen(String number, Wallet wallet, Amount amount);
+
+    /**
+     * Ends the unknown outcome of a {@link #pay} or {@link #debit} that ran outside a transaction, without paying. Call
+     * it before you close the order. A request that is still in the network can no longer pay; a new call can.
+     *
+     * @return id of the payment if it was made; empty if not
+     */
+    Optional<UUID> resolvePayment(String number);
+
+    /**
+     * Reads the changes of the balance, newest first.
+     *
+     * @param cursor 0 for the first page, then {@link WalletStatement#next()}
+     * @param limit  most lines of the page: 1 to 1,000
+     */
+    WalletStatement statement(Wallet wallet, long cursor, int limit);
+}
