@@ -169,6 +169,7 @@ final class Outbox implements AutoCloseable {
             deliver(row);
             delivered.offer(row);
         } catch (final OutcomeUnknownException e) {
+            table.postpone(row, clockMs.getAsLong() + GRACE_MS, null); // so that one row cannot block the others
             throw e;
         } catch (final RuntimeException e) {
             LOG.error("Row {} of suanpan_outbox is committed, but its money has not moved; next try in a minute: {}", row.id, e.toString());
@@ -227,6 +228,10 @@ final class Outbox implements AutoCloseable {
 
         @Override
         public void afterCommit() {
+            // Spring only lends a connection to the transaction of another database, and returns it without a commit.
+            if (!table.isBound() && !table.isPromised(row)) {
+                throw new IllegalStateException(movement + " has moved no money: its transaction does not use the primary DataSource");
+            }
             afterCompletion(STATUS_COMMITTED);
         }
 

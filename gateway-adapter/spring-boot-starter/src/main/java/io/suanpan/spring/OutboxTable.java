@@ -28,6 +28,7 @@ final class OutboxTable {
     private static final String SELECT = "SELECT id, reservation, movement FROM suanpan_outbox WHERE ";
     private static final String ONE = "id = ? AND reservation = ?";
     private static final String DELETE = "DELETE FROM suanpan_outbox WHERE " + ONE;
+    private static final String POSTPONE = "UPDATE suanpan_outbox SET due_ms = ?, problem = COALESCE(?, problem) WHERE " + ONE;
     private static final int TIMEOUT_S = 10;
     private static final RowMapper<Row> ROW = (row, index) -> new Row(row.getString(1), UUID.fromString(row.getString(2)),
         row.getString(3));
@@ -60,11 +61,15 @@ final class OutboxTable {
 
     /** Fails if the row would not commit and roll back with the transaction of the thread. */
     void requireTransaction() {
-        if (!TransactionSynchronizationManager.hasResource(dataSource)
-            || jdbc.execute((ConnectionCallback<Boolean>) Connection::getAutoCommit)) {
+        if (!isBound() || jdbc.execute((ConnectionCallback<Boolean>) Connection::getAutoCommit)) {
             throw new IllegalStateException("the transaction does not use the primary DataSource, which has suanpan_outbox; "
                 + "no money moves. Call the wallet in a transaction of that DataSource, or outside transactions");
         }
+    }
+
+    /** Whether Spring keeps a connection of this database for the thread. */
+    boolean isBound() {
+        return TransactionSynchronizationManager.hasResource(dataSource);
     }
 
     /** Inserts a row without its movement. Waits for an open transaction with the same id; false = the id is taken. */
@@ -116,10 +121,9 @@ final class OutboxTable {
         return background.execute(status -> jdbc.query(SELECT + "due_ms <= ? ORDER BY due_ms", ROW, nowMs));
     }
 
-    /** Notes why a row cannot be delivered, in a transaction of its own. */
+    /** Sets the time of the next delivery, and the problem unless it is null, in a transaction of its own. */
     void postpone(final Row row, final long dueMs, final String problem) {
-        background.executeWithoutResult(status -> jdbc.update("UPDATE suanpan_outbox SET due_ms = ?, problem = ? WHERE " + ONE, dueMs,
-            problem, row.id, row.reservation.toString()));
+        background.executeWithoutResult(status -> jdbc.update(POSTPONE, dueMs, problem, row.id, row.reservation.toString()));
     }
 
     void count(final Counters counters) {
