@@ -17,6 +17,8 @@
         <!-- The oldest line that the starter supports. An application brings its own versions. -->
         <boot.version>2.7.18</boot.version>
         <spring.version>5.3.31</spring.version>
+        <!-- Even the campaigns of this module are too short for the optimising compiler. -->
+        <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
     </properties>
 
     <dependencies>
@@ -91,6 +93,11 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-node</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>com.h2database</groupId>
             <artifactId>h2</artifactId>
             <version>2.3.232</version>
@@ -130,6 +137,26 @@
                     <release>8</release>
                     <testRelease>${java.release}</testRelease>
                 </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>gateways</id>
+                        <goals>
+                            <goal>add-test-source</goal>
+                        </goals>
+                        <configuration>
+                            <sources>
+                                <source>src/test/stand-ins</source>
+                                <source>../../examples/ruoyi/java</source>
+                                <source>../../examples/jeepay/core</source>
+                                <source>../../examples/jeepay/payment</source>
+                            </sources>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>

@@ -1,0 +1,316 @@
+package io.suanpan.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.suanpan.client.Reason;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Calls inside transactions, on H2. The tests run the background work themselves. */
+class OutboxTest extends WalletFixture {
+    JdbcTemplate jdbc;
+    TransactionTemplate transaction;
+    private final AtomicLong nowMs = new AtomicLong();
+    private HikariDataSource pool;
+    private Outbox outbox;
+
+    String url() {
+        return h2();
+    }
+
+    @BeforeEach
+    void openDatabase() {
+        pool = pool(url());
+        jdbc = new JdbcTemplate(pool);
+        transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
+        jdbc.execute("DROP TABLE IF EXISTS suanpan_outbox, wallet");
+        jdbc.execute("CREATE TABLE wallet (id BIGINT PRIMARY KEY, balance DECIMAL(9, 2), frozen DECIMAL(9, 2), suanpan_version BIGINT)");
+        jdbc.execute("INSERT INTO wallet (id) VALUES (7)");
+        restart();
+    }
+
+    @AfterEach
+    void closeDatabase() {
+        pool.close();
+    }
+
+    @Test
+    void shouldReserveUntilTheCommit() {
+        commit(() -> {
+            assertEquals("balance 30, available 30, frozen 0, version 3",
+                wallets.pay("A", user, share(shop, 60), share(fees, 10)).toString());
+            assertTrue(wallets.pay("A", user, share(shop, 60), share(fees, 10)).isRepeat());
+            assertThrows(NumberReusedException.class, () -> pay("A", 1));
+            assertThrows(IllegalStateException.class, () -> wallets.refund("R", "A", user, share(shop, 1)));
+            assertDeclined(Reason.EXCEEDS_CREDITS, () -> pay("B", 31));
+            ledger.assertAvailable(shop.accountId(), 0);
+        });
+        assertMoney(30, 60);
+        assertEquals(List.of(-10L, -60L, 100L), wallets.statement(user, 0, 9).lines().stream().map(WalletStatement.Line::amount).toList());
+        wallets.credit("more", user, Amount.minor(1));
+        sweep();
+        assertMoney(31, 60);
+        assertEquals(0, counters.outboxRows);
+    }
+
+    @Test
+    void shouldMoveNothingAfterARollbackAndEverythingAfterTheRetry() {
+        pay("A", 20);
+        wallets.freeze("F", user, Amount.minor(20));
+        final Runnable all = () -> {
+            wallets.credit("C", user, Amount.minor(1_000));
+            pay("B", 7);
+            wallets.refund("R", "A", user, share(shop, 5));
+            wallets.freeze(user, Amount.minor(11));
+            wallets.unfreeze(user, Amount.minor(3));
+            wallets.takeFrozen("T", user, Amount.minor(17));
+        };
+        rollBack(transaction, all);
+        assertMoney(60, 20);
+        commit(all);
+        assertMoney(1_050, 22);
+        ledger.assertAvailable(user.frozenAccountId(), 11);
+    }
+
+    @Test
+    void shouldKeepAnEarlierPaymentWhenItsRepeatRollsBack() {
+        commit(() -> pay("A", 100));
+        rollBack(transaction, () -> assertTrue(pay("A", 100).isRepeat()));
+        sweep();
+        assertMoney(0, 100);
+    }
+
+    @Test
+    void shouldFollowSavepointsAndInnerTransactions() {
+        commit(() -> {
+            rollBack(inner(TransactionDefinition.PROPAGATION_NESTED), () -> pay("A", 1));
+            rollBack(inner(TransactionDefinition.PROPAGATION_NESTED), () -> pay("B", 2));
+            pay("B", 4);
+        });
+        rollBack(transaction, () -> inner(TransactionDefinition.PROPAGATION_REQUIRES_NEW).executeWithoutResult(status -> pay("C", 8)));
+        assertMoney(88, 12);
+    }
+
+    @Test
+    void shouldPayExactlyIfTheCallReturnsWhicheverAnswerIsLost() {
+        final AtomicInteger paid = new AtomicInteger();
+        for (int answer = 1; answer <= 5; answer++) {
+            final String order = "order " + answer;
+            loseAnswer(answer);
+            commit(() -> {
+                try {
+                    pay(order, 1);
+                    paid.incrementAndGet();
+                } catch (final OutcomeUnknownException e) {
+                    // The gateway commits the order as failed.
+                }
+            });
+            assertEquals(answer, network.lost.get());
+            sweep();
+            assertMoney(100 - paid.get(), paid.get());
+        }
+        assertEquals(2, paid.get());
+    }
+
+    @Test
+    void shouldBlockAReservationThatArrivesAfterItsRollback() throws IOException {
+        network.delaysWrites = true;
+        assertThrows(OutcomeUnknownException.class, () -> commit(() -> pay("A", 60)));
+        network.delaysWrites = false;
+        sweep();
+        network.deliverLate();
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldDeliverAfterACrashBetweenCommitAndCall() throws IOException {
+        commitAndCrash(() -> pay("A", 60));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> pay("B", 41));
+        ledger.assertBalance(shop.accountId(), 0);
+        sweep();
+        assertMoney(40, 60);
+        network.deliverLate();
+        assertMoney(40, 60);
+        assertEquals("0.40 0.00", row());
+        assertEquals(0, counters.outboxRows);
+    }
+
+    @Test
+    void shouldLetAReservationExpireAfterACrashBeforeTheCommit() {
+        rollBack(transaction, () -> {
+            pay("A", 60);
+            network.delaysWrites = true;
+        });
+        restart();
+        sweep();
+        ledger.assertAvailable(user.accountId(), 40);
+        ledger.advance(Duration.ofMinutes(61));
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldKeepACommittedCallUntilTheLedgerAcceptsIt() {
+        commitAndCrash(() -> pay("A", 60));
+        ledger.advance(Duration.ofMinutes(61));
+        pay("B", 50);
+        sweep();
+        assertEquals(1, counters.stuckRows);
+        assertThrows(OutcomeUnknownException.class, () -> commit(() -> pay("A", 60)));
+        wallets.credit("more", user, Amount.minor(10));
+        sweep();
+        assertMoney(0, 110);
+        assertEquals(0, counters.outboxRows);
+    }
+
+    @Test
+    void shouldPayIfTheDatabaseCommitsButItsAnswerIsLost() {
+        transaction = new TransactionTemplate(new DataSourceTransactionManager(pool) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected void doCommit(final DefaultTransactionStatus status) {
+                super.doCommit(status);
+                throw new IllegalStateException("Spring reports a rollback after this");
+            }
+        });
+        assertThrows(IllegalStateException.class, () -> commit(() -> pay("A", 60)));
+        ledger.assertAvailable(user.accountId(), 40);
+        sweep();
+        assertMoney(40, 60);
+    }
+
+    @Test
+    void shouldLetOneOfManyTransactionsPayAnOrder() throws Exception {
+        final List<Boolean> repeats = concurrently(6, () -> {
+            rollBack(transaction, () -> pay("A", 10));
+            return transaction.execute(status -> pay("A", 10)).isRepeat();
+        });
+        assertEquals(1, Collections.frequency(repeats, false));
+        sweep();
+        assertMoney(90, 10);
+    }
+
+    @Test
+    void shouldNotPromiseMoreRefundsThanThePaymentAllows() throws Exception {
+        wallets.credit("other sales", shop, Amount.minor(1_000));
+        commitAndCrash(() -> pay("A", 100));
+        final List<Reason> results = concurrently(6, () -> {
+            try {
+                commit(() -> wallets.refund(UUID.randomUUID().toString(), "A", user, share(shop, 40)));
+                return Reason.OK;
+            } catch (final WalletDeclinedException e) {
+                return e.reason();
+            }
+        });
+        assertEquals(4, Collections.frequency(results, Reason.EXCEEDS_ORIGINAL_AMOUNT));
+        sweep();
+        assertMoney(80, 1_020);
+    }
+
+    @Test
+    void shouldWorkWithOneConnectionThatDoesNotCommitAutomatically() {
+        useManualCommits();
+        commit(() -> pay("A", 60));
+        assertMoney(40, 60);
+        sweep();
+        assertEquals(0, counters.outboxRows);
+    }
+
+    @Test
+    void shouldRefuseTheTransactionOfAnotherDatabase() {
+        final TransactionTemplate other = new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource(h2())));
+        for (int round = 0; round < 2; round++) {
+            assertThrows(IllegalStateException.class, () -> other.executeWithoutResult(status -> {
+                new JdbcTemplate(pool).execute("SELECT 1");
+                pay("A", 60);
+            }));
+            sweep();
+            assertMoney(100, 0);
+            useManualCommits();
+        }
+    }
+
+    @Test
+    void shouldNeverWriteAnOlderVersionIntoARow() {
+        final Receipt older = pay("A", 10);
+        wallets.freeze("F", user, Amount.minor(30));
+        wallets.takeFrozen("F", user, Amount.minor(5));
+        sweep();
+        outbox.rows.write(user, older);
+        assertEquals("0.60 0.25", row());
+    }
+
+    void commit(final Runnable work) {
+        transaction.executeWithoutResult(status -> work.run());
+    }
+
+    void sweep() {
+        nowMs.addAndGet(Outbox.RETRY_MS);
+        outbox.sweep();
+    }
+
+    private static void rollBack(final TransactionTemplate template, final Runnable work) {
+        template.executeWithoutResult(status -> {
+            work.run();
+            status.setRollbackOnly();
+        });
+    }
+
+    private void commitAndCrash(final Runnable work) {
+        commit(() -> {
+            work.run();
+            network.delaysWrites = true;
+        });
+        restart();
+    }
+
+    private void useManualCommits() {
+        try (HikariDataSource old = pool) {
+            pool = pool(old.getJdbcUrl());
+            pool.setAutoCommit(false);
+            pool.setMaximumPoolSize(1);
+            transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
+            restart();
+        }
+    }
+
+    /** Forgets everything that the application has in memory. */
+    private void restart() {
+        network.delaysWrites = false;
+        final SuanpanProperties.Rows rows = new SuanpanProperties.Rows();
+        rows.setTable("wallet");
+        rows.setCurrency("CNY");
+        rows.setDecimal(true);
+        final SuanpanProperties properties = new SuanpanProperties();
+        properties.setRows(List.of(rows));
+        outbox = new Outbox(network.client, pool, properties, counters, nowMs::get);
+        wallets = new LedgerWallets(network.client, outbox, counters);
+    }
+
+    private TransactionTemplate inner(final int propagation) {
+        final TransactionTemplate inner = new TransactionTemplate(transaction.getTransactionManager());
+        inner.setPropagationBehavior(propagation);
+        return inner;
+    }
+
+    private String row() {
+        return jdbc.queryForObject("SELECT CONCAT(balance, ' ', frozen) FROM wallet", String.class);
+    }
+}

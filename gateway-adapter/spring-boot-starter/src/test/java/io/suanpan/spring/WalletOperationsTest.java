@@ -1,0 +1,160 @@
+package io.suanpan.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.client.Ids;
+import io.suanpan.client.Reason;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Calls outside transactions. */
+class WalletOperationsTest extends WalletFixture {
+    @Test
+    void shouldMakeEachOperationOnceAndShowItInTheStatement() {
+        for (int round = 0; round < 2; round++) {
+            assertEquals(round == 1, wallets.credit("1", user, Amount.of(new BigDecimal("1.500"))).isRepeat());
+            wallets.pay("1", user, share(shop, 90), share(fees, 10));
+            wallets.refund("1", "1", user, share(fees, 1), share(shop, 9));
+            wallets.debit("2", user, Amount.minor(20));
+            wallets.refund("2", "2", user, Amount.minor(5));
+            wallets.freeze("1", user, Amount.minor(50));
+            wallets.unfreeze("1", user, Amount.minor(15));
+            assertEquals("balance 110, available 110, frozen 5, version 13", wallets.takeFrozen("1", user, Amount.minor(30)).toString());
+        }
+        assertMoney(110, 81);
+        final StringJoiner lines = new StringJoiner(", ");
+        long cursor = 0;
+        do {
+            final WalletStatement page = wallets.statement(user, cursor, 3);
+            page.lines().forEach(line -> lines.add(line.operation() + " " + line.amount() + " " + line.balance()));
+            cursor = page.next();
+        } while (cursor != 0);
+        assertEquals("unfreeze 15 110, freeze -50 95, refund 5 145, pay -20 140, refund 9 160, refund 1 151, pay -10 150, pay -90 160, "
+            + "credit 150 250, credit 100 100", lines.toString());
+    }
+
+    /** If these change, an upgraded application loses its wallets and pays its orders again. */
+    @Test
+    void shouldKeepItsIdsAndItsOutboxFormat() {
+        assertEquals(7_686_886_333_676_502_428L, user.accountId());
+        assertEquals(Ids.of("wallet pay", "A", 1), pay("A", 1).id());
+        assertEquals("CREDIT=credit PAY=pay REFUND=refund FREEZE=freeze UNFREEZE=unfreeze TAKE_FROZEN=take_frozen",
+            Stream.of(Movement.Kind.values()).map(kind -> kind + "=" + kind.text).collect(Collectors.joining(" ")));
+        new Postings(ledger.client()).post(Movement.decode("REFUND\tR\tA\t7\t2004\tCNY\n商店\t2002\t1"));
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldPayADeclinedOrderAfterATopUp() {
+        for (int declines = 1; declines < 12; declines++) {
+            final String order = "order " + declines;
+            for (int i = 0; i < declines; i++) {
+                assertDeclined(Reason.EXCEEDS_CREDITS, () -> pay(order, 101));
+            }
+            wallets.credit(order, user, Amount.minor(101));
+            assertEquals(Movement.Kind.PAY.id(order, declines + 1), pay(order, 101).id());
+            assertTrue(pay(order, 101).isRepeat());
+            assertMoney(100, 101L * declines);
+        }
+    }
+
+    @Test
+    void shouldNotLetALateRequestPayAfterALaterLegWasDeclined() throws IOException {
+        delay(() -> pay("A", 60));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.pay("A", user, share(shop, 60), share(fees, 60)));
+        network.deliverLate();
+        assertMoney(100, 0);
+        wallets.credit("more", user, Amount.minor(100));
+        wallets.pay("A", user, share(shop, 60), share(fees, 60));
+        assertThrows(NumberReusedException.class, () -> pay("A", 60));
+        assertMoney(80, 60);
+    }
+
+    @Test
+    void shouldNotStartTheNextAttemptAfterAnUnknownOutcome() throws IOException {
+        delay(() -> pay("A", 10));
+        loseAnswer(2);
+        assertThrows(OutcomeUnknownException.class, () -> pay("A", 10));
+        assertTrue(pay("A", 10).isRepeat());
+        network.deliverLate();
+        assertMoney(90, 10);
+    }
+
+    @Test
+    void shouldResolveAnUnknownOutcomeWithoutPaying() throws IOException {
+        delay(() -> pay("A", 10));
+        assertEquals(Optional.empty(), wallets.resolvePayment("A"));
+        network.deliverLate();
+        assertMoney(100, 0);
+        assertEquals(Optional.of(pay("A", 10).id()), wallets.resolvePayment("A"));
+    }
+
+    @Test
+    void shouldSeeAPaymentThatArrivesBetweenLookupAndSeal() {
+        final WalletOperations other = new LedgerWallets(ledger.client(), null, counters);
+        network.losesAnswer = () -> {
+            other.pay("A", user, share(shop, 10));
+            return false;
+        };
+        assertTrue(wallets.resolvePayment("A").isPresent());
+    }
+
+    @Test
+    void shouldRefuseANumberWithOtherContent() {
+        pay("A", 10);
+        assertThrows(NumberReusedException.class, () -> pay("A", 11));
+        assertThrows(NumberReusedException.class, () -> wallets.debit("A", user, Amount.minor(10)));
+        assertThrows(NumberReusedException.class, () -> wallets.pay("A", user, share(shop, 10), share(fees, 1)));
+        assertMoney(90, 10);
+    }
+
+    @Test
+    void shouldRefundOnlyWhatWasPaid() {
+        assertDeclined(Reason.ORIGINAL_NOT_FOUND, () -> wallets.refund("R", "A", user, share(shop, 1)));
+        wallets.pay("A", user, share(shop, 50), share(fees, 5));
+        assertDeclined(Reason.ORIGINAL_NOT_FOUND, () -> wallets.refund("R", "A", fees, share(shop, 1)));
+        assertDeclined(Reason.ORIGINAL_NOT_FOUND, () -> wallets.refund("R", "A", user, Amount.minor(1)));
+        assertDeclined(Reason.EXCEEDS_ORIGINAL_AMOUNT, () -> wallets.refund("R", "A", user, share(shop, 50), share(fees, 6)));
+        assertMoney(45, 50);
+        wallets.refund("R", "A", user, share(shop, 50), share(fees, 5));
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldNameTheFieldOfBadInput() {
+        assertRefused("amount", () -> pay("A", -1));
+        assertRefused("amount", () -> wallets.debit("A", user, Amount.of(new BigDecimal("0.001"))));
+        assertRefused("amount", () -> wallets.debit("A", user, Amount.of(new BigDecimal("1e999999999"))));
+        assertRefused("number", () -> pay("A\tB", 1));
+        assertRefused("number", () -> pay("\uD800", 1));
+        assertRefused("number", () -> wallets.freeze(user, Amount.minor(1)));
+        assertRefused("shares", () -> wallets.pay("A", user));
+        assertRefused("shares", () -> wallets.pay("A", user, share(user, 1)));
+        assertRefused("shares", () -> wallets.pay("A", user, share(wallets.open("7", Wallet.USER, "JPY"), 1)));
+        assertRefused("kind", () -> wallets.open("outside", 1001, "CNY"));
+        assertRefused("currency", () -> wallets.open("7", 1, "RMB"));
+        assertRefused("limit", () -> wallets.statement(user, 0, 0));
+        ledger.wallet(new Wallet("taken", 1, user.currency()).accountId(), 5);
+        assertRefused("owner", () -> wallets.open("taken", 1, "CNY"));
+        assertMoney(100, 0);
+    }
+
+    private void delay(final Executable call) {
+        network.delaysWrites = true;
+        assertThrows(OutcomeUnknownException.class, call);
+        network.delaysWrites = false;
+    }
+
+    private static void assertRefused(final String field, final Executable call) {
+        final String message = assertThrows(RuntimeException.class, call).getMessage();
+        assertTrue(message.startsWith(field + ": "), message);
+    }
+}
