@@ -17,8 +17,6 @@
         <!-- The oldest line that the starter supports. An application brings its own versions. -->
         <boot.version>2.7.18</boot.version>
         <spring.version>5.3.31</spring.version>
-        <!-- Even the campaigns of this module are too short for the optimising compiler. -->
-        <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
     </properties>
 
     <dependencies>

@@ -1,6 +1,6 @@
 package io.suanpan.spring;
 
-import io.suanpan.client.Ids;
+import io.suanpan.client.DerivedIds;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Currency;
@@ -35,7 +35,7 @@ final class Movement {
         }
 
         UUID id(final String number, final int attempt) {
-            return Ids.of("wallet " + text, number, attempt);
+            return DerivedIds.of("wallet " + text, number, attempt);
         }
     }
 

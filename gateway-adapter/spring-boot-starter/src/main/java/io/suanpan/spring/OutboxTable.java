@@ -1,7 +1,6 @@
 package io.suanpan.spring;
 
 import java.sql.Connection;
-import java.sql.Savepoint;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -25,11 +25,11 @@ final class OutboxTable {
     static final int PAGE = 100;
     private static final String CREATE = "CREATE TABLE IF NOT EXISTS suanpan_outbox (id VARCHAR(36) NOT NULL PRIMARY KEY, "
         + "reservation VARCHAR(36) NOT NULL, due_ms BIGINT NOT NULL, movement TEXT, problem TEXT)";
+    private static final String INSERT = "INSERT INTO suanpan_outbox (id, reservation, due_ms) VALUES (?, ?, 0)";
     private static final String SELECT = "SELECT id, reservation, movement FROM suanpan_outbox WHERE ";
     private static final String ONE = "id = ? AND reservation = ?";
     private static final String DELETE = "DELETE FROM suanpan_outbox WHERE " + ONE;
     private static final String POSTPONE = "UPDATE suanpan_outbox SET due_ms = ?, problem = COALESCE(?, problem) WHERE " + ONE;
-    private static final int TIMEOUT_S = 10;
     private static final RowMapper<Row> ROW = (row, index) -> new Row(row.getString(1), UUID.fromString(row.getString(2)),
         row.getString(3));
 
@@ -43,7 +43,7 @@ final class OutboxTable {
         jdbc = new JdbcTemplate(dataSource);
         jdbc.setMaxRows(PAGE);
         background = new TransactionTemplate(new DataSourceTransactionManager(dataSource));
-        background.setTimeout(TIMEOUT_S);
+        background.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED); // MySQL would lock the gaps between rows
     }
 
     /** Creates the table if it is missing, in a transaction of its own. */
@@ -75,13 +75,18 @@ final class OutboxTable {
     /** Inserts a row without its movement. Waits for an open transaction with the same id; false = the id is taken. */
     boolean claim(final Row row) {
         return jdbc.execute((ConnectionCallback<Boolean>) connection -> {
-            final Savepoint before = connection.setSavepoint(); // PostgreSQL aborts the transaction at an error
+            final String database = connection.getMetaData().getDatabaseProductName();
+            if ("PostgreSQL".equals(database)) { // an error would abort the transaction
+                return jdbc.update(INSERT + " ON CONFLICT DO NOTHING", row.key()) == 1;
+            }
+            if ("MySQL".equals(database) || "MariaDB".equals(database)) { // an error would leave a shared lock, which causes deadlocks
+                jdbc.update(INSERT + " ON DUPLICATE KEY UPDATE id = id", row.key());
+                return lock(row.id).filter(found -> found.reservation.equals(row.reservation)).isPresent();
+            }
             try {
-                jdbc.update("INSERT INTO suanpan_outbox (id, reservation, due_ms) VALUES (?, ?, 0)", row.key());
-                connection.releaseSavepoint(before);
+                jdbc.update(INSERT, row.key());
                 return true;
             } catch (final DuplicateKeyException e) {
-                connection.rollback(before);
                 return false;
             }
         });

@@ -3,7 +3,7 @@ package io.suanpan.spring;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
-import io.suanpan.client.Ids;
+import io.suanpan.client.DerivedIds;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
@@ -27,7 +27,7 @@ import java.util.UUID;
  * pay, whatever its legs are.
  */
 final class Postings {
-    private static final UUID NO_HOLD = Ids.of("wallet seal", "no hold has this id", 1);
+    private static final UUID NO_HOLD = DerivedIds.of("wallet seal", "no hold has this id", 1);
 
     private final SuanpanClient client;
     private final Accounts accounts;
@@ -76,7 +76,7 @@ final class Postings {
         final List<Command> holds = new ArrayList<>();
         for (final Share share : movement.shares) {
             holds.add(leg(Command.hold(), movement, share).code(Movement.RESERVATION_CODE).timeoutS(timeoutS)
-                .id(Ids.leg(reservation, holds.size() + 1)).reference(movement.number));
+                .id(DerivedIds.leg(reservation, holds.size() + 1)).reference(movement.number));
         }
         final Reason refundable = movement.kind == Movement.Kind.REFUND ? judgeRefund(movement) : Reason.OK;
         final Reason result = refundable == Reason.OK ? send(holds) : refundable;
@@ -168,7 +168,7 @@ final class Postings {
             }
             final Command leg = isRefund ? Command.refund(original.id).amount(share.amount)
                 : leg(Command.transfer(), movement, share).code(movement.kind.code);
-            legs.add(leg.id(Ids.leg(attempt.id, legs.size() + 1)).reference(movement.number));
+            legs.add(leg.id(DerivedIds.leg(attempt.id, legs.size() + 1)).reference(movement.number));
         }
         return legs;
     }
@@ -181,7 +181,7 @@ final class Postings {
     private static List<Command> reversals(final Movement movement, final UUID reservation) {
         final List<Command> reversals = new ArrayList<>();
         for (int leg = 1; leg <= movement.shares.size(); leg++) {
-            reversals.add(Command.reverse(Ids.leg(reservation, leg)).id(UUID.randomUUID()));
+            reversals.add(Command.reverse(DerivedIds.leg(reservation, leg)).id(UUID.randomUUID()));
         }
         return reversals;
     }
@@ -206,7 +206,7 @@ final class Postings {
         final UUID payment = current(Movement.Kind.PAY, refund.paymentNumber).id;
         final Map<Long, Original> originals = new HashMap<>();
         for (int number = 1;; number++) {
-            final UUID id = Ids.leg(payment, number);
+            final UUID id = DerivedIds.leg(payment, number);
             final Transfer leg = accounts.read(Transfer.read(id));
             if (leg.result() != Reason.OK || leg.debitAccountId() != refund.wallet.accountId()) {
                 return originals;

@@ -1,6 +1,6 @@
 package io.suanpan.spring;
 
-import io.suanpan.client.Ids;
+import io.suanpan.client.DerivedIds;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.UUID;
@@ -30,7 +30,7 @@ public final class Wallet {
         this.owner = Movement.checked("owner", owner);
         this.kind = kind;
         this.currency = currency;
-        this.hash = Ids.of("wallet " + currency.getCurrencyCode(), owner, kind);
+        this.hash = DerivedIds.of("wallet " + currency.getCurrencyCode(), owner, kind);
     }
 
     /** Your id of the owner. */

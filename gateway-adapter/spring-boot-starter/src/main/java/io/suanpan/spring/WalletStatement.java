@@ -47,7 +47,7 @@ public final class WalletStatement {
         return next;
     }
 
-    /** Whether older lines may be missing. A cluster shows here what is in its memory; its HTTP port has all lines. */
+    /** Whether older lines may be missing; see {@link Statement.Page#truncatedAtNs()}. */
     public boolean isTruncated() {
         return isTruncated;
     }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import io.suanpan.client.Account;
 import io.suanpan.client.Reason;
-import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.process.ChildJvm;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.node.Main;
@@ -39,7 +39,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Campaign: 64 threads pay 10,000 orders while a real node is killed and one answer in ten is lost. Half of the orders run
- * in transactions, of which some roll back. Two threads pay every fifth order at the same time.
+ * in transactions of PostgreSQL, of which some roll back. Two threads pay every fifth order at the same time.
  */
 @Tag(Campaign.LONG)
 class KilledNodeTest {
@@ -68,12 +68,15 @@ class KilledNodeTest {
 
     @AfterEach
     void kill() throws InterruptedException {
-        node.destroyForcibly().waitFor();
+        if (node != null) {
+            node.destroyForcibly().waitFor();
+        }
     }
 
     @Test
     void shouldPayEachOrderOnce() throws Exception {
-        try (Network proxy = new Network(start()); HikariDataSource pool = WalletFixture.pool(WalletFixture.h2())) {
+        try (Postgres postgres = new Postgres(home); Network proxy = new Network(start());
+            HikariDataSource pool = WalletFixture.pool(postgres.url())) {
             network = proxy;
             pool.setMaximumPoolSize(THREADS / 2);
             jdbc = new JdbcTemplate(pool);

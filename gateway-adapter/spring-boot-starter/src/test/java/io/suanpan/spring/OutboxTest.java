@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.DeadlockLoserDataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -23,7 +25,10 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Calls inside transactions, on H2. The tests run the background work themselves. */
+/**
+ * Calls inside transactions, on H2. The tests run the background work themselves. To use another empty database, set
+ * {@code -Dsuanpan.jdbc=URL -Dmaven.test.additionalClasspath=DRIVER.jar}.
+ */
 class OutboxTest extends WalletFixture {
     JdbcTemplate jdbc;
     TransactionTemplate transaction;
@@ -32,7 +37,7 @@ class OutboxTest extends WalletFixture {
     private Outbox outbox;
 
     String url() {
-        return h2();
+        return System.getProperty("suanpan.jdbc", h2());
     }
 
     @BeforeEach
@@ -198,7 +203,7 @@ class OutboxTest extends WalletFixture {
 
     @Test
     void shouldLetOneOfManyTransactionsPayAnOrder() throws Exception {
-        final List<Boolean> repeats = concurrently(6, () -> {
+        final List<Boolean> repeats = compete(() -> {
             rollBack(transaction, () -> pay("A", 10));
             return transaction.execute(status -> pay("A", 10)).isRepeat();
         });
@@ -211,7 +216,7 @@ class OutboxTest extends WalletFixture {
     void shouldNotPromiseMoreRefundsThanThePaymentAllows() throws Exception {
         wallets.credit("other sales", shop, Amount.minor(1_000));
         commitAndCrash(() -> pay("A", 100));
-        final List<Reason> results = concurrently(6, () -> {
+        final List<Reason> results = compete(() -> {
             try {
                 commit(() -> wallets.refund(UUID.randomUUID().toString(), "A", user, share(shop, 40)));
                 return Reason.OK;
@@ -264,6 +269,19 @@ class OutboxTest extends WalletFixture {
     void sweep() {
         nowMs.addAndGet(Outbox.RETRY_MS);
         outbox.sweep();
+    }
+
+    /** Runs a task on six threads. MySQL ends a waiting transaction as a deadlock when the one before it rolls back. */
+    private static <T> List<T> compete(final Supplier<T> task) throws Exception {
+        return concurrently(6, () -> {
+            while (true) {
+                try {
+                    return task.get();
+                } catch (final DeadlockLoserDataAccessException e) {
+                    // An application repeats the transaction.
+                }
+            }
+        });
     }
 
     private static void rollBack(final TransactionTemplate template, final Runnable work) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.client.Ids;
+import io.suanpan.client.DerivedIds;
 import io.suanpan.client.Reason;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -45,7 +45,7 @@ class WalletOperationsTest extends WalletFixture {
     @Test
     void shouldKeepItsIdsAndItsOutboxFormat() {
         assertEquals(7_686_886_333_676_502_428L, user.accountId());
-        assertEquals(Ids.of("wallet pay", "A", 1), pay("A", 1).id());
+        assertEquals(DerivedIds.of("wallet pay", "A", 1), pay("A", 1).id());
         assertEquals("CREDIT=credit PAY=pay REFUND=refund FREEZE=freeze UNFREEZE=unfreeze TAKE_FROZEN=take_frozen",
             Stream.of(Movement.Kind.values()).map(kind -> kind + "=" + kind.text).collect(Collectors.joining(" ")));
         new Postings(ledger.client()).post(Movement.decode("REFUND\tR\tA\t7\t2004\tCNY\n商店\t2002\t1"));
