@@ -139,7 +139,7 @@ class GatewaysTest extends WalletFixture {
     private SuanpanChannel jeepay() {
         jdbc.execute("CREATE TABLE t_pay_order (pay_order_id VARCHAR, amount BIGINT, mch_no VARCHAR, currency VARCHAR, if_code VARCHAR, "
             + "state INT, updated_at TIMESTAMP, channel_user VARCHAR, channel_order_no VARCHAR)");
-        spring.registerBean(SuanpanPayers.class, () -> order -> "forged".equals(order.payOrderId) ? null : user.owner());
+        spring.registerBean(SuanpanPayers.class, () -> (request, order) -> "forged".equals(order.payOrderId) ? null : user.owner());
         start(SuanpanChannelConfiguration.class);
         return spring.getBean("suanpanRefundService", SuanpanChannel.class);
     }

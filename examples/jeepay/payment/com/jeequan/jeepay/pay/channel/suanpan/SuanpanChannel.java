@@ -68,7 +68,7 @@ public class SuanpanChannel implements IPaymentService, IPayOrderQueryService, I
 
     @Override
     public UnifiedOrderRS pay(final UnifiedOrderRQ request, final PayOrder order, final MchAppConfigContext app) {
-        final String payer = payers.authorize(order);
+        final String payer = payers.authorize(request, order);
         final ChannelRetMsg result = payer == null ? failed("not_authorized", "the user has not agreed to this payment") : ask(() -> {
             // Stored first: after a crash, refundClosedOrders needs the payer.
             jdbc.update("UPDATE t_pay_order SET channel_user = ? WHERE pay_order_id = ?", payer, order.getPayOrderId());
