@@ -57,6 +57,7 @@
         <externalsort.version>0.6.2</externalsort.version>
         <fastcsv.version>4.1.0</fastcsv.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
+        <j8583.version>2.0.0</j8583.version>
         <jackson.version>2.22.1</jackson.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jcstress.version>0.16</jcstress.version>
@@ -132,6 +133,11 @@
             <dependency>
                 <groupId>io.suanpan</groupId>
                 <artifactId>suanpan-http</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.suanpan</groupId>
+                <artifactId>suanpan-iso8583</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -231,6 +237,11 @@
             </dependency>
 
             <!-- doors -->
+            <dependency>
+                <groupId>net.sf.j8583</groupId>
+                <artifactId>j8583</artifactId>
+                <version>${j8583.version}</version>
+            </dependency>
             <dependency>
                 <groupId>com.fasterxml.jackson.core</groupId>
                 <artifactId>jackson-core</artifactId>
@@ -572,7 +583,7 @@
                             <licenseMerge>CC0-1.0|Public Domain|Public domain|public domain|Public Domain, per Creative Commons CC0</licenseMerge>
                             <licenseMerge>EPL-2.0|Eclipse Public License v2.0</licenseMerge>
                             <licenseMerge>GPL-2.0-with-classpath-exception|GNU General Public License (GPL), version 2, with the Classpath exception</licenseMerge>
-                            <licenseMerge>LGPL|LGPL-2.1-only|LGPL, version 2.1|GNU Lesser General Public License version 3</licenseMerge>
+                            <licenseMerge>LGPL|LGPL-2.1-only|LGPL, version 2.1|GNU Lesser General Public License version 3|GNU Lesser General Public License, version 3</licenseMerge>
                             <licenseMerge>MIT|MIT License|The MIT License</licenseMerge>
                         </licenseMerges>
                         <!-- A name that is not here fails the build, AGPL and plain GPL with it. -->

@@ -19,6 +19,7 @@
         <module>text</module>
         <module>http</module>
         <module>client</module>
+        <module>iso8583</module>
         <module>tcp</module>
         <module>testkit</module>
         <module>spring-boot-starter</module>

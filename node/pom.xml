@@ -59,6 +59,14 @@
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-iso8583</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
             <artifactId>suanpan-backoffice</artifactId>
         </dependency>
         <dependency>
@@ -89,11 +97,6 @@
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-engine</artifactId>
             <type>test-jar</type>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-client</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

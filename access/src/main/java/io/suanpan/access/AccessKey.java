@@ -41,7 +41,7 @@ public final class AccessKey {
     }
 
     /** Counts commands against the rate limit. False = they are too many. */
-    boolean take(final int commands) {
+    public boolean take(final int commands) {
         return rate == 0 || limit.take(commands, System.nanoTime());
     }
 

@@ -5,6 +5,7 @@ import io.suanpan.node.cli.ExecVerb;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.GrowVerb;
 import io.suanpan.node.cli.HistoryVerb;
+import io.suanpan.node.cli.Iso8583Verb;
 import io.suanpan.node.cli.NodeUrl;
 import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
@@ -47,6 +48,7 @@ import picocli.CommandLine;
     subcommands = {
         ServeVerb.class,
         StandbyVerb.class,
+        Iso8583Verb.class,
         ExecVerb.class,
         ExportVerb.class,
         StatementVerb.class,

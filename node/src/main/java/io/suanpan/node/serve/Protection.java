@@ -39,9 +39,14 @@ public final class Protection {
      * @throws IOException if a file cannot be read or is invalid
      */
     public Protection(final NodeSettings settings, final Path directory, final boolean insists) throws IOException {
-        keys = new Keys(settings.keys(directory));
-        tls = settings.tls();
-        isInsistent = insists || settings.insecure();
+        this(new Keys(settings.keys(directory)), settings.tls(), insists || settings.insecure());
+    }
+
+    /** Uses keys and a certificate that were read before; the certificate may be null. */
+    public Protection(final Keys keys, final Tls tls, final boolean insists) {
+        this.keys = keys;
+        this.tls = tls;
+        this.isInsistent = insists;
     }
 
     /** Gives the HTTP server keys, certificate and their metrics. The TCP server takes them from there. */
@@ -77,7 +82,8 @@ public final class Protection {
         }
     }
 
-    private void requireSafe(final String setting, final String host) {
+    /** Checks one port, as {@link #requireSafePorts} does. */
+    public void requireSafe(final String setting, final String host) {
         final String missing = tls == null ? keys.areNeeded() ? "TLS" : "TLS and keys" : keys.areNeeded() ? null : "keys";
         final InetAddress address = resolve(host);
         if (missing != null && address != null && !address.isLoopbackAddress()) {

@@ -1,0 +1,83 @@
+package io.suanpan.iso8583;
+
+import com.solab.iso8583.IsoMessage;
+
+/** Request of a switch. Its methods throw {@link FieldException} if a field is missing or has the wrong form. */
+final class Message {
+    static final int AUTHORISATION = 0x0100;
+    static final int FINANCIAL = 0x0200;
+    static final int FINANCIAL_ADVICE = 0x0220;
+    static final int REVERSAL = 0x0400;
+    static final int REVERSAL_ADVICE = 0x0420;
+    static final int NETWORK = 0x0800;
+    static final int NETWORK_ADVICE = 0x0820;
+    /** Bit of the message type that marks a repeat. */
+    static final int REPEAT = 1;
+
+    static final int PROCESSING_CODE = 3;
+    static final int AMOUNT = 4;
+    static final int TRANSMISSION_TIME = 7;
+    static final int TRACE_NUMBER = 11;
+    static final int LOCAL_TIME = 12;
+    static final int LOCAL_DATE = 13;
+    static final int ACQUIRER = 32;
+    static final int APPROVAL_CODE = 38;
+    static final int RESPONSE_CODE = 39;
+    static final int TERMINAL = 41;
+    static final int ADDITIONAL_RESPONSE = 44;
+    static final int CURRENCY = 49;
+    static final int NETWORK_CODE = 70;
+    static final int ORIGINAL_DATA = 90;
+    static final int REPLACEMENT_AMOUNTS = 95;
+
+    final IsoMessage parsed;
+
+    Message(final IsoMessage parsed) {
+        this.parsed = parsed;
+    }
+
+    /** Message type. A repeat has the type of its first message. */
+    int type() {
+        return parsed.getType() & ~REPEAT;
+    }
+
+    boolean has(final int field) {
+        return parsed.hasField(field);
+    }
+
+    String text(final int field) {
+        if (!has(field)) {
+            throw new FieldException(field, "is missing");
+        }
+        return parsed.getField(field).toString();
+    }
+
+    String digits(final int field, final int least, final int most) {
+        final String text = text(field);
+        if (text.length() < least || text.length() > most || !isDigits(text)) {
+            throw new FieldException(field, "not n" + (least == most ? "" : "..") + most);
+        }
+        return text;
+    }
+
+    String digits(final int field, final int count) {
+        return digits(field, count, count);
+    }
+
+    /** Reads the beginning of a field that has several parts. */
+    String firstDigits(final int field, final int count) {
+        final String text = text(field);
+        if (text.length() < count || !isDigits(text.substring(0, count))) {
+            throw new FieldException(field, "start not n" + count);
+        }
+        return text.substring(0, count);
+    }
+
+    long amount() {
+        return Long.parseLong(digits(AMOUNT, 1, 12));
+    }
+
+    static boolean isDigits(final String text) {
+        return text.chars().allMatch(c -> c >= '0' && c <= '9');
+    }
+}

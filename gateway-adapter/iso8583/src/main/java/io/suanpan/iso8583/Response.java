@@ -1,0 +1,77 @@
+package io.suanpan.iso8583;
+
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import java.util.Locale;
+import java.util.UUID;
+
+/**
+ * Decision about a request.
+ *
+ * @param code     field 39
+ * @param approval field 38; null = none
+ * @param detail   field 44; null = none
+ */
+record Response(String code, String approval, String detail) {
+    static final Response DONE = new Response("00", null, null);
+    static final Response INVALID_TRANSACTION = new Response("12", null, null);
+    static final Response INVALID_AMOUNT = new Response("13", null, null);
+    static final Response NO_ACTION = new Response("21", null, null);
+    static final Response NO_ORIGINAL = new Response("25", null, null);
+
+    /** Approves a payment. The approval code is the beginning of its id, so a repeat gets the same one. */
+    static Response approved(final UUID id) {
+        return new Response(DONE.code, id.toString().substring(0, 6).toUpperCase(Locale.ROOT), null);
+    }
+
+    static Response formatError(final FieldException fault) {
+        return new Response("30", null, fault.getMessage());
+    }
+
+    /**
+     * Translates an outcome. {@code NOT_APPLIED} is as uncertain as {@code UNKNOWN}: it is true of this copy of the
+     * message, but another copy may have been paid.
+     *
+     * @throws NoResponseException unless the outcome is certain
+     */
+    static Response of(final Outcome outcome) {
+        final String code = switch (outcome.status()) {
+            case SUCCEEDED -> DONE.code;
+            case DECLINED -> declineCode(outcome.reason());
+            case NOT_APPLIED, UNKNOWN -> null;
+        };
+        if (code == null) {
+            throw new NoResponseException(outcome.text());
+        }
+        return new Response(code, null, null);
+    }
+
+    /**
+     * Response code of a decline; null = the decline proves nothing. A full table may have room for the next copy. An id
+     * that exists with other accounts, code or timeout may be this message, paid before the settings changed.
+     */
+    static String declineCode(final Reason reason) {
+        return switch (reason) {
+            case CREDIT_ACCOUNT_NOT_FOUND -> "03";
+            case ALREADY_REVERSED, ACCOUNTS_MUST_BE_DIFFERENT, ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER -> "12";
+            case TRANSFER_MUST_HAVE_THE_SAME_LEDGER_AS_ACCOUNTS, ORIGINAL_NOT_REFUNDABLE -> "12";
+            case HOLD_HAS_DIFFERENT_DEBIT_ACCOUNT_ID, HOLD_HAS_DIFFERENT_CREDIT_ACCOUNT_ID, HOLD_HAS_DIFFERENT_LEDGER -> "12";
+            case HOLD_ALREADY_CAPTURED, HOLD_ALREADY_RELEASED, HOLD_EXPIRED -> "12";
+            case EXCEEDS_HOLD_AMOUNT, EXCEEDS_ORIGINAL_AMOUNT -> "13";
+            case DEBIT_ACCOUNT_NOT_FOUND -> "14";
+            case HOLD_NOT_FOUND, ORIGINAL_NOT_FOUND -> "25";
+            case EXCEEDS_CREDITS -> "51";
+            case CREDIT_ACCOUNT_CLOSED, CREDIT_ACCOUNT_FROZEN -> "58";
+            case EXCEEDS_DEBITS, EXCEEDS_VELOCITY_AMOUNT -> "61";
+            case DEBIT_ACCOUNT_CLOSED, DEBIT_ACCOUNT_FROZEN -> "62";
+            case EXCEEDS_VELOCITY_COUNT -> "65";
+            case EXISTS_WITH_DIFFERENT_AMOUNT, EXISTS_WITH_DIFFERENT_FLAGS, EXISTS_WITH_DIFFERENT_HOLD_ID -> "94";
+            case EXISTS_WITH_DIFFERENT_LEDGER -> "94";
+            default -> null;
+        };
+    }
+
+    boolean isDone() {
+        return code.equals(DONE.code);
+    }
+}

@@ -1,0 +1,10 @@
+package io.suanpan.iso8583;
+
+import io.suanpan.engine.house.HouseRules;
+
+/** Architecture rules of this module. */
+class HouseTest extends HouseRules {
+    HouseTest() {
+        super("iso8583", "io.suanpan.client..", "io.suanpan.access..", "io.netty..");
+    }
+}

@@ -1,0 +1,63 @@
+package io.suanpan.node.cli;
+
+import io.suanpan.iso8583.IsoServer;
+import io.suanpan.iso8583.IsoSettings;
+import io.suanpan.node.compose.OpeningException;
+import io.suanpan.node.serve.Protection;
+import io.suanpan.node.serve.ShutdownSignal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code suanpan iso8583}: runs the adapter for card switches until a signal ends it. */
+@Command(name = "iso8583", description = "Connects a card switch to a running node, with ISO 8583 over TCP.",
+    footer = {"", "If the node has keys and TLS, set SUANPAN_KEY and SUANPAN_CERTIFICATE.", "Guide: docs/iso8583.md"})
+public final class Iso8583Verb implements Verb {
+    private static final long REFRESH_MS = 200;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Settings file of the adapter (HOCON).")
+    private Path config;
+
+    @Option(names = "--insecure", description = "Start although other machines can reach the port without TLS or without a key.")
+    private boolean isInsecure;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try {
+            final IsoSettings settings = IsoSettings.read(config);
+            new Protection(settings.keys(), settings.tls(), isInsecure).requireSafe("host", settings.host());
+            serve(settings);
+            return ExitCode.OK;
+        } catch (final IllegalArgumentException e) {
+            throw VerbException.badInput(e.getMessage());
+        } catch (final OpeningException | IOException e) {
+            throw VerbException.failed(e.getMessage(), e);
+        }
+    }
+
+    private void serve(final IsoSettings settings) throws IOException, InterruptedException {
+        final Path certificate = Optional.ofNullable(System.getenv("SUANPAN_CERTIFICATE")).map(Path::of).orElse(null);
+        final ShutdownSignal shutdown = new ShutdownSignal();
+        int exitCode = ExitCode.FAILED;
+        try (IsoServer server = new IsoServer(settings, System.getenv("SUANPAN_KEY"), certificate, Clock.systemUTC())) {
+            server.open();
+            shutdown.install();
+            spec.commandLine().getOut()
+                .println("ready at " + settings.host() + ":" + server.port() + ", metrics at " + server.metricsUrl());
+            while (!shutdown.await(REFRESH_MS)) {
+                server.refresh();
+            }
+            exitCode = ExitCode.OK;
+        } finally {
+            shutdown.finish(exitCode);
+        }
+    }
+}
