@@ -39,9 +39,10 @@ class ExportVerbTest {
     void pay() throws IOException {
         data = directory.resolve("data");
         final Path config = directory.resolve("small.conf");
-        Files.writeString(config,
-            "ledger { accounts = 100, transfers = 1000, holds = 100, groups = 16, velocities = 100 }\n"
-                + "journal { block-bytes = 4 MiB, ring-bytes = 5 MiB, touch-bytes = 256 KiB }\n");
+        Files.writeString(config, """
+            ledger { accounts = 100, transfers = 1000, holds = 100, groups = 16, velocities = 100 }
+            journal { block-bytes = 4 MiB, ring-bytes = 5 MiB, touch-bytes = 256 KiB }
+            """);
         try (NodeEngine node = new EngineOpening(NodeSettings.read(config)).keptIn(data, Durability.DISK).open()) {
             for (long id = 1; id <= 3; id++) {
                 node.engine().execute(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(LEDGER).code(1).build());
