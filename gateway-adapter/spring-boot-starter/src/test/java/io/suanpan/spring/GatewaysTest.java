@@ -109,6 +109,7 @@ class GatewaysTest extends WalletFixture {
         refund.payOrderId = "paid";
         refund.refundAmount = 25L;
         assertEquals(channel.refund(null, refund, paid, null).channelOrderId, channel.query(refund, null).channelOrderId);
+        assertEquals(32, channel.query(refund, null).channelOrderId.length());
         assertMoney(65, 35);
     }
 

@@ -148,8 +148,9 @@ public class SuanpanChannel implements IPaymentService, IPayOrderQueryService, I
         }
     }
 
+    /** Jeepay has only 32 characters for the id of a refund. */
     private static ChannelRetMsg succeeded(final UUID id) {
-        return new ChannelRetMsg(ChannelState.CONFIRM_SUCCESS, id.toString(), null, null);
+        return new ChannelRetMsg(ChannelState.CONFIRM_SUCCESS, id.toString().replace("-", ""), null, null);
     }
 
     private static ChannelRetMsg failed(final String code, final String text) {
