@@ -11,7 +11,7 @@
     </module>
 
     <module name="SuppressionSingleFilter">
-        <property name="files" value="^(?!.*[/\\]main[/\\].*[/\\]engine[/\\]ledger[/\\])"/>
+        <property name="files" value="^(?!.*[/\\]src[/\\]main[/\\].*[/\\]engine[/\\]ledger[/\\])"/>
         <property name="checks" value="IllegalToken"/>
     </module>
 
