@@ -32,6 +32,11 @@ final class Call<T> {
         this.executor = executor;
     }
 
+    /** Whether the caller's thread waits for the answer. */
+    boolean isAwaited() {
+        return executor == null;
+    }
+
     /** Reads the answer. The returned task tells the caller. */
     Runnable answered(final Answer answer, final boolean isAfterLoss) {
         if (answer.status() == Answer.BAD_INPUT) {

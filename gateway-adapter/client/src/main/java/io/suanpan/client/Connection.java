@@ -84,11 +84,8 @@ final class Connection {
 
     /** Sends all that waits. If another thread is sending, that one sends this too. */
     void flush() {
-        synchronized (this) {
-            if (isSending) {
-                return;
-            }
-            isSending = true;
+        if (!beginSending()) {
+            return;
         }
         try {
             for (int round = 0; round < ROUNDS; round++) {
@@ -102,6 +99,24 @@ final class Connection {
         } catch (final IOException e) {
             // The client's thread will meet the same exception, and open another connection.
         }
+        leaveToClient();
+    }
+
+    /** Lets the client's thread send all that waits when it runs next. */
+    void flushSoon() {
+        if (beginSending()) {
+            leaveToClient();
+        }
+    }
+
+    /** Returns false if another thread is sending. */
+    private synchronized boolean beginSending() {
+        final boolean wasFree = !isSending;
+        isSending = true;
+        return wasFree;
+    }
+
+    private void leaveToClient() {
         isLeftToClient = true;
         transport.wakeup();
     }
@@ -146,10 +161,11 @@ final class Connection {
         int count = transport.read(input);
         while (count > 0) {
             heardNs = System.nanoTime();
+            final boolean wasAll = input.hasRemaining();
             input.flip();
             readAnswers(receiver);
             input.compact();
-            count = transport.read(input);
+            count = wasAll ? 0 : transport.read(input);
         }
         if (count < 0) {
             throw new EOFException("the node has closed the connection");

@@ -65,10 +65,12 @@ final class Dispatcher implements Runnable {
     /** Sends a call, or keeps it until there is a connection. Any thread; does not block. */
     void submit(final Call<?> call) {
         final Connection to;
+        final boolean isAlone;
         synchronized (open) {
             if (isClosed) {
                 throw new IllegalStateException("the client is closed");
             }
+            isAlone = open.isEmpty();
             to = openBytes > MAX_OPEN_BYTES ? null : ready;
             if (openBytes <= MAX_OPEN_BYTES) {
                 call.number = ++lastNumber;
@@ -80,7 +82,19 @@ final class Dispatcher implements Runnable {
         if (call.number == 0) {
             call.unanswered("the client has too many open requests");
         } else if (to != null) {
+            flush(to, isAlone, call.isAwaited());
+        }
+    }
+
+    /** A write costs more than a payment, so calls share writes. A lone call leaves at once. */
+    private static void flush(final Connection to, final boolean isAlone, final boolean isAwaited) {
+        if (isAlone) {
             to.flush();
+        } else if (isAwaited) {
+            Thread.yield(); // other callers add their calls meanwhile; the first that runs again writes all
+            to.flush();
+        } else {
+            to.flushSoon(); // this caller may add more
         }
     }
 
