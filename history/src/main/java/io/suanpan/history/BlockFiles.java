@@ -84,8 +84,10 @@ final class BlockFiles implements AutoCloseable {
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0);
         databaseOptions = new DBOptions(options).setCreateMissingColumnFamilies(true);
         blockOptions = new ColumnFamilyOptions(options);
+        // Partitioned, because the whole filter of a file is larger than a shard of the cache: each search would read it again.
         noteOptions = new ColumnFamilyOptions().setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache)
-            .setCacheIndexAndFilterBlocks(true).setFilterPolicy(filter));
+            .setCacheIndexAndFilterBlocks(true).setFilterPolicy(filter).setPartitionFilters(true)
+            .setIndexType(IndexType.kTwoLevelIndexSearch));
         final List<ColumnFamilyHandle> families = new ArrayList<>();
         try {
             database = RocksDB.open(databaseOptions, directory.toString(), List.of(
