@@ -73,6 +73,26 @@ test("a decline says why, and leaves room for another attempt", async () => {
     assert.equal((await pay(client, {...members, attempt: 3})).reason, "previous_attempt_not_declined");
 });
 
+test("a long statement has each row once while payments arrive", async () => {
+    const account = CHANNEL + 60;
+    const upTo = length => Array.from({length}, (_, n) => n + 1);
+    let count = 0; // the amount of a payment is its number
+    await client.execute("open_account", {id: account, ledger: CNY, code: 1});
+    while (count < 10_000) {
+        const legs = upTo(250).map(() => ({debit_account_id: CHANNEL, credit_account_id: account, amount: ++count}));
+        await client.pay({ledger: CNY, code: 1, legs});
+    }
+    for (const newestFirst of [true, false]) {
+        const amounts = [];
+        for await (const row of client.statement(account, {newestFirst})) {
+            if (amounts.push(Number(row.amount)) % 900 === 0) {
+                await pay(client, {credit_account_id: account, amount: ++count});
+            }
+        }
+        assert.deepEqual(amounts, newestFirst ? upTo(10_000).reverse() : upTo(count));
+    }
+});
+
 test("no digit is lost", async () => {
     const amount = 2n ** 53n + 1n;
     assert.equal((await pay(client, {credit_account_id: RICH, amount})).answer.amount, amount);

@@ -74,6 +74,21 @@ class ClientTest(unittest.TestCase):
         self.assertIs(pay(self.client, **members, attempt=2).status, Status.SUCCEEDED)
         self.assertEqual(pay(self.client, **members, attempt=3).reason, "previous_attempt_not_declined")
 
+    def test_long_statement_has_each_row_once_while_payments_arrive(self):
+        account, count = CHANNEL + 60, 10_000  # the amount of a payment is its number
+        self.client.execute("open_account", id=account, ledger=CNY, code=1)
+        for first in range(1, count, 250):
+            self.client.pay(ledger=CNY, code=1, legs=[
+                {"debit_account_id": CHANNEL, "credit_account_id": account, "amount": first + n} for n in range(250)])
+        for newest_first in (True, False):
+            amounts = []
+            for row in self.client.statement(account, newest_first):
+                amounts.append(row["amount"])
+                if len(amounts) % 900 == 0:
+                    count += 1
+                    pay(self.client, credit_account_id=account, amount=count)
+            self.assertEqual(amounts, list(range(10_000, 0, -1) if newest_first else range(1, count + 1)))
+
     def test_no_digit_is_lost(self):
         amount = 2 ** 53 + 1
         self.assertEqual(pay(self.client, credit_account_id=RICH, amount=amount).answer["amount"], amount)
