@@ -20,6 +20,11 @@ final class CommonFilters {
         ids = mostBytes / SHARE;
     }
 
+    /** Whether the memory of all filters is enough for the filter of a run with this number of ids. */
+    boolean haveRoomFor(final long entries) {
+        return entries * IdFilter.BYTES_PER_ID <= ids * SHARE;
+    }
+
     /** Filter for the ids of a segment; null = it needs none, because they are close together, or they are too many. */
     CommonFilter reserve(final IdOrder sorted) {
         return reserve(sorted.hi(0), sorted.hi(sorted.size() - 1), sorted.size());

@@ -52,9 +52,10 @@ final class RunMerge implements AutoCloseable {
     static RunMerge begin(
         final List<Run> runs, final int segmentRows, final BlockFiles files, final long number, final CommonFilters filters,
         final ByteBuffer block) throws RocksDBException {
-        for (long size = SMALLEST; size <= LARGEST; size *= GROWTH) {
+        final long largest = filters.haveRoomFor(LARGEST) ? LARGEST : LARGEST / GROWTH; // a merge builds its filter in memory
+        for (long size = SMALLEST; size <= largest; size *= GROWTH) {
             long rows = 0;
-            final boolean waits = size > segmentRows && size < LARGEST;
+            final boolean waits = size > segmentRows && size < largest;
             boolean ordered = waits;
             for (int from = runs.size(), to = from; from > 0;) {
                 final Run run = runs.get(--from);
