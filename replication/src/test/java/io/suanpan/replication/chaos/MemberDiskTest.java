@@ -45,7 +45,7 @@ class MemberDiskTest {
             final MemberChild full = cluster.member(member);
             Await.until("a member that halts", () -> !full.isAlive());
             // Either a write has failed, or Aeron has refused to begin one.
-            final String reason = full.exitCode() == FaultHandler.EXIT_CODE ? "this node stops" : "low storage";
+            final String reason = full.exitCode() == FaultHandler.EXIT_CODE ? "This node stops" : "low storage";
             assertTrue(full.said().stream().anyMatch(line -> line.contains(reason)), () -> String.join("\n", full.said()));
             witness.awaitLoad();
             disk.makeRoom();
