@@ -3,6 +3,7 @@ package io.suanpan.tcp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.client.Command;
 import io.suanpan.client.Outcome.Status;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -244,7 +245,11 @@ class ProtocolTest {
                     // The server has ended the connection, as it should.
                 }
             }
-            assertEquals(Status.SUCCEEDED, bank.client.execute(Bank.pay(Bank.CHANNEL, Bank.WALLET, 1).id(99)).status());
+            // A damaged request can be a valid one, with another id or amount. Three wrong bytes reach neither these accounts nor this id.
+            final long untouched = 0x0707_0707_0707_0707L;
+            bank.client.execute(Command.openAccount(untouched).ledger(Bank.CNY).code(1));
+            bank.client.execute(Command.openAccount(untouched + 1).ledger(Bank.CNY).code(1));
+            assertEquals(Status.SUCCEEDED, bank.client.execute(Bank.pay(untouched, untouched + 1, 1).id(untouched)).status());
             Await.until("nothing is left", () -> bank.door.connections() == 1 && bank.door.queuedBytes() == 0);
         }
     }
