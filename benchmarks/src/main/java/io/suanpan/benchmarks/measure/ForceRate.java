@@ -1,11 +1,11 @@
 package io.suanpan.benchmarks.measure;
 
+import io.suanpan.journal.file.DirectFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -33,8 +33,7 @@ public final class ForceRate {
      */
     public static Histogram measure(final Path directory, final double seconds) throws IOException {
         final Path path = directory.resolve("force-rate.raw");
-        try (FileChannel file = FileChannel.open(
-            path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel file = DirectFile.open(Files.write(path, new byte[0]))) {
             allocate(file);
             return measure(file, (long) (seconds * TimeUnit.SECONDS.toNanos(1)));
         } finally {
@@ -43,7 +42,7 @@ public final class ForceRate {
     }
 
     private static void allocate(final FileChannel file) throws IOException {
-        final ByteBuffer zeros = ByteBuffer.allocateDirect(CHUNK_BYTES);
+        final ByteBuffer zeros = DirectFile.memory(CHUNK_BYTES);
         for (long at = 0; at < FILE_BYTES; at += CHUNK_BYTES) {
             write(file, zeros.clear(), at);
         }
@@ -52,7 +51,7 @@ public final class ForceRate {
 
     private static Histogram measure(final FileChannel file, final long durationNs) throws IOException {
         final Histogram latencies = new Histogram(1, LARGEST_NS, 3);
-        final ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
+        final ByteBuffer block = DirectFile.memory(BLOCK_BYTES);
         final long start = System.nanoTime();
         long before = start;
         long at = 0;

@@ -111,4 +111,17 @@ public final class PageCache {
         CALLS.syncFileRange(descriptor, offset, bytes, WAIT_BEFORE_WRITE_AND_AFTER);
         CALLS.fadvise(descriptor, offset, bytes, DONT_NEED);
     }
+
+    /**
+     * Does the same for a whole file.
+     *
+     * @throws IOException if it cannot be opened
+     */
+    public static void drop(final Path file) throws IOException {
+        if (isControllable()) {
+            final int descriptor = open(file);
+            drop(descriptor, 0, 0);
+            close(descriptor);
+        }
+    }
 }

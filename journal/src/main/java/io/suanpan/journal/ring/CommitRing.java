@@ -1,10 +1,10 @@
 package io.suanpan.journal.ring;
 
+import io.suanpan.journal.file.DirectFile;
 import io.suanpan.journal.file.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -53,12 +53,12 @@ public final class CommitRing implements AutoCloseable {
         this.ringBytes = ringBytes;
         this.behind = behind;
         try {
-            channel = RingFile.begin(file, ringBytes, base);
-            nonce = RingHeader.read(channel).nonce();
+            nonce = RingFile.begin(file, ringBytes, base);
+            channel = DirectFile.open(file);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot open the commit ring " + file + ": " + e.getMessage(), e);
         }
-        memory = ByteBuffer.allocateDirect(recordBytes(entryBytes, ringBytes)).order(ByteOrder.LITTLE_ENDIAN);
+        memory = DirectFile.memory(recordBytes(entryBytes, ringBytes));
         buffer = new UnsafeBuffer(memory);
         seal = new RingSeal(memory);
     }

@@ -1,6 +1,8 @@
 package io.suanpan.journal.ring;
 
 import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.DirectFile;
+import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -32,21 +34,27 @@ public final class RingFile {
         return file.toFile().length() == bytes ? 0 : bytes;
     }
 
-    /** Opens the ring and begins a generation, which makes its old content invalid. */
-    static FileChannel begin(final Path file, final long ringBytes, final long base) throws IOException {
+    /** Begins a generation, which makes the old content of the ring invalid. Returns its nonce. */
+    static long begin(final Path file, final long ringBytes, final long base) throws IOException {
+        if (!hasSize(file, ringBytes)) {
+            make(file, ringBytes, base);
+        }
+        final long nonce = nonce();
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            new RingHeader(RingHeader.read(channel).generation() + 1, nonce, ringBytes, base).write(channel);
+        }
+        PageCache.drop(file); // otherwise each direct write has to remove the pages that recovery has read
+        return nonce;
+    }
+
+    private static boolean hasSize(final Path file, final long ringBytes) throws IOException {
         if (!Files.exists(file)) {
-            make(file, ringBytes, base);
+            return false;
         }
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        RingHeader last = RingHeader.read(channel);
-        if (last == null || last.ringBytes() != ringBytes) {
-            channel.close();
-            make(file, ringBytes, base);
-            channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            last = RingHeader.read(channel);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            final RingHeader last = RingHeader.read(channel);
+            return last != null && last.ringBytes() == ringBytes;
         }
-        new RingHeader(last.generation() + 1, nonce(), ringBytes, base).write(channel);
-        return channel;
     }
 
     /**
@@ -55,15 +63,17 @@ public final class RingFile {
      */
     private static void make(final Path file, final long ringBytes, final long base) throws IOException {
         final Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-        try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            final ByteBuffer zeros = ByteBuffer.allocateDirect(FILL_BYTES);
+        Files.write(unfinished, new byte[0]);
+        try (FileChannel channel = DirectFile.open(unfinished)) {
+            final ByteBuffer zeros = DirectFile.memory(FILL_BYTES);
             final long bytes = RingLayout.RING_START + ringBytes;
             long position = 0;
             while (position < bytes) {
                 zeros.clear().limit((int) Math.min(FILL_BYTES, bytes - position));
                 position += channel.write(zeros, position);
             }
+        }
+        try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
             new RingHeader(1, nonce(), ringBytes, base).write(channel);
             channel.force(true);
         }
