@@ -13,6 +13,8 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class Tls {
     private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
+    private static final String FASTEST = "TLS_AES_128_GCM_SHA256";
     private static final char[] IN_MEMORY = {};
     private static final TrustManager[] CLIENTS = {new AnyClient()};
 
@@ -105,6 +108,8 @@ public final class Tls {
         final SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
         engine.setEnabledProtocols(PROTOCOLS);
+        engine.setEnabledCipherSuites(Stream.of(engine.getEnabledCipherSuites())
+            .sorted(Comparator.comparing(suite -> !suite.equals(FASTEST))).toArray(String[]::new));
         engine.setWantClientAuth(true);
         return engine;
     }
