@@ -100,7 +100,7 @@ public final class Suanpan implements AutoCloseable {
         final long declined = ledger.declined();
         final EpochNanoClock clock = context.clock() == null ? SteadyClock.ofMachine(ledger.timestamp()) : context.clock();
         final Ring ring = new Ring(ledger, log, new RingSettings(
-            context.ringCommands(), context.entryCommands(), context.claimTimeoutNs(), context.threadingMode(),
+            context.ringCommands(), context.entryCommands(), context.entryIntervalNs(), context.claimTimeoutNs(), context.threadingMode(),
             context.idleStrategy(), clock, IntStream.of(context.cores()).boxed().toList(),
             context.pinning(), context.faultHandler(), context.onDrained(), context.history()));
         return new Suanpan(ring, new RingStatus(ring, clock, sequence, declined), context.ledger().sizes());

@@ -25,6 +25,7 @@ public final class SuanpanContext extends Context<SuanpanContext> {
     private RecordHistory history;
     private int ringCommands = 32_768;
     private int entryCommands = 4_096;
+    private long entryIntervalNs;
     private ThreadingMode threadingMode = ThreadingMode.SHARED;
     private Supplier<IdleStrategy> idleStrategy;
     private EpochNanoClock clock;
@@ -107,6 +108,23 @@ public final class SuanpanContext extends Context<SuanpanContext> {
 
     public int entryCommands() {
         return entryCommands;
+    }
+
+    /**
+     * Sets the shortest time between two journal entries. It limits the forced writes; commands wait up to this time longer.
+     *
+     * @param value nanoseconds, at most 10 ms; 0 (the default) = an entry begins as soon as a command waits
+     */
+    public SuanpanContext entryIntervalNs(final long value) {
+        if (value < 0 || value > TimeUnit.MILLISECONDS.toNanos(10)) {
+            throw new IllegalArgumentException("entry_interval: must be 0 to 10 ms");
+        }
+        entryIntervalNs = value;
+        return this;
+    }
+
+    public long entryIntervalNs() {
+        return entryIntervalNs;
     }
 
     /**

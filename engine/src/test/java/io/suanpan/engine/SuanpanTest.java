@@ -368,4 +368,17 @@ class SuanpanTest {
             assertTrue(suanpan.memory().toString().length() > 0);
         }
     }
+
+    @ParameterizedTest
+    @EnumSource(ThreadingMode.class)
+    void shouldKeepTheIntervalBetweenEntries(final ThreadingMode mode) {
+        final long intervalNs = TimeUnit.MILLISECONDS.toNanos(10);
+        try (Suanpan suanpan = Suanpan.open(context(mode, new StubLog()).entryIntervalNs(intervalNs))) {
+            final long startNs = System.nanoTime();
+            for (int id = 1; id <= 11; id++) {
+                assertEquals(ResultCode.OK, suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(1).code(1).build()).code());
+            }
+            assertTrue(System.nanoTime() - startNs >= 10 * intervalNs, "no machine is fast enough for that");
+        }
+    }
 }

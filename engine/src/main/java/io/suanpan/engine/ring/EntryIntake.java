@@ -3,6 +3,7 @@ package io.suanpan.engine.ring;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Numbering;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
@@ -13,16 +14,19 @@ final class EntryIntake {
     private final RingMemory memory;
     private final EpochNanoClock clock;
     private final int entryCommands;
+    private final long intervalNs;
     private final FrameWindow commands = new FrameWindow(CommandFrame.BYTES);
     private long sequence;
     private long timestamp;
+    private long takenNs;
 
     EntryIntake(
-        final RingMemory memory, final EpochNanoClock clock, final int entryCommands, final long lastSequence,
+        final RingMemory memory, final EpochNanoClock clock, final int entryCommands, final long intervalNs, final long lastSequence,
         final long lastTimestamp) {
         this.memory = memory;
         this.clock = clock;
         this.entryCommands = entryCommands;
+        this.intervalNs = intervalNs;
         this.sequence = lastSequence;
         this.timestamp = lastTimestamp;
     }
@@ -39,12 +43,20 @@ final class EntryIntake {
         if (last < first) {
             return null;
         }
+        takenNs = intervalNs > 0 ? System.nanoTime() : 0;
         memory.commands(commands, first, last);
         Numbering.number(commands, clock.nanoTime(), sequence, timestamp);
         final int offset = memory.commandOffset(last);
         sequence = CommandFrame.sequence(memory.commands, offset);
         timestamp = CommandFrame.timestamp(memory.commands, offset);
         return commands;
+    }
+
+    /** Waits until the next entry may begin. Call it when all work for an entry is done, so that its answers do not wait. */
+    void awaitInterval() {
+        while (intervalNs > 0 && System.nanoTime() - takenNs < intervalNs) {
+            LockSupport.parkNanos(takenNs + intervalNs - System.nanoTime());
+        }
     }
 
     /** Ring sequence of the entry's last command; {@code first - 1} = there is no complete batch. */

@@ -52,6 +52,8 @@ final class JournalStage implements Stage {
         log.commit();
         done.set(first + commands.count() - 1);
         onDone.run();
-        return commands.count() + log.doDeferredWork();
+        final int work = commands.count() + log.doDeferredWork();
+        intake.awaitInterval();
+        return work;
     }
 }

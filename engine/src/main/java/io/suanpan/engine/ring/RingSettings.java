@@ -14,6 +14,7 @@ import org.agrona.concurrent.IdleStrategy;
  *
  * @param commands       capacity, a power of two
  * @param entryCommands  most commands in one journal entry
+ * @param intervalNs     shortest time from the start of one journal entry to the start of the next
  * @param claimTimeoutNs longest time that a submitting thread waits for room
  * @param threadingMode  distribution of the stages over threads
  * @param idleStrategy   creates a strategy for each stage thread; null = sleep until there is work
@@ -28,6 +29,7 @@ import org.agrona.concurrent.IdleStrategy;
 public record RingSettings(
     int commands,
     int entryCommands,
+    long intervalNs,
     long claimTimeoutNs,
     ThreadingMode threadingMode,
     Supplier<IdleStrategy> idleStrategy,

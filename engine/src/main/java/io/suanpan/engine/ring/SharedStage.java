@@ -59,6 +59,8 @@ final class SharedStage implements Stage {
         progress.publish(ledger, 0);
         egress.answer(last);
         done.set(last);
-        return commands.count() + log.doDeferredWork() + tasks.run(ledger);
+        final int work = commands.count() + log.doDeferredWork() + tasks.run(ledger);
+        intake.awaitInterval();
+        return work;
     }
 }

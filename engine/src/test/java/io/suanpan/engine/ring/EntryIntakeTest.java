@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class EntryIntakeTest {
     private final RingMemory memory = new RingMemory(16, () -> {});
-    private final EntryIntake intake = new EntryIntake(memory, () -> 1, 4, 0, 0);
+    private final EntryIntake intake = new EntryIntake(memory, () -> 1, 4, 0, 0, 0);
 
     private void claimed(final int... counts) {
         for (final int count : counts) {

@@ -92,7 +92,7 @@ final class RingRig implements AutoCloseable {
     /** Starts the ring on an empty ledger. */
     RingRig start() {
         final Set<Thread> before = Await.stageThreads();
-        ring = new Ring(new Ledger(ledgerContext()), log, new RingSettings(commands, entryCommands, claimTimeoutNs, mode,
+        ring = new Ring(new Ledger(ledgerContext()), log, new RingSettings(commands, entryCommands, 0, claimTimeoutNs, mode,
             idleStrategy, clock, pinning == null ? List.of() : List.of(0, 1, 2), core -> pinning.accept(core), fault -> {
                 faults.add(fault);
                 faultHandler.accept(fault);

@@ -228,6 +228,7 @@ public final class NodeSettings {
         reader.choice("node.idle-strategy", IdleStrategyName.class, name -> engine.idleStrategy(name.strategy()));
         reader.integer("node.ring-commands", engine::ringCommands);
         reader.integer("node.entry-commands", engine::entryCommands);
+        reader.time("node.entry-interval", TimeUnit.NANOSECONDS, engine::entryIntervalNs);
         reader.time("node.claim-timeout", TimeUnit.NANOSECONDS, engine::claimTimeoutNs);
         return engine;
     }
