@@ -90,6 +90,10 @@ final class BenchOptions {
         description = "Imitates a slower disk: adds this time to each forced write, for example 1ms.")
     private double forceDelaySeconds;
 
+    @Option(names = "--entry-interval", paramLabel = "TIME", converter = TimeText.class, hidden = true,
+        description = "Shortest time between two journal entries, as node.entry-interval, for example 1ms.")
+    private double intervalSeconds;
+
     @Option(names = "--threading", paramLabel = "shared|dedicated", defaultValue = "shared", hidden = true,
         description = "Threads of the ring: shared (default), or dedicated: one for each stage.")
     private ThreadingMode threading;
@@ -114,8 +118,8 @@ final class BenchOptions {
         description = "Transfers that the ledger remembers. The run creates as many before the warm-up (default ${DEFAULT-VALUE}).")
     private int retained;
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", defaultValue = "20", hidden = true,
-        description = "Longest warm-up; it ends earlier when the throughput is steady; 0 = none (default ${DEFAULT-VALUE}).")
+    @Option(names = "--warmup", paramLabel = "SECONDS", defaultValue = "40", hidden = true,
+        description = "Longest warm-up; without --via it ends when the throughput is steady; 0 = none (default ${DEFAULT-VALUE}).")
     private double warmup;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "10",
@@ -216,6 +220,9 @@ final class BenchOptions {
             "--driver-idle", driverIdle.toString(), "--ring", Integer.toString(ring), "--entry", Integer.toString(entry),
             "--retained", Integer.toString(retained), "--warmup", Double.toString(warmup), "--seconds", Double.toString(seconds),
             "--seed", Long.toString(seed)));
+        if (intervalSeconds > 0) {
+            shared.addAll(List.of("--entry-interval", Math.round(intervalSeconds * 1e6) + "us"));
+        }
         if (data != null) {
             shared.addAll(List.of("--data", data.toString()));
         }
@@ -262,7 +269,7 @@ final class BenchOptions {
             new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, offered, driverIdle.strategy(), PATIENCE_SECONDS,
                 new Traffic(legs, arrival, seconds, seed)),
             members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, retained, holds, warmup, seconds, seed,
-            yardsticks, members, history, port, Math.round(forceDelaySeconds * 1e9), search);
+            yardsticks, members, history, port, Math.round(forceDelaySeconds * 1e9), Math.round(intervalSeconds * 1e9), search);
     }
 
     private void checkRanges() {
@@ -291,6 +298,8 @@ final class BenchOptions {
         require(payments == 0 || (payments >= 1 && payments * legs <= 1e9), "--payments", "must be 1 to 1000000000 / --legs");
         require(payments == 0 || (rate == 0 && scenario == Scenario.TRANSFER), "--payments", "needs --scenario transfer, and no --rate");
         require(arrival == Arrival.CONSTANT || rate > 0 || payments > 0 || search != null, "--arrival", "needs --rate or --payments");
+        require(intervalSeconds == 0 || (intervalSeconds <= 0.01 && engine == Engine.SUANPAN && members == 0), "--entry-interval",
+            "must be at most 10ms, and needs --engine suanpan without a cluster");
         require(forceDelaySeconds <= 1, "--force-delay", "must be at most 1s");
         require(forceDelaySeconds == 0 || (durability == Durability.DISK && engine == Engine.SUANPAN && via == null && members == 0),
             "--force-delay", "needs --durability disk and an engine in this process");

@@ -80,7 +80,7 @@ public final class BenchVerb implements Verb {
 
     /** Searches the highest rate, with the options that were parsed. */
     int search(final SearchGoal goal) throws IOException, InterruptedException {
-        BenchOptions.require(report.repeat() == 1, "--repeat", "a search repeats its periods itself; use --times");
+        report.once("a search repeats its periods itself; use --times");
         options.search(goal);
         return call();
     }
@@ -95,8 +95,9 @@ public final class BenchVerb implements Verb {
         options.settings(null);
         report.check();
         cluster.check();
-        BenchOptions.require(report.repeat() == 1 || !(cluster.isElsewhere() || options.isKept()), "--repeat",
-            "each run needs an empty ledger; remove --keep and --cluster HOST");
+        if (cluster.isElsewhere() || options.isKept()) {
+            report.once("each run needs an empty ledger; remove --keep and --cluster HOST");
+        }
         return isSuite() ? runSuite() : runOnce();
     }
 

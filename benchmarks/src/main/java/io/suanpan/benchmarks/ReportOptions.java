@@ -18,8 +18,12 @@ import picocli.CommandLine.Option;
 
 /** Options of suites and reports, for {@code @Mixin}. */
 final class ReportOptions {
+    /** Runs behind each figure of a report, unless the user chooses. */
+    private static final int REPETITIONS = 5;
+
     @Option(names = "--suite",
-        description = "Runs all benchmarks that have a target, each in its own JVM, and prints which targets were met. Takes 15 minutes.")
+        description = "Runs all benchmarks that have a target, each in its own JVM, and prints which targets were met. Takes 15 minutes "
+            + "for each repetition.")
     private boolean suite;
 
     @Option(names = "--rivals", hidden = true,
@@ -35,9 +39,9 @@ final class ReportOptions {
         description = "Writes a report into a new folder in DIR: a page with plots, and all data.")
     private Path report;
 
-    @Option(names = "--repeat", paramLabel = "N", defaultValue = "1",
-        description = "Runs N times, each in a new JVM, and reports medians with intervals. Use 5 or more.")
-    private int repeat;
+    @Option(names = "--repeat", paramLabel = "N",
+        description = "Runs N times, each in a new JVM, and reports medians with intervals (default: 5 with --report, otherwise 1).")
+    private Integer repeat;
 
     @Option(names = "--name", paramLabel = "NAME", hidden = true, description = "Name of that folder, after the date.")
     private String name;
@@ -60,11 +64,17 @@ final class ReportOptions {
 
     /** Number of runs that this JVM must start or make. A repetition has the options of its parent, and makes one. */
     int repeat() {
-        return raw == null ? repeat : 1;
+        return raw != null ? 1 : repeat != null ? repeat : report != null ? REPETITIONS : 1;
+    }
+
+    /** Allows only one run. */
+    void once(final String why) {
+        BenchOptions.require(repeat == null || repeat == 1, "--repeat", why);
+        repeat = 1;
     }
 
     void check() {
-        BenchOptions.require(repeat >= 1 && repeat <= 100, "--repeat", "must be 1 to 100");
+        BenchOptions.require(repeat() >= 1 && repeat() <= 100, "--repeat", "must be 1 to 100");
         if (name != null && !name.matches("[a-z0-9][a-z0-9.-]*")) {
             throw VerbException.badInput("--name: use small letters, digits, dots and hyphens");
         }

@@ -105,7 +105,8 @@ class BenchVerbTest {
 
     @Test
     void shouldKeepAReportOfStatements() throws IOException {
-        assertEquals(0, run("bench --statements --postings 4000 --seconds 0.1 --format json --report " + directory), err::toString);
+        assertEquals(0, run("bench --statements --postings 4000 --seconds 0.1 --format json --repeat 1 --report " + directory),
+            err::toString);
         final List<String> lines = out.toString().lines().toList();
         final Report report = Report.read("run", lines.get(lines.size() - 1));
         assertTrue(report.isValid() && report.number("ratio") > 0, out::toString);
@@ -120,7 +121,8 @@ class BenchVerbTest {
     @Test
     void shouldKeepAReportOfSnapshots() throws IOException {
         final Path reports = directory.resolve("reports");
-        assertEquals(0, run(SHORT + "--snapshot --durability process --data " + directory.resolve("data") + " --report " + reports),
+        assertEquals(0,
+            run(SHORT + "--snapshot --durability process --data " + directory.resolve("data") + " --repeat 1 --report " + reports),
             err::toString);
         assertTrue(out.toString().contains("ledger thread without"), out::toString);
         try (Stream<Path> folders = Files.list(reports)) {
@@ -135,7 +137,8 @@ class BenchVerbTest {
     @Test
     void shouldKeepAReportOfAReconciliation() throws IOException {
         final Path reports = directory.resolve("reports");
-        assertEquals(0, run("bench --reconcile 2000 --data " + directory.resolve("data") + " --report " + reports), err::toString);
+        assertEquals(0, run("bench --reconcile 2000 --data " + directory.resolve("data") + " --repeat 1 --report " + reports),
+            err::toString);
         assertTrue(out.toString().contains(" rows/s reconciled"), out::toString);
         try (Stream<Path> folders = Files.list(reports)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
@@ -209,8 +212,8 @@ class BenchVerbTest {
 
     @Test
     void shouldKeepAReport() throws IOException {
-        assertEquals(0, run(SHORT + "--durability memory --name first --report " + directory), err::toString);
-        assertEquals(0, run(SHORT + "--durability memory --name first --report " + directory), err::toString);
+        assertEquals(0, run(SHORT + "--durability memory --name first --repeat 1 --report " + directory), err::toString);
+        assertEquals(0, run(SHORT + "--durability memory --name first --repeat 1 --report " + directory), err::toString);
         try (Stream<Path> folders = Files.list(directory).filter(Files::isDirectory)) {
             for (final Path folder : folders.toList()) {
                 assertTrue(folder.getFileName().toString().matches("\\d{4}-\\d\\d-\\d\\d-first(-2)?"), folder::toString);

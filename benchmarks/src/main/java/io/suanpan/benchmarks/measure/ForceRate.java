@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -17,7 +18,7 @@ public final class ForceRate {
     /** Bytes written before each force. */
     public static final int BLOCK_BYTES = 4_096;
 
-    private static final int FILE_BYTES = 64 << 20;
+    private static final int FILE_BYTES = 16 << 20;
     private static final int CHUNK_BYTES = 1 << 20;
     private static final long LARGEST_NS = TimeUnit.MINUTES.toNanos(10);
 
@@ -38,6 +39,26 @@ public final class ForceRate {
             return measure(file, (long) (seconds * TimeUnit.SECONDS.toNanos(1)));
         } finally {
             Files.deleteIfExists(path);
+        }
+    }
+
+    /**
+     * Measures the disk while all other cores are busy, as they are in a run. The host of a virtual machine can count the work of
+     * the disk against the machine's share of CPU time, and then pauses it. The parameters are those of {@link #measure(Path, double)}.
+     */
+    public static Histogram measureBusy(final Path directory, final double seconds) throws IOException {
+        final AtomicBoolean isDone = new AtomicBoolean();
+        try {
+            for (int core = 1; core < Runtime.getRuntime().availableProcessors(); core++) {
+                new Thread(() -> {
+                    while (!isDone.get()) {
+                        Thread.onSpinWait();
+                    }
+                }, "bench-busy-core").start();
+            }
+            return measure(directory, seconds);
+        } finally {
+            isDone.set(true);
         }
     }
 

@@ -34,7 +34,7 @@ public final class StageMeter implements CommandLog {
     private boolean isInEntry;
 
     /**
-     * Use of the stages in a period. The maps are empty if the engine is in another process.
+     * Use of the stages in a period. The maps are empty if they are not visible.
      *
      * @param shares    share of the time that each stage took, 0 to 1
      * @param longestUs longest time that each stage took for one entry

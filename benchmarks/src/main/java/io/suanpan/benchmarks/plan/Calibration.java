@@ -23,6 +23,8 @@ public record Calibration(Results source, Report engine, Report port) {
     private static final double RETAINED_A_SECOND = 200_000;
     /** Fewer payments a second give too few values for a 99th percentile. */
     private static final double LEAST_PAYMENTS = 1_000;
+    /** Limit from which on a node can afford fewer, larger writes. Virtual machines then pause less. */
+    private static final double ROOMY_P99_US = 5_000;
     /** Values for older reports, which do not contain them. */
     private static final double USUAL_ENTRY_COMMANDS = 4_096;
     private static final double USUAL_FORCE_US = 200;
@@ -38,7 +40,8 @@ public record Calibration(Results source, Report engine, Report port) {
             + " --accounts " + Math.min(wish.accounts(), MOST_ACCOUNTS)
             + " --retained " + Math.round(Math.min(MOST_RETAINED, seconds * RETAINED_A_SECOND));
         final String search = "search --times 1 --via tcp --arrival poisson --p99 " + Math.round(wish.p99Us()) + "us --batch " + wish.legs()
-            + " --payments " + Math.max(LEAST_PAYMENTS, wish.payments()) + " " + both;
+            + " --payments " + Math.max(LEAST_PAYMENTS, wish.payments()) + " " + both + " --warmup " + 5 * seconds
+            + (wish.p99Us() >= ROOMY_P99_US ? " --entry-interval 1ms" : "");
         return new TreeMap<>(Map.of("engine", List.of(both.split(" ", -1)), "port", List.of(search.split(" ", -1))));
     }
 

@@ -107,9 +107,11 @@ public final class Plan {
             return where + "only the highest throughput" + (calibration.port() == null ? " of the engine, without a network port" : "")
                 + ". No run shows the latency at your rate.";
         }
+        final double intervalUs = calibration.port().number("entry_interval_us");
         final Optional<Step> nearest = capacity.steps().stream().filter(step -> step.rate() >= capacity.load())
             .min(Comparator.comparingDouble(Step::rate));
-        return where + "a standalone node through its " + calibration.port().text("via").toUpperCase(Locale.ROOT) + " port. "
+        return where + "a standalone node through its " + calibration.port().text("via").toUpperCase(Locale.ROOT) + " port"
+            + (intervalUs > 0 ? ", with node.entry-interval = " + time(intervalUs) : "") + ". "
             + (capacity.proof().isEmpty() ? "No rate held the limit. " : "")
             + Stream.of(nearest, capacity.proof(), capacity.firstMiss()).flatMap(Optional::stream).distinct().map(this::period)
                 .collect(Collectors.joining(" "));

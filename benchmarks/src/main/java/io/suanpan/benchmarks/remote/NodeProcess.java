@@ -56,12 +56,13 @@ final class NodeProcess implements AutoCloseable {
             node { data = "%s", durability = %s, threading-mode = %s, idle-strategy = %s, ring-commands = %d, entry-commands = %d }
             ledger { accounts = %d, transfers = %d, holds = %d }
             history.enabled = %s
+            node.entry-interval = %d ns
             snapshot { every-commands = 0, every = 0 s, at-shutdown = false }
             http.port = 0
             tcp.port = 0
             """, settings.directory(), settings.durability().text(), settings.threading().name().toLowerCase(Locale.ROOT), settings.idle(),
             settings.ringCommands(), settings.entryCommands(), settings.population().accounts(), settings.retained(), settings.holds(),
-            settings.history());
+            settings.history(), settings.intervalNs());
     }
 
     private InetSocketAddress awaitAddress(final BufferedReader lines) throws IOException {
@@ -90,6 +91,10 @@ final class NodeProcess implements AutoCloseable {
         return process.isAlive();
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     /** CPU time since the start. */
     long cpuNs() {
         return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
@@ -97,14 +102,19 @@ final class NodeProcess implements AutoCloseable {
 
     /** Sequence of the last command that the node has applied. */
     long sequence() throws IOException {
-        final String url = (tls == null ? "http://" : "https://") + http.getHostString() + ':' + http.getPort() + "/health/ready";
-        final URLConnection health = URI.create(url).toURL().openConnection();
-        if (health instanceof HttpsURLConnection encrypted) {
+        final Matcher sequence = SEQUENCE.matcher(get("/health/ready"));
+        return sequence.find() ? Long.parseLong(sequence.group(1)) : 0;
+    }
+
+    /** Reads a page of the HTTP port. */
+    String get(final String path) throws IOException {
+        final String url = (tls == null ? "http://" : "https://") + http.getHostString() + ':' + http.getPort() + path;
+        final URLConnection page = URI.create(url).toURL().openConnection();
+        if (page instanceof HttpsURLConnection encrypted) {
             encrypted.setSSLSocketFactory(tls.trust().getSocketFactory());
         }
-        try (InputStream answer = health.getInputStream()) {
-            final Matcher sequence = SEQUENCE.matcher(new String(answer.readAllBytes(), StandardCharsets.UTF_8));
-            return sequence.find() ? Long.parseLong(sequence.group(1)) : 0;
+        try (InputStream answer = page.getInputStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.run.ObservedStatus;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
@@ -37,6 +38,7 @@ final class NodeTarget implements Target {
     private final Callers callers;
     private final Answers answers = new Answers();
     private long cpuNs;
+    private NodeCounters counters;
 
     /**
      * Connects to a node.
@@ -99,6 +101,13 @@ final class NodeTarget implements Target {
     @Override
     public void onMeasuring(final boolean begins) {
         cpuNs = node.cpuNs() - (begins ? 0 : cpuNs);
+    }
+
+    @Override
+    public StageMeter.Use stages() {
+        final NodeCounters before = counters;
+        counters = NodeCounters.read(node);
+        return before == null || counters == null ? StageMeter.Use.UNKNOWN : counters.since(before);
     }
 
     /** CPU time of the node in the measured period. */

@@ -18,7 +18,7 @@ import org.HdrHistogram.Histogram;
 public final class Report {
     /** Names of what the user chose; everything else was measured. */
     static final Set<String> CONDITIONS = Set.of("engine", "scenario", "durability", "members", "threading", "idle", "accounts",
-        "hot_share", "legs", "arrival", "force_delay_us", "limit_us", "times", "history",
+        "hot_share", "legs", "arrival", "force_delay_us", "entry_interval_us", "limit_us", "times", "history",
         "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "rows",
         "short_postings", "seed", "via", "version");
 

@@ -26,6 +26,7 @@ final class ReportPage {
         columns.put("longest_ms", "longest pause");
         columns.put("leader_cpu_ns_per_command", "leader's CPU a command");
         columns.put("force_p99_us", "bare disk, p99");
+        columns.put("force_busy_p99_us", "the same with busy cores");
         columns.put("hiccup_max_us", "longest idle pause");
         columns.put("other_cores", "taken by other programs");
         return columns;

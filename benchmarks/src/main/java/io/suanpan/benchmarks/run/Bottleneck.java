@@ -17,13 +17,14 @@ final class Bottleneck {
     static String of(final Report period, final double limitUs) {
         final Map<String, Double> shares = period.numbers("stage_share");
         final boolean isOverloaded = period.number("offered") == 0 || period.number("p50_us") > limitUs;
+        final boolean isElsewhere = shares.isEmpty() || shares.containsKey("network");
         final double pauseUs = period.number("gc_max_pause_ms") * 1e3;
         if (!isOverloaded && pauseUs > limitUs && period.number("gc_pause_ms") / 1e3 >= TAIL * period.number("seconds")) {
-            return (shares.isEmpty() ? "collector of the load generator" : "collector") + ": pauses of up to "
+            return (isElsewhere ? "collector of the load generator" : "collector") + ": pauses of up to "
                 + Unit.MICROSECONDS.text(pauseUs);
         }
         if (shares.isEmpty()) {
-            return "network or node: the stages of another process are not visible; this machine used "
+            return "network or node: the stages of a cluster or another database are not visible; this machine used "
                 + Unit.CORES.text(period.number("cpu_cores") + Math.max(0, period.number("other_cores")));
         }
         final Map.Entry<String, Double> slowest = largest(period.numbers("stage_longest_us"));

@@ -57,9 +57,9 @@ public record MeasuredPeriod(
         if (!shape.isClosed()) {
             report.put("offered", shape.rate()).put("due_per_s", shape.dueRate(seconds));
         }
-        if (stages.commits() > 0) {
+        if (!stages.shares().isEmpty()) {
             report.put("stage_share", stages.shares()).put("stage_longest_us", stages.longestUs())
-                .put("entry_commands", (double) answered / stages.commits());
+                .put("entry_commands", stages.commits() == 0 ? 0 : (double) answered / stages.commits());
         }
     }
 

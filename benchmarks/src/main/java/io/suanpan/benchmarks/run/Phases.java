@@ -96,7 +96,8 @@ final class Phases {
         final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         final Stopwatch whole = new Stopwatch();
         load.start();
-        while (isGoing(load) && whole.seconds() < settings.warmupSeconds() && !steady) {
+        // The compiler of another process is not visible, and can be far from done while the throughput is steady.
+        while (isGoing(load) && whole.seconds() < settings.warmupSeconds() && !(steady && settings.via() == null)) {
             final long before = tally.answered();
             final long compiledMs = compiler.getTotalCompilationTime();
             final Stopwatch step = new Stopwatch();
@@ -142,6 +143,7 @@ final class Phases {
         final Tally tally = new Tally(latencies);
         final Load load = new Load(shape, target.clients(), workloads::get, tally);
         final EffortMeter meter = new EffortMeter();
+        target.stages();
         load.start();
         pauses.reset();
         target.onMeasuring(true);
@@ -165,8 +167,8 @@ final class Phases {
         load.stop();
         latencies.endInterval();
         audit.addLoad("measuring", load, tally);
-        return new MeasuredPeriod(shape, use, seconds, counts.answered(), counts.accepted(), counts.postings(), latencies.total(),
-            latencies.hlog(), effort, gc[0], gc[1], gc[2], load.overloads(), load.backlog());
+        return new MeasuredPeriod(shape, use.shares().isEmpty() ? target.stages() : use, seconds, counts.answered(), counts.accepted(),
+            counts.postings(), latencies.total(), latencies.hlog(), effort, gc[0], gc[1], gc[2], load.overloads(), load.backlog());
     }
 
     void readBooks() throws InterruptedException {

@@ -37,6 +37,7 @@ import java.util.Locale;
  * @param history       whether a history on disk remembers every payment
  * @param via           port of a node in another process; null = clients call the engine or the cluster directly
  * @param forceDelayNs  time that is added to each forced write, to imitate a slower disk
+ * @param intervalNs    shortest time between two journal entries
  * @param search        goal of a search for the highest rate; null = one measurement
  */
 public record RunSettings(
@@ -61,6 +62,7 @@ public record RunSettings(
     boolean history,
     Via via,
     long forceDelayNs,
+    long intervalNs,
     SearchGoal search) {
 
     /** Another database in the place of the engine. */
@@ -91,7 +93,7 @@ public record RunSettings(
             .put("drivers", shape.drivers()).put("retained", retained).put("offered", shape.isClosed() ? null : shape.rate())
             .put("seed", seed).put("history", history).put("via", via == null ? null : via.toString())
             .put("legs", shape.traffic().legs()).put("arrival", shape.traffic().arrival().toString())
-            .put("force_delay_us", forceDelayNs / 1e3);
+            .put("force_delay_us", forceDelayNs / 1e3).put("entry_interval_us", intervalNs / 1e3);
     }
 
     /** Capacity of the ledger. */
@@ -108,6 +110,7 @@ public record RunSettings(
             .commandLog(isHere ? logs.open(this, (documents, sequence, bytes, totalBytes) -> {}) : new NoLog())
             .ringCommands(ringCommands)
             .entryCommands(entryCommands)
+            .entryIntervalNs(intervalNs)
             .threadingMode(threading)
             .idleStrategy(idle.strategy());
     }

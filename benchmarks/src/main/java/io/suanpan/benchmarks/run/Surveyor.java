@@ -32,27 +32,19 @@ final class Surveyor {
     /** Measures the disk and the hiccups briefly, so that every report shows the state of its machine. */
     Yardsticks glance() {
         final double seconds = Math.min(1, GLANCE_SHARE * settings.seconds());
-        progress.onProgress("measuring the machine", 0, "");
-        final Histogram forces = settings.durability() == Durability.DISK ? forces(seconds) : null;
-        return new Yardsticks(forces, forces == null ? 0 : forces.getTotalCount() / seconds, Hiccups.measure(seconds), null);
+        return measure(seconds, seconds, null);
     }
 
     Yardsticks survey() throws InterruptedException {
-        Histogram forces = null;
-        double forceRate = 0;
-        if (settings.durability() == Durability.DISK) {
-            progress.onProgress("measuring the disk", 0, "");
-            forces = forces(FORCE_SECONDS);
-            forceRate = forces.getTotalCount() / FORCE_SECONDS;
-        }
-        progress.onProgress("measuring the machine's hiccups", 0, "");
-        final Histogram hiccups = Hiccups.measure(HICCUP_SECONDS);
-        return new Yardsticks(forces, forceRate, hiccups, settings.shape().isClosed() ? null : pipeline());
+        return measure(FORCE_SECONDS, HICCUP_SECONDS, settings.shape().isClosed() ? null : pipeline());
     }
 
-    private Histogram forces(final double seconds) {
+    private Yardsticks measure(final double forceSeconds, final double hiccupSeconds, final Histogram pipeline) {
+        progress.onProgress("measuring the machine", 0, "");
+        final boolean hasDisk = settings.durability() == Durability.DISK;
         try {
-            return ForceRate.measure(settings.directory(), seconds);
+            return new Yardsticks(hasDisk ? ForceRate.measure(settings.directory(), forceSeconds) : null,
+                hasDisk ? ForceRate.measureBusy(settings.directory(), forceSeconds) : null, Hiccups.measure(hiccupSeconds), pipeline);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

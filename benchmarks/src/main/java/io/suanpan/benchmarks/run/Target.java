@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.SuanpanStatus;
@@ -80,6 +81,11 @@ public interface Target extends Submitter, AutoCloseable {
      */
     default void onMeasuring(final boolean begins) {
         // The engine runs in this process, which is already measured.
+    }
+
+    /** Use of the stages of another process since the last call. Call it while there is no load, which it would disturb. */
+    default StageMeter.Use stages() {
+        return StageMeter.Use.UNKNOWN;
     }
 
     @Override

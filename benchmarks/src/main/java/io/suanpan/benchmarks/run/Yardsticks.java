@@ -8,14 +8,14 @@ import org.HdrHistogram.Histogram;
  * Latencies are in nanoseconds.
  *
  * @param forces   writes of 4 KiB, each forced to disk; null if there is no disk in the run
- * @param forceRate forces a second
+ * @param busy     the same while all other cores are busy
  * @param hiccups  pauses of a thread that does nothing
  * @param pipeline latencies of a pipeline that does nothing, at the same rate; null = not measured
  */
-public record Yardsticks(Histogram forces, double forceRate, Histogram hiccups, Histogram pipeline) {
+public record Yardsticks(Histogram forces, Histogram busy, Histogram hiccups, Histogram pipeline) {
     /** Combines two measurements. */
     static Yardsticks sum(final Yardsticks before, final Yardsticks after) {
-        return new Yardsticks(sum(before.forces, after.forces), (before.forceRate + after.forceRate) / 2,
+        return new Yardsticks(sum(before.forces, after.forces), sum(before.busy, after.busy),
             sum(before.hiccups, after.hiccups), sum(before.pipeline, after.pipeline));
     }
 
@@ -31,7 +31,9 @@ public record Yardsticks(Histogram forces, double forceRate, Histogram hiccups, 
     /** Adds the figures to a report. */
     void addTo(final Report report) {
         if (forces != null) {
-            report.put("force_rate", forceRate);
+            report.put("force_rate", 1e9 / forces.getMean()).put("force_busy_rate", 1e9 / busy.getMean());
+            // as commands see it that come at a fixed rate: a pause delays all that were due in it
+            report.latencies("force_busy", busy.copyCorrectedForCoordinatedOmission(busy.getValueAtPercentile(50)));
         }
         report.latencies("force", forces);
         report.latencies("hiccup", hiccups);

@@ -20,6 +20,8 @@ record SuiteRun(String name, List<String> options) {
     static final String PROCESS_OPEN = "process-open-loop";
     static final String DISK = "disk";
     static final String DISK_DOUBLE11 = "disk-double11";
+    static final String DISK_OPEN = "disk-open-loop";
+    static final String DISK_PACED = "disk-open-loop-entry-interval";
     static final String DISK_32 = "disk-32-sessions";
     static final String DISK_1 = "disk-1-session";
     static final String STATEMENTS = "statement-pages";
@@ -56,6 +58,8 @@ record SuiteRun(String name, List<String> options) {
 
     /** The rate of the open loop: orders a second at the largest peak that was ever published. */
     static final int PEAK = 583_000;
+    /** The rate of the open loop on disk: the peak of a large acquirer. */
+    static final int ACQUIRER = 100_000;
     /** Accounts while a leader is lost. */
     static final String FEW = "100000";
     /** Payments before refunds of old ones are measured, and a second beside them. */
@@ -152,6 +156,8 @@ record SuiteRun(String name, List<String> options) {
             new SuiteRun(PROCESS_OPEN, List.of("--accounts", some, "--durability", "process",
                 "--rate", Integer.toString(PEAK), "--yardsticks")),
             new SuiteRun(DISK, List.of("--accounts", some, "--durability", "disk")),
+            new SuiteRun(DISK_OPEN, List.of("--accounts", some, "--rate", Integer.toString(ACQUIRER))),
+            new SuiteRun(DISK_PACED, List.of("--accounts", some, "--rate", Integer.toString(ACQUIRER), "--entry-interval", "1ms")),
             new SuiteRun(DISK_DOUBLE11, List.of("--accounts", some, "--durability", "disk", "--scenario", "double11")),
             new SuiteRun(DISK_32, List.of("--accounts", some, "--durability", "disk",
                 "--sessions", "32", "--in-flight", "1", "--batch", "1")),

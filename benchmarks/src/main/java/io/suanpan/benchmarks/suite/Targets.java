@@ -21,6 +21,7 @@ public final class Targets {
     private static final double OFFERED_SHARE = 0.999;
     private static final double OPEN_P99_US = 1_000;
     private static final double OPEN_P999_US = 5_000;
+    private static final double DISK_P99_US = 10_000;
     private static final double NOISE_FACTOR = 2;
     /** Ratio by which two equal runs may differ on a quiet machine. */
     private static final double SAME = 0.95;
@@ -110,6 +111,8 @@ public final class Targets {
     }
 
     private void judgeOpenLoop() {
+        latency("disk, open loop at 100,000/s", SuiteRun.DISK_OPEN, OFFERED_SHARE * SuiteRun.ACQUIRER, DISK_P99_US);
+        latency("the same with an entry interval of 1 ms", SuiteRun.DISK_PACED, OFFERED_SHARE * SuiteRun.ACQUIRER, DISK_P99_US);
         final String run = SuiteRun.PROCESS_OPEN;
         judge("process, open loop at 583,000/s",
             "achieved = offered; p99 < 1 ms, p99.9 < 5 ms, or twice the machine's own where that is larger", List.of(run), () -> {

@@ -1,0 +1,67 @@
+package io.suanpan.benchmarks.remote;
+
+import io.suanpan.benchmarks.measure.StageMeter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Counters of the stages of a node in another process, at one moment. The node times its forced writes; Linux times its threads.
+ *
+ * @param atNs    time of the reading
+ * @param cpuNs   CPU time of the threads of each stage. The ledger's thread also writes the journal
+ * @param forces  samples of the histogram of forced writes, by the end of their names
+ */
+record NodeCounters(long atNs, Map<String, Long> cpuNs, Map<String, Double> forces) {
+    /** Stages by the beginning of their threads' names. */
+    private static final Map<String, String> STAGES = Map.of("suanpan-ring", "ledger", "suanpan-ledger", "ledger",
+        "suanpan-tcp", "network", "suanpan-http", "network", "GC Thread", "collector");
+    private static final Pattern FORCE = Pattern.compile("(?m)^suanpan_journal_force_duration_seconds_(\\S+) (\\S+)");
+    private static final Pattern BUCKET = Pattern.compile("bucket.le=\"([0-9][^\"]*)\".");
+
+    /** Reads the counters; null = the node has ended, which the checks of the run report. */
+    static NodeCounters read(final NodeProcess node) {
+        final Map<String, Long> cpuNs = new TreeMap<>();
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(node.pid()), "task"))) {
+            threads.forEach(thread -> add(thread, cpuNs));
+            return new NodeCounters(System.nanoTime(), cpuNs, forces(node.get("/metrics")));
+        } catch (final IOException e) {
+            return null;
+        }
+    }
+
+    private static void add(final Path thread, final Map<String, Long> cpuNs) {
+        try {
+            final String name = Files.readString(thread.resolve("comm"));
+            final long ns = Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]);
+            STAGES.keySet().stream().filter(name::startsWith).forEach(start -> cpuNs.merge(STAGES.get(start), ns, Long::sum));
+        } catch (final IOException e) {
+            // The thread has ended meanwhile.
+        }
+    }
+
+    static Map<String, Double> forces(final String metrics) {
+        return FORCE.matcher(metrics).results().collect(Collectors.toMap(line -> line.group(1), line -> Double.valueOf(line.group(2))));
+    }
+
+    /** Use of the stages since an earlier reading. The longest forced write is the highest bound of a bucket that it exceeded. */
+    StageMeter.Use since(final NodeCounters before) {
+        final double periodNs = (double) (atNs - before.atNs);
+        final Map<String, Double> shares = new TreeMap<>(Map.of("disk", growth(before, "sum") * 1e9 / periodNs));
+        cpuNs.forEach((stage, ns) -> shares.put(stage, Math.max(0, ns - before.cpuNs.getOrDefault(stage, 0L)) / periodNs));
+        final double count = growth(before, "count");
+        final double longest = forces.keySet().stream().filter(name -> growth(before, name) < count).map(BUCKET::matcher)
+            .filter(Matcher::matches).mapToDouble(bucket -> Double.parseDouble(bucket.group(1))).max().orElse(0);
+        return new StageMeter.Use(shares, Map.of("disk", longest * 1e6), Math.round(count));
+    }
+
+    private double growth(final NodeCounters before, final String sample) {
+        return forces.getOrDefault(sample, 0.0) - before.forces.getOrDefault(sample, 0.0);
+    }
+}
