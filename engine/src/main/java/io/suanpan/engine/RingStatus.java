@@ -1,5 +1,6 @@
 package io.suanpan.engine;
 
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.Ring;
 import org.agrona.concurrent.EpochNanoClock;
@@ -42,6 +43,11 @@ final class RingStatus implements SuanpanStatus {
     @Override
     public long declined() {
         return ring.ledger().declined() - declinedBefore;
+    }
+
+    @Override
+    public ResultCounts results() {
+        return ring.results();
     }
 
     @Override

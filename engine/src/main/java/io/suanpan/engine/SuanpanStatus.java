@@ -1,5 +1,6 @@
 package io.suanpan.engine;
 
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
@@ -42,6 +43,11 @@ public interface SuanpanStatus {
     /** Commands with any other result since start. */
     default long declined() {
         return 0;
+    }
+
+    /** Results by operation and result code, since start. */
+    default ResultCounts results() {
+        return new ResultCounts();
     }
 
     /** Batches that were refused because the ring was full, since start. */

@@ -90,6 +90,11 @@ public final class ChronicleCommandLog implements CommandLog {
         return order.point();
     }
 
+    /** Status of the commit ring, after {@link #replay}; null = this durability has none. */
+    public CommitStatus commits() {
+        return store instanceof CommitStatus status ? status : null;
+    }
+
     /** Result of the recovery; null until {@link #replay} has ended. */
     public RecoveryReport recovery() {
         return recovery;

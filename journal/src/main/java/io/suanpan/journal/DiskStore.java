@@ -1,6 +1,7 @@
 package io.suanpan.journal;
 
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.metrics.Durations;
 import io.suanpan.journal.entry.EntryEncoder;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryOrder;
@@ -13,12 +14,13 @@ import io.suanpan.journal.ring.CommitRing;
  * Storage that survives a loss of power. {@link #commit} forces entries into the commit ring, {@link #doDeferredWork} copies
  * them to Chronicle, and a background thread forces Chronicle before the ring overwrites them.
  */
-final class DiskStore implements EntryStore {
+final class DiskStore implements EntryStore, CommitStatus {
     private final EntryAppender appender;
     private final CommitRing ring;
     private final QueueForcer forcer;
     private final EntryEncoder encoder;
     private final EntryView view = new EntryView();
+    private final Durations forces = new Durations();
 
     DiskStore(final EntryAppender appender, final CommitRing ring, final QueueForcer forcer) {
         this.appender = appender;
@@ -49,7 +51,9 @@ final class DiskStore implements EntryStore {
 
     @Override
     public void commit() {
+        final long startNs = System.nanoTime();
         ring.commit();
+        forces.record(System.nanoTime() - startNs);
     }
 
     @Override
@@ -71,6 +75,16 @@ final class DiskStore implements EntryStore {
         forcer.appended(ring.lastSequence(), ring.end() - ring.start(), ring.position());
         ring.clear();
         return entries;
+    }
+
+    @Override
+    public Durations forces() {
+        return forces;
+    }
+
+    @Override
+    public long usedBytes() {
+        return forcer.unforcedBytes();
     }
 
     @Override

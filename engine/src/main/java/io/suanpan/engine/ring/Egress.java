@@ -3,6 +3,7 @@ package io.suanpan.engine.ring;
 import com.lmax.disruptor.Sequence;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.metrics.ResultCounts;
 
 /**
  * Answers batches, each exactly once, in ring order. Runs on the last stage's thread; any thread may call
@@ -17,6 +18,7 @@ final class Egress {
     private final Recaller recaller;
     private final ResultBatch results;
     private final Sequence answered = new Sequence();
+    private final ResultCounts counts = new ResultCounts();
     private long next;
 
     /** Creates the egress; {@code recaller} is null without a history. */
@@ -36,6 +38,7 @@ final class Egress {
                 recaller.repeat(memory, first, (int) (next - first), handler);
                 continue;
             }
+            counts.add(results.frames());
             if (!rows.isInUse()) {
                 handler.onResults(results);
                 continue;
@@ -68,6 +71,11 @@ final class Egress {
     /** Ring sequence of the last command whose answer was passed on, or is being passed on now. */
     long answered() {
         return answered.get();
+    }
+
+    /** Results of all answers. A batch that was repeated with old records counts once. Any thread. */
+    ResultCounts counts() {
+        return counts;
     }
 
     /** Takes the next batch. Its results are those of its commands without the references. */

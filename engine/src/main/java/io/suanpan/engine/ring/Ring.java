@@ -5,6 +5,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.log.CommandLog;
+import io.suanpan.engine.metrics.ResultCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -189,6 +190,11 @@ public final class Ring implements AutoCloseable {
      */
     public LedgerProgress.Reading ledger() {
         return progress.read();
+    }
+
+    /** Results that were answered. A result counts before its answer leaves. */
+    public ResultCounts results() {
+        return egress.counts();
     }
 
     /** Memory of the ledger's tables. */

@@ -3,6 +3,7 @@ package io.suanpan.http;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Tls;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.metrics.Durations;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.engine.settings.Context;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class HttpContext extends Context<HttpContext> {
     private List<String> origins = new ArrayList<>();
     private Map<String, HttpResource> resources = new HashMap<>();
     private List<Meter> meters = new ArrayList<>();
+    private Durations tcpDurations = new Durations();
     private Supplier<RecordHistory> history = () -> null;
     private Keys keys = new Keys();
     private Tls tls;
@@ -295,6 +297,16 @@ public final class HttpContext extends Context<HttpContext> {
     public HttpContext meter(final Meter value) {
         meters.add(value);
         return this;
+    }
+
+    /** Sets the times of the TCP port's requests. They are one metric with this server's own. */
+    public HttpContext tcpDurations(final Durations value) {
+        tcpDurations = value;
+        return this;
+    }
+
+    Durations tcpDurations() {
+        return tcpDurations;
     }
 
     /** Metrics that the node adds, in their order. */

@@ -4,25 +4,27 @@ import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.Labels;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.LedgerTable;
-import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.books.UnbalancedException;
+import io.suanpan.engine.metrics.Durations;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.SteadyClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -33,21 +35,21 @@ final class HttpMetrics {
 
     private static final double NS_IN_S = 1e9;
     private static final double MS_IN_S = 1e3;
-    private static final double[] LATENCY_BOUNDS_S = {
-        50e-6, 100e-6, 200e-6, 500e-6, 1e-3, 2e-3, 5e-3, 10e-3, 20e-3, 50e-3, 100e-3, 200e-3, 500e-3, 1, 2, 5};
+    private static final double S_IN_DAY = 86_400;
+    private static final int FIRST_BYTES = 16_384;
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
-    private final PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
-    private final LongAdder[] results = new LongAdder[256];
     private final LongAdder overloads = new LongAdder();
     private final Counter responses;
-    private final Histogram latency;
+    private final Durations latency = new Durations();
 
     HttpMetrics(final HttpContext context, final SuanpanStatus status, final String durability, final Admission admission) {
         Info.builder().name("suanpan_build_info").help("Version of the running program.")
             .labelNames("version", "durability", "java").register(registry)
             .setLabelValues(context.version(), durability, System.getProperty("java.version"));
         registerGate(status);
+        register(ready(() -> status.isRunning() && status.fault() == null
+            && (context.standing() == null || context.standing().obstacle() == null)));
         registerEngine(status);
         registerBooks(status);
         registerJvm();
@@ -56,20 +58,19 @@ final class HttpMetrics {
         gauge("suanpan_http_queued_bytes", "Bytes of open requests and of rows of their answers, without the first 4096 of each request.",
             admission::bytes);
         counter("suanpan_http_overloaded_total", "Requests refused as overloaded.", overloads::sum);
-        registerResults();
         registerKeys(context.keys());
         responses = Counter.builder().name("suanpan_http_responses_total").help("Responses.").labelNames("status").register(registry);
-        latency = Histogram.builder().name("suanpan_http_command_seconds")
-            .help("Time from the submission of a request's commands to their answer at the promised durability.")
-            .classicOnly().classicUpperBounds(LATENCY_BOUNDS_S).withoutExemplars().register(registry);
+        register(Meter.histograms("suanpan_request_duration_seconds",
+            "Time from the submission of a request's commands to their answer at the promised durability.",
+            Map.of(Labels.of("port", "http"), latency, Labels.of("port", "tcp"), context.tcpDurations())));
+    }
+
+    static Meter ready(final BooleanSupplier isReady) {
+        return Meter.flag("suanpan_ready", "1 while /health/ready answers 200.", isReady);
     }
 
     void onResponse(final int status) {
         responses.labelValues(Integer.toString(status)).inc();
-    }
-
-    void onResult(final int number) {
-        results[number].increment();
     }
 
     void onOverload() {
@@ -77,12 +78,16 @@ final class HttpMetrics {
     }
 
     void onAnswer(final long ns) {
-        latency.observe(ns / NS_IN_S);
+        latency.record(ns);
     }
 
     byte[] scrape() throws IOException {
-        final ByteArrayOutputStream out = new ByteArrayOutputStream(8_192);
-        writer.write(out, registry.scrape(), EscapingScheme.UNDERSCORE_ESCAPING);
+        return scrape(registry);
+    }
+
+    static byte[] scrape(final PrometheusRegistry registry) throws IOException {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream(FIRST_BYTES);
+        PrometheusTextFormatWriter.create().write(out, registry.scrape(), EscapingScheme.UNDERSCORE_ESCAPING);
         return out.toByteArray();
     }
 
@@ -94,8 +99,8 @@ final class HttpMetrics {
     }
 
     private void registerEngine(final SuanpanStatus status) {
-        counter("suanpan_commands_accepted_total", "Commands that answered ok or exists.", status::accepted);
-        counter("suanpan_commands_declined_total", "Commands with any other answer.", status::declined);
+        gauge("suanpan_book_date_timestamp_seconds", "00:00 UTC of the book date; 0 = there was no day-cut yet.",
+            () -> status.ledger().bookDate() * S_IN_DAY);
         gauge("suanpan_accounts", "Open accounts.", status::accounts);
         gauge("suanpan_transfers_retained", "Remembered transfers and failed ids.", status::transfers);
         gauge("suanpan_holds_live", "Open holds.", status::holds);
@@ -120,6 +125,7 @@ final class HttpMetrics {
         gauge("suanpan_books_checked_sequence", "Sequence of the last check of debits and credits; 0 = none yet.", status::checkedSequence);
         gauge("suanpan_books_check_age_seconds", "Time since the last check of debits and credits; -1 = none yet.",
             () -> checkAgeS(status));
+        gauge("suanpan_time_seconds", "Time of the machine's clock.", () -> System.currentTimeMillis() / MS_IN_S);
         gauge("suanpan_clock_ahead_seconds", "The node's time minus the machine's clock; not 0 after the clock was set.",
             () -> SteadyClock.aheadOfMachineNs(status::timeNs) / NS_IN_S);
     }
@@ -127,23 +133,6 @@ final class HttpMetrics {
     static double checkAgeS(final SuanpanStatus status) {
         final long checked = status.checkedTimestamp();
         return checked == 0 ? -1 : Math.max(0, status.timeNs() - checked) / NS_IN_S;
-    }
-
-    private void registerResults() {
-        for (final ResultCode code : ResultCode.values()) {
-            results[code.number()] = new LongAdder();
-        }
-        CounterWithCallback.builder().name("suanpan_http_results_total").help("Results answered over HTTP, by code.")
-            .labelNames("result")
-            .callback(callback -> {
-                for (final ResultCode code : ResultCode.values()) {
-                    final long count = results[code.number()].sum();
-                    if (count > 0 || code == ResultCode.OK) {
-                        callback.call((double) count, code.text());
-                    }
-                }
-            })
-            .register(registry);
     }
 
     private void registerKeys(final Keys keys) {
@@ -177,20 +166,14 @@ final class HttpMetrics {
     }
 
     private void register(final Meter meter) {
-        if (meter.counter()) {
-            counter(meter.name(), meter.help(), meter.value());
-        } else {
-            gauge(meter.name(), meter.help(), meter.value());
-        }
+        registry.register(meter.collector);
     }
 
     private void gauge(final String name, final String help, final DoubleSupplier value) {
-        GaugeWithCallback.builder().name(name).help(help)
-            .callback(callback -> callback.call(value.getAsDouble())).register(registry);
+        register(Meter.gauge(name, help, value));
     }
 
     private void counter(final String name, final String help, final DoubleSupplier value) {
-        CounterWithCallback.builder().name(name).help(help)
-            .callback(callback -> callback.call(value.getAsDouble())).register(registry);
+        register(Meter.counter(name, help, value));
     }
 }

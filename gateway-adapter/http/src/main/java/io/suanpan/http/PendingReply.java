@@ -92,7 +92,6 @@ final class PendingReply implements ResultHandler, Runnable {
         final int count = results.count();
         long sequence = 0;
         for (int i = 0; i < count; i++) {
-            metrics.onResult(results.resultCode(i));
             sequence = Math.max(sequence, results.sequence(i));
         }
         exchange.appliedSequence(sequence);

@@ -1,9 +1,10 @@
 package io.suanpan.http;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.function.Supplier;
+import java.util.function.DoubleSupplier;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Handler;
@@ -15,8 +16,8 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * Keeps the port of an {@link HttpDoor} while the node recovers. Answers {@code /health/live} with 200, and all other
- * requests with 503 and the progress. Close it before the {@link HttpDoor} opens.
+ * Keeps the port of an {@link HttpDoor} while the node recovers. Answers {@code /health/live} and {@code /metrics} with 200,
+ * and all other requests with 503 and the progress. Close it before the {@link HttpDoor} opens.
  */
 public final class StartingDoor implements AutoCloseable {
     private static final String LIVE = "/health/live";
@@ -28,9 +29,9 @@ public final class StartingDoor implements AutoCloseable {
      * Creates the server. {@link #open()} starts it.
      *
      * @param context  settings
-     * @param progress short description of the node's progress; called by many threads
+     * @param progress part of the journal that the node has read, from 0 to 1; called by many threads
      */
-    public StartingDoor(final HttpContext context, final Supplier<String> progress) {
+    public StartingDoor(final HttpContext context, final DoubleSupplier progress) {
         final QueuedThreadPool threads = new QueuedThreadPool(context.threads(), context.threads());
         threads.setName("suanpan-http-starting");
         threads.setReservedThreads(0);
@@ -42,23 +43,37 @@ public final class StartingDoor implements AutoCloseable {
         server.setHandler(new Answers(progress));
     }
 
-    /** Both answers. */
-    private static final class Answers extends Handler.Abstract {
-        private final Supplier<String> progress;
+    /** Metric of the recovery's progress. */
+    public static Meter meter(final DoubleSupplier progress) {
+        return Meter.gauge("suanpan_recovery_progress_ratio", "Part of the journal that the start has read.", progress);
+    }
 
-        Answers(final Supplier<String> progress) {
+    /** Answers to all paths. They show only the progress, so they need no key. */
+    private static final class Answers extends Handler.Abstract {
+        private final DoubleSupplier progress;
+        private final PrometheusRegistry metrics = new PrometheusRegistry();
+
+        Answers(final DoubleSupplier progress) {
             this.progress = progress;
+            metrics.register(meter(progress).collector);
+            metrics.register(HttpMetrics.ready(() -> false).collector);
         }
 
         @Override
-        public boolean handle(final Request request, final Response response, final Callback callback) {
+        public boolean handle(final Request request, final Response response, final Callback callback) throws IOException {
+            if (Request.getPathInContext(request).equals("/metrics")) {
+                response.getHeaders().put(HttpHeader.CONTENT_TYPE, HttpMetrics.CONTENT_TYPE);
+                response.write(true, ByteBuffer.wrap(HttpMetrics.scrape(metrics)), callback);
+                return true;
+            }
             final JsonBytes body = new JsonBytes(BODY_BYTES);
             if (Request.getPathInContext(request).equals(LIVE)) {
                 body.startObject().name("status").text("live").endObject().newLine();
                 response.setStatus(HttpStatus.OK_200);
                 response.getHeaders().put(HttpHeader.CONTENT_TYPE, Exchange.JSON);
             } else {
-                new Problem(HttpStatus.SERVICE_UNAVAILABLE_503, "not_ready", "The node accepts no commands", progress.get(),
+                final String detail = "it is recovering: it has read " + (int) (100 * progress.getAsDouble()) + " % of its journal";
+                new Problem(HttpStatus.SERVICE_UNAVAILABLE_503, "not_ready", "The node accepts no commands", detail,
                     Problem.Applied.NO, null, 1, null).write(body);
                 response.setStatus(HttpStatus.SERVICE_UNAVAILABLE_503);
                 response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.CONTENT_TYPE);

@@ -327,10 +327,9 @@ class HttpDoorTest {
         final HttpResponse<String> metrics = client.get("/metrics");
         assertTrue(metrics.headers().firstValue("Content-Type").orElseThrow().startsWith("text/plain; version=0.0.4"));
         for (final String line : List.of(
-            "suanpan_commands_accepted_total 2.0", "suanpan_commands_declined_total 1.0", "suanpan_sequence 3.0",
+            "suanpan_ready 1.0", "suanpan_book_date_timestamp_seconds 0.0", "suanpan_sequence 3.0",
             "suanpan_accounts 2.0", "suanpan_running 1.0", "suanpan_commands_in_flight 0.0", "suanpan_http_overloaded_total 0.0",
-            "suanpan_http_results_total{result=\"hold_not_found\"} 1.0", "suanpan_http_results_total{result=\"ok\"} 2.0",
-            "suanpan_http_responses_total{status=\"200\"} 4.0", "suanpan_http_command_seconds_count 2",
+            "suanpan_http_responses_total{status=\"200\"} 4.0", "suanpan_request_duration_seconds_count{port=\"http\"} 2",
             "suanpan_transfers_retained 1.0", "suanpan_holds_live 0.0")) {
             assertTrue(metrics.body().lines().anyMatch(line::equals), () -> line + " in\n" + metrics.body());
         }

@@ -151,7 +151,6 @@ class HttpReadsTest {
         code = ResultCode.PAGES_EXHAUSTED;
         assertEquals("{'op':'trial_balance','result':'pages_exhausted','sequence':9,'timestamp':5}",
             body(client.post("{'op':'trial_balance'}")));
-        assertTrue(client.get("/metrics").body().contains("suanpan_http_results_total{result=\"pages_exhausted\"} 2.0"));
     }
 
     @Test

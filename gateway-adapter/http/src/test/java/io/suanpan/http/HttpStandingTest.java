@@ -183,6 +183,6 @@ class HttpStandingTest {
     void shouldHaveTheSameMetricsAsANodeThatIsAlone() {
         final String metrics = client.get("/metrics").body();
         assertTrue(metrics.contains("durability=\"cluster+disk\"") && metrics.contains("suanpan_running 1.0"), metrics);
-        assertTrue(metrics.contains("suanpan_accounts 0.0") && metrics.contains("suanpan_commands_declined_total 0.0"), metrics);
+        assertTrue(metrics.contains("suanpan_accounts 0.0") && metrics.contains("suanpan_holds_live 0.0"), metrics);
     }
 }

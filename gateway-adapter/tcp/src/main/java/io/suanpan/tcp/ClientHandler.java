@@ -120,6 +120,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void read() {
+        open.onInput();
         boolean goesOn = true;
         while (goesOn) {
             goesOn = switch (state) {
@@ -311,9 +312,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
     private void writeReady() {
         Reply reply = ready.takeAll();
+        final long nowNs = System.nanoTime();
         while (reply != null) {
             final Reply following = reply.next;
             reply.next = null;
+            service.durations.record(nowNs - reply.receivedNs);
             write(reply);
             reply = following;
         }

@@ -16,6 +16,7 @@ final class OpenRequests {
     private int commands;
     private long bytes;
     private int count;
+    private long receivedNs;
 
     OpenRequests(final ClientHandler connection, final Service service) {
         this.connection = connection;
@@ -24,12 +25,19 @@ final class OpenRequests {
         this.mostBytes = service.context.queuedBytes() / BYTES_SHARE;
     }
 
+    /** Reads the clock once for all requests that arrived together. */
+    void onInput() {
+        receivedNs = System.nanoTime();
+    }
+
     /** Begins the answer to a request. See {@link Reply#begin}. */
     Reply begin(final ByteBuf memory, final long number, final int frames, final long taken) {
         commands += frames;
         bytes += taken;
         count++;
-        return (spare.isEmpty() ? new Reply(connection, admission) : spare.pop()).begin(memory, number, frames, taken);
+        final Reply reply = spare.isEmpty() ? new Reply(connection, admission) : spare.pop();
+        reply.receivedNs = receivedNs;
+        return reply.begin(memory, number, frames, taken);
     }
 
     void end(final Reply reply) {

@@ -30,6 +30,7 @@ final class Reply implements ResultHandler, ChannelFutureListener {
     Reply next;
     int commands;
     long bytes;
+    long receivedNs;
 
     Reply(final ClientHandler connection, final TcpLimits admission) {
         this.connection = connection;

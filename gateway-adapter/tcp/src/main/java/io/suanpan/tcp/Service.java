@@ -3,6 +3,7 @@ package io.suanpan.tcp;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.suanpan.access.Keys;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.metrics.Durations;
 import io.suanpan.engine.ring.Submitter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,7 @@ final class Service {
     final Keys keys;
     final TcpLimits admission;
     final Set<ClientHandler> connections = ConcurrentHashMap.newKeySet();
+    final Durations durations = new Durations();
     volatile boolean isStopping;
     /** Batch of each event loop. */
     private final FastThreadLocal<CommandBatch> batches = new FastThreadLocal<>() {

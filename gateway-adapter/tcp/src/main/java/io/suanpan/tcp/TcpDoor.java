@@ -13,6 +13,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.suanpan.engine.metrics.Durations;
 import io.suanpan.engine.ring.Submitter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -97,6 +98,11 @@ public final class TcpDoor implements AutoCloseable {
     /** Port on which the server listens; 0 = not open. */
     public int port() {
         return listener == null ? 0 : ((InetSocketAddress) listener.localAddress()).getPort();
+    }
+
+    /** Times from reading a request until the engine has answered it. */
+    public Durations durations() {
+        return service.durations;
     }
 
     /** Number of open connections. */

@@ -91,6 +91,11 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
         appendedPosition = position;
     }
 
+    /** Bytes of the ring whose entries are not on disk in Chronicle's files yet. Any thread. */
+    public long unforcedBytes() {
+        return Math.max(0, appendedPosition - forcedPosition);
+    }
+
     /** Last sequence that is on disk in Chronicle's files. Never decreases. */
     public long forcedSequence() {
         return forcedSequence;

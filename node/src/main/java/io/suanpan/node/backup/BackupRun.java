@@ -1,5 +1,6 @@
 package io.suanpan.node.backup;
 
+import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.HistoryFetch;
 import io.suanpan.node.serve.ShutdownSignal;
@@ -18,6 +19,7 @@ public final class BackupRun {
     private static final long LOOK_MS = 500;
     private static final long LOOK_SOON_MS = 50;
     private static final long FETCH_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long REPORT_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final BackupContext context;
     private final List<URI> nodes;
@@ -27,6 +29,7 @@ public final class BackupRun {
     private Deadline deadline;
     private long copied;
     private HistoryFetch history;
+    private long reportDueNs = System.nanoTime();
 
     /**
      * Creates a run.
@@ -68,13 +71,19 @@ public final class BackupRun {
     }
 
     private boolean watch(final LogBackup backup, final ShutdownSignal shutdown) throws InterruptedException {
+        final ClusterNodes members = new ClusterNodes(nodes);
         boolean enough = false;
         while (!enough && !backup.isEnded() && !shutdown.await(once != null ? LOOK_SOON_MS : LOOK_MS)) {
             final BackupStatus status = backup.look();
             output.tell(status);
             final boolean isHistoryHere = status.snapshot() < 0 || history.run(status.snapshot(), FETCH_NS);
             output.tell(history);
-            enough = once != null && has(status) && isHistoryHere;
+            if (System.nanoTime() - reportDueNs >= 0 && has(status) && isHistoryHere) {
+                members.reportBackup();
+                reportDueNs = System.nanoTime() + REPORT_NS;
+                goal = Long.MAX_VALUE; // the next report needs the log up to its own time
+                enough = once != null;
+            }
             if (once != null && !enough) {
                 requireProgress(status);
             }

@@ -122,6 +122,12 @@ public final class ClusterNodes {
         return post(leader, StepDownRequests.PATH, deadline, "agree to step down");
     }
 
+    /** Tells all nodes that a backup is complete. A node that does not answer goes on showing the backup before. */
+    public void reportBackup() {
+        nodes.stream().map(node -> client.post(node, BackupReports.PATH, ATTEMPT).exceptionally(failure -> null)).toList()
+            .forEach(CompletableFuture::join);
+    }
+
     private Map<String, String> post(final MemberReport to, final String path, final Deadline deadline, final String what)
         throws InterruptedException {
         final String body = client.post(to.node(), path, deadline, () -> "member " + to.member() + " to " + what).body();

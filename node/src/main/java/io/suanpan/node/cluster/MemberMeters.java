@@ -1,15 +1,19 @@
 package io.suanpan.node.cluster;
 
+import static io.suanpan.http.Meter.counter;
+import static io.suanpan.http.Meter.gauge;
+
 import io.suanpan.http.Meter;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.replication.client.ClientState;
 import io.suanpan.replication.client.ClusterClientStatus;
 import io.suanpan.replication.member.ClusterMember;
 import java.util.List;
-import java.util.function.DoubleSupplier;
 
 /** Metrics of a cluster member. */
 public final class MemberMeters {
+    private static final double NS_IN_S = 1e9;
+
     private MemberMeters() {}
 
     /**
@@ -23,7 +27,8 @@ public final class MemberMeters {
         final ClusterMember member = node.member();
         final ClusterClientStatus client = node.client().status();
         return List.of(
-            gauge("suanpan_cluster_leader", "1 if this member is the leader.", () -> view.leads() ? 1 : 0),
+            gauge("suanpan_cluster_members", "Members in cluster.members.", node.context().members()::size),
+            gauge("suanpan_cluster_member_id", "Number of this member.", node.context()::memberId),
             gauge("suanpan_cluster_term", "Leadership term; -1 before the first.", view::term),
             gauge("suanpan_cluster_connected", "1 while this member is connected to a leader.",
                 () -> client.state() == ClientState.CONNECTED ? 1 : 0),
@@ -33,6 +38,10 @@ public final class MemberMeters {
             counter("suanpan_cluster_snapshots_failed_total", "Snapshots that this member requested and the cluster did not take.",
                 member.upkeep()::failures),
             gauge("suanpan_cluster_log_start", "Position at which this member's log begins.", member.upkeep()::logStart),
+            counter("suanpan_cluster_log_write_seconds_total", "Time spent writing the log and snapshots to disk.",
+                () -> member.writeNs() / NS_IN_S),
+            gauge("suanpan_cluster_log_write_max_seconds", "Longest single write of the log or a snapshot.",
+                () -> member.longestWriteNs() / NS_IN_S),
             counter("suanpan_cluster_refused_total", "Refused sessions and requests.", member::refused),
             counter("suanpan_cluster_errors_total", "Errors that Aeron reported.", member::errors),
             counter("suanpan_local_reads_total", "Reads that this member answered from its own state.", member.reads()::answered),
@@ -43,13 +52,5 @@ public final class MemberMeters {
             counter("suanpan_client_resent_total", "Commands of this member's HTTP server that were sent again.", client::resent),
             counter("suanpan_client_elections_total", "Changes of the leader that this member's HTTP server has seen.", client::elections),
             counter("suanpan_client_sessions_total", "Sessions that this member's HTTP server has opened.", client::sessions));
-    }
-
-    private static Meter gauge(final String name, final String help, final DoubleSupplier value) {
-        return new Meter(name, help, false, value);
-    }
-
-    private static Meter counter(final String name, final String help, final DoubleSupplier value) {
-        return new Meter(name, help, true, value);
     }
 }

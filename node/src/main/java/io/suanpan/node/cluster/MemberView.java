@@ -1,6 +1,7 @@
 package io.suanpan.node.cluster;
 
 import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.http.ClusterStanding;
@@ -174,6 +175,11 @@ public final class MemberView implements ClusterStanding, HttpResource, SuanpanS
     @Override
     public long declined() {
         return ledger().declined();
+    }
+
+    @Override
+    public ResultCounts results() {
+        return node.member().service().results();
     }
 
     @Override

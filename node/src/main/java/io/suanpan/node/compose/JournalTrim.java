@@ -11,6 +11,8 @@ import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.retention.JournalRetention;
 import io.suanpan.journal.retention.RetentionPlan;
 import io.suanpan.journal.retention.RetentionRules;
+import io.suanpan.node.tasks.Task;
+import io.suanpan.node.tasks.TaskNotes;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -90,9 +92,11 @@ public final class JournalTrim implements AutoCloseable {
             .progress(bytes -> requireOpen()).onStep(this::onStep);
         try {
             new JournalArchiver(context).run();
+            new TaskNotes(data).note(Task.ARCHIVE, true);
         } catch (final Closing e) {
             LOG.debug("The node archives the journal after its next start");
         } catch (final DamagedJournalException | DirectoryInUseException | UncheckedIOException | IllegalArgumentException e) {
+            new TaskNotes(data).note(Task.ARCHIVE, false);
             failures.incrementAndGet();
             LOG.warn(
                 "Cannot archive the journal: {}. Files that are not archived stay in the data directory. The node tries again after"

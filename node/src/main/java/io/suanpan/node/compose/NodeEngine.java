@@ -5,6 +5,7 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.CommitStatus;
 import io.suanpan.journal.recovery.RecoveryReport;
 import io.suanpan.snapshot.SnapshotChoice;
 import io.suanpan.snapshot.Snapshotter;
@@ -55,6 +56,11 @@ public final class NodeEngine implements AutoCloseable {
     /** Result of opening the journal; null = there is no journal. */
     public RecoveryReport recovery() {
         return log == null ? null : log.recovery();
+    }
+
+    /** Status of the commit ring; null = there is none. */
+    public CommitStatus commits() {
+        return log == null ? null : log.commits();
     }
 
     /** Records on disk; null = the engine has no history. */

@@ -95,11 +95,12 @@ public final class NodeSettings {
         return reader().number("node.checkpoint-commands", 0);
     }
 
-    /** Free bytes on the disk of the data directory below which the node warns; 0 = it never warns. */
-    public long warnFreeBytes() {
-        final long[] bytes = new long[1];
+    /** Limits for the free space on the disk of the data directory. */
+    public DiskLimits disk() {
+        final long[] bytes = new long[2];
         reader().bytes("node.warn-free-bytes", value -> bytes[0] = notNegative(value));
-        return bytes[0];
+        reader().bytes("node.reserve-free-bytes", value -> bytes[1] = notNegative(value));
+        return new DiskLimits(bytes[0], bytes[1]);
     }
 
     /**
@@ -332,7 +333,7 @@ public final class NodeSettings {
         data();
         durability();
         checkpointCommands();
-        warnFreeBytes();
+        disk();
         ledger(new TreeMap<>());
         journal();
         retention();

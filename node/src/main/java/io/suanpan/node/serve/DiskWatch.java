@@ -1,60 +1,71 @@
 package io.suanpan.node.serve;
 
-import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
+import io.suanpan.node.config.DiskLimits;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the disk of the data directory: publishes its free space as a metric, and warns before the disk is full. Runs
- * on its own thread.
+ * Watches the disk of the data directory: publishes its free space and a forecast, warns early, and decides when the node must be
+ * read-only. The node's main thread looks; any thread reads.
  */
-final class DiskWatch implements AutoCloseable {
+final class DiskWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
-    private static final long LOOK_MS = 10_000;
     private static final double GIB = 1 << 30;
+    private static final double NS_IN_S = 1e9;
     private static final long ENOUGH = Long.MAX_VALUE;
+    private static final long SAMPLE_NS = TimeUnit.SECONDS.toNanos(10);
+    /** The forecast uses the last ten minutes, and needs one. */
+    private static final int MOST_SAMPLES = 61;
+    private static final int FEWEST_SAMPLES = 7;
 
     private final File directory;
-    private final long warnBytes;
-    private final Thread thread = new Thread(this::run, "suanpan-disk-watch");
+    private final DiskLimits limits;
+    private final ArrayDeque<FreeSpace> samples = new ArrayDeque<>();
     /** Free bytes at the last warning. */
     private long warnedBytes = ENOUGH;
+    private volatile boolean isBelowReserve;
+    private volatile double leftS = Double.POSITIVE_INFINITY;
 
-    DiskWatch(final Path directory, final long warnBytes) {
+    private record FreeSpace(long bytes, long atNs) {}
+
+    DiskWatch(final Path directory, final DiskLimits limits) {
         this.directory = directory.toFile();
-        this.warnBytes = warnBytes;
-        thread.setDaemon(true);
+        this.limits = limits;
     }
 
-    /** Starts watching, and adds free space and size of the disk to the metrics. */
-    static DiskWatch begin(final Path directory, final long warnBytes, final HttpContext http) {
-        final DiskWatch watch = new DiskWatch(directory, warnBytes);
-        http.meter(new Meter("suanpan_disk_free_bytes", "Free bytes on the disk of the data directory.", false,
-            watch.directory::getUsableSpace));
-        http.meter(new Meter("suanpan_disk_size_bytes", "Size of the disk of the data directory.", false, watch.directory::getTotalSpace));
-        watch.thread.start();
+    /** Adds the disk to the metrics, and looks at it for the first time. */
+    static DiskWatch begin(final Path directory, final DiskLimits limits, final HttpContext http) {
+        final DiskWatch watch = new DiskWatch(directory, limits);
+        http.meter(Meter.gauge("suanpan_disk_free_bytes", "Free bytes on the disk of the data directory.", watch.directory::getUsableSpace))
+            .meter(Meter.gauge("suanpan_disk_size_bytes", "Size of the disk of the data directory.", watch.directory::getTotalSpace))
+            .meter(Meter.gauge("suanpan_disk_warn_bytes", "Free bytes below which the node warns.", limits::warnBytes))
+            .meter(Meter.gauge("suanpan_disk_reserve_bytes", "Free bytes below which the node is read-only.", limits::reserveBytes))
+            .meter(Meter.gauge("suanpan_disk_left_seconds", "Time until only the reserve is free, at the rate of the last ten minutes.",
+                watch::leftS));
+        watch.look();
         return watch;
     }
 
-    private void run() {
-        try {
-            while (true) {
-                final String news = news(directory.getUsableSpace());
-                if (news != null && warnedBytes == ENOUGH) {
-                    LOG.info(news);
-                } else if (news != null) {
-                    LOG.warn(news);
-                }
-                Thread.sleep(LOOK_MS);
-            }
-        } catch (final InterruptedException e) {
-            LOG.debug("The node no longer watches the disk");
+    /** Looks at the disk. Call it several times a second. */
+    void look() {
+        final long freeBytes = directory.getUsableSpace();
+        if (freeBytes == 0 && directory.getTotalSpace() == 0) {
+            return; // the file system does not tell; that is no reason to refuse payments
         }
+        final String news = news(freeBytes);
+        if (news != null && warnedBytes == ENOUGH) {
+            LOG.info(news);
+        } else if (news != null) {
+            LOG.warn(news);
+        }
+        onFree(freeBytes, System.nanoTime());
     }
 
     /**
@@ -62,21 +73,49 @@ final class DiskWatch implements AutoCloseable {
      * enough again. Null = no message.
      */
     String news(final long freeBytes) {
-        if (freeBytes < warnBytes && freeBytes < warnedBytes && freeBytes <= warnedBytes / 2) {
+        if (freeBytes < limits.warnBytes() && freeBytes < warnedBytes && freeBytes <= warnedBytes / 2) {
             warnedBytes = freeBytes;
-            return String.format(Locale.ROOT, "The disk of %s is almost full: %,.1f GiB are free, less than node.warn-free-bytes. The node"
-                + " stops when the disk is full. Free some space now", directory, freeBytes / GIB);
+            return String.format(Locale.ROOT, "The disk of %s is almost full: %,.1f GiB are free, less than node.warn-free-bytes. Free"
+                + " some space now", directory, freeBytes / GIB);
         }
-        if (warnedBytes != ENOUGH && freeBytes >= warnBytes + warnBytes / 4) {
+        if (warnedBytes != ENOUGH && isWellAbove(freeBytes, limits.warnBytes())) {
             warnedBytes = ENOUGH;
             return String.format(Locale.ROOT, "The disk of %s has space again: %,.1f GiB are free", directory, freeBytes / GIB);
         }
         return null;
     }
 
-    @Override
-    public void close() {
-        thread.interrupt();
-        ThreadEnd.await(thread);
+    /** Updates the state and the forecast. */
+    void onFree(final long freeBytes, final long nowNs) {
+        isBelowReserve = isBelowReserve ? !isWellAbove(freeBytes, limits.reserveBytes()) : freeBytes < limits.reserveBytes();
+        if (samples.isEmpty() || nowNs - samples.getLast().atNs >= SAMPLE_NS) {
+            samples.addLast(new FreeSpace(freeBytes, nowNs));
+        }
+        if (samples.size() > MOST_SAMPLES) {
+            samples.removeFirst();
+        }
+        final FreeSpace oldest = samples.getFirst();
+        if (isBelowReserve) {
+            leftS = 0;
+        } else if (samples.size() < FEWEST_SAMPLES || oldest.bytes <= freeBytes) {
+            leftS = Double.POSITIVE_INFINITY;
+        } else {
+            leftS = (nowNs - oldest.atNs) / NS_IN_S * (freeBytes - limits.reserveBytes()) / (oldest.bytes - freeBytes);
+        }
+    }
+
+    /** A state ends a quarter above its limit, so that it does not change with every file. */
+    private static boolean isWellAbove(final long freeBytes, final long limitBytes) {
+        return freeBytes - limitBytes >= limitBytes / 4;
+    }
+
+    /** Whether free space has fallen below the reserve, and has not recovered yet. */
+    boolean isBelowReserve() {
+        return isBelowReserve;
+    }
+
+    /** Seconds until only the reserve is free; infinite = free space does not shrink. */
+    double leftS() {
+        return leftS;
     }
 }

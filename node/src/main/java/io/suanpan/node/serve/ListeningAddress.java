@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.function.Supplier;
+import java.util.function.DoubleSupplier;
 
 /** Address of the HTTP server, with the checks and messages for a port that is not available. */
 final class ListeningAddress {
@@ -36,7 +36,7 @@ final class ListeningAddress {
     }
 
     /** Occupies the port during a recovery, and reports the progress there. Null = the settings allow any port. */
-    StartingDoor hold(final Supplier<String> progress) throws IOException {
+    StartingDoor hold(final DoubleSupplier progress) throws IOException {
         if (http.port() == 0) {
             return null;
         }

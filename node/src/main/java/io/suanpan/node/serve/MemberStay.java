@@ -5,6 +5,7 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
+import io.suanpan.node.cluster.BackupReports;
 import io.suanpan.node.cluster.ClusterGrowth;
 import io.suanpan.node.cluster.HistoryCopy;
 import io.suanpan.node.cluster.MemberMeters;
@@ -20,12 +21,15 @@ import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.sizes.TableWatch;
 import io.suanpan.node.snapshots.SnapshotResource;
+import io.suanpan.node.tasks.TaskNotes;
+import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +48,11 @@ final class MemberStay {
     private final PrintWriter out;
     private final ShutdownSignal shutdown;
     private final ListeningAddress address;
+    private final long startNs = System.nanoTime();
     private int port;
     private boolean ready;
     private MemberPlace place;
+    private volatile long recoveryNs;
     private volatile boolean leaves;
 
     MemberStay(
@@ -121,9 +127,9 @@ final class MemberStay {
         http.resource(SizesResource.PATH, sizes);
         http.resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
             node.ledger().remembersAll() ? data.resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot));
-        MemberMeters.of(node, view).forEach(http::meter);
-        final DiskWatch disk = DiskWatch.begin(data, settings.warnFreeBytes(), http);
-        try (disk; TcpDoor binary = tcp.open(node.commands(), view.durability(), view::takesCommands, http);
+        addMeters(node, view);
+        final DiskWatch disk = DiskWatch.begin(data, settings.disk(), http);
+        try (TcpDoor binary = tcp.open(node.commands(), view.durability(), view::takesCommands, http);
             HttpDoor door = new HttpDoor(http, node.commands(), view)) {
             address.open(door);
             port = door.port();
@@ -139,11 +145,21 @@ final class MemberStay {
                 look(view, node.ledger(), sizes);
                 Protection.look(http);
                 acts.addChangesOf(http.keys());
+                disk.look();
                 clock.look();
                 tables.look(view.ledger());
             }
             LOG.info("{} at sequence {}", leaves ? "Stepping down" : "Shutting down", view.sequence());
         }
+    }
+
+    private void addMeters(final MemberNode node, final MemberView view) throws IOException {
+        final ClusterMember member = node.member();
+        MemberMeters.of(node, view).forEach(http::meter);
+        new NodeMeters(http).role(view::role).results(view, member.reads().results()).ring(settings.cluster().client().ringCommands())
+            .history(member.service()::history).recovery(() -> recoveryNs)
+            .tasks(data, () -> TimeUnit.NANOSECONDS.toMillis(member.upkeep().snapshotTimeNs()));
+        http.resource(BackupReports.PATH, new BackupReports(new TaskNotes(data)));
     }
 
     /** Reports changes, and ends the stay if the client cannot continue. */
@@ -154,6 +170,7 @@ final class MemberStay {
         }
         if (!ready && view.obstacle() == null) {
             ready = true;
+            recoveryNs = System.nanoTime() - startNs;
             out.println("ready at " + address.url(port));
             final Thread thread = new Thread(() -> grow(settings.sizes(ledger.parameters()), view, sizes), "suanpan-grow");
             thread.setDaemon(true);

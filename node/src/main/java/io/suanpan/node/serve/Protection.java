@@ -52,11 +52,11 @@ public final class Protection {
     /** Gives the HTTP server keys, certificate and their metrics. The TCP server takes them from there. */
     public HttpContext apply(final HttpContext http) {
         if (tls != null) {
-            http.meter(new Meter("suanpan_certificate_expires_timestamp_seconds", "Time at which the certificate of the ports expires.",
-                false, () -> tls.expiresAt().toEpochMilli() / MS_PER_S));
+            http.meter(Meter.gauge("suanpan_certificate_expires_timestamp_seconds", "Time at which the certificate of the ports expires.",
+                () -> tls.expiresAt().toEpochMilli() / MS_PER_S));
         }
-        return http.keys(keys).tls(tls).meter(new Meter("suanpan_insecure",
-            "1 if the node was started with --insecure, and other machines can reach it without TLS or without a key.", false,
+        return http.keys(keys).tls(tls).meter(Meter.gauge("suanpan_insecure",
+            "1 if the node was started with --insecure, and other machines can reach it without TLS or without a key.",
             () -> isInsecure ? 1 : 0));
     }
 

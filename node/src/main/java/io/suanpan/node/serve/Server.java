@@ -4,6 +4,7 @@ import io.suanpan.access.ActJournal;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.http.Meter;
@@ -42,7 +43,7 @@ public final class Server {
     private final ShutdownSignal shutdown;
     private boolean fromGenesis;
     private List<Path> archives = List.of();
-    private volatile int readPercent;
+    private volatile double readPart;
 
     /**
      * Creates a server.
@@ -98,7 +99,7 @@ public final class Server {
                 report.sizes(settings.sizes(engine.ledger().parameters()), sizes);
                 report.history(engine.history(), settings.history());
                 tellRecovery(engine, report, startNs);
-                serve(engine);
+                serve(engine, System.nanoTime() - startNs);
             }
             clean = shutdown.fault() == null;
             LOG.info("closed");
@@ -110,38 +111,34 @@ public final class Server {
 
     private NodeEngine open(final ProgressReport progress) throws IOException {
         final EngineOpening opening = new EngineOpening(settings).progress((documents, sequence, bytes, totalBytes) -> {
-            readPercent = (int) (100 * bytes / Math.max(1, totalBytes));
+            readPart = (double) bytes / Math.max(1, totalBytes);
             progress.onProgress(documents, sequence, bytes, totalBytes);
         }).faultHandler(this::onFault);
         if (settings.durability() != Durability.MEMORY) {
             opening.keptIn(data, settings.durability()).archives(archives).fromGenesis(fromGenesis).takingSnapshots();
         }
-        final StartingDoor door = address.hold(() -> "it is recovering: it has read " + readPercent + " % of its journal");
+        final StartingDoor door = address.hold(() -> readPart);
         try (progress; door) {
             tcp.requireFree();
             return opening.open();
         }
     }
 
-    private void serve(final NodeEngine engine) throws IOException, InterruptedException {
+    private void serve(final NodeEngine engine, final long recoveryNs) throws IOException, InterruptedException {
         http.lists(engine.engine()::lists);
         if (engine.snapshotter() != null) {
             http.resource(SnapshotResource.PATH, new SnapshotResource(engine.snapshotter(), new SnapshotCatalog(data)));
-            SnapshotMeters.of(engine.snapshotter()).forEach(http::meter);
-            SnapshotMeters.of(engine.trim()).forEach(http::meter);
         }
-        if (engine.history() != null) {
-            http.history(engine::history);
-            HistoryMeters.of(engine.history()).forEach(http::meter);
-        }
+        http.history(engine::history);
         final SuanpanStatus status = engine.engine().status();
         http.resource(SizesResource.PATH,
             new SizesResource(status, engine.ledger(), request -> engine.engine().grow(request.sizes())));
-        final DiskWatch disk = engine.recovery() == null ? null : DiskWatch.begin(data, settings.warnFreeBytes(), http);
-        try (disk; CheckpointSender checkpoints = new CheckpointSender(engine.engine(), settings.checkpointCommands());
+        final DiskWatch disk = engine.recovery() == null ? null : DiskWatch.begin(data, settings.disk(), http);
+        addMeters(engine, recoveryNs, new ResultCounts());
+        try (CheckpointSender checkpoints = new CheckpointSender(engine.engine(), settings.checkpointCommands());
             TcpDoor binary = tcp.open(engine.engine()::submit, engine.durability().text(), () -> true, http);
-            HttpDoor door = new HttpDoor(http.meter(new Meter("suanpan_checkpoint_sequence",
-                "Sequence of the last digest checkpoint since the start; 0 = none.", false, checkpoints::lastSequence)),
+            HttpDoor door = new HttpDoor(http.meter(Meter.gauge("suanpan_checkpoint_sequence",
+                "Sequence of the last digest checkpoint since the start; 0 = none.", checkpoints::lastSequence)),
                 engine.engine()::submit, status, engine.durability())) {
             address.open(door);
             shutdown.install();
@@ -153,10 +150,27 @@ public final class Server {
             do {
                 Protection.look(http);
                 acts.addChangesOf(http.keys());
+                if (disk != null) {
+                    disk.look();
+                }
                 clock.look();
                 tables.look(status.ledger());
             } while (!shutdown.await(LOOK_MS));
             LOG.info("Shutting down at sequence {}", status.sequence());
+        }
+    }
+
+    private void addMeters(final NodeEngine engine, final long recoveryNs, final ResultCounts localReads) throws IOException {
+        final NodeMeters meters = new NodeMeters(http.meter(StartingDoor.meter(() -> 1))).role(() -> "standalone")
+            .results(engine.engine().status(), localReads).ring(settings.engine().ringCommands()).history(engine::history)
+            .recovery(() -> recoveryNs);
+        if (engine.commits() != null) {
+            meters.commits(engine.commits(), settings.journal().ringBytes());
+        }
+        if (engine.snapshotter() != null) {
+            meters.tasks(data, SnapshotMeters.newestMs(engine.snapshotter(), new SnapshotCatalog(data)));
+            SnapshotMeters.of(engine.snapshotter()).forEach(http::meter);
+            SnapshotMeters.of(engine.trim()).forEach(http::meter);
         }
     }
 

@@ -1,17 +1,19 @@
 package io.suanpan.node.serve;
 
+import static io.suanpan.http.Meter.gauge;
+
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
-import io.suanpan.http.Meter;
 import io.suanpan.node.cluster.Deadline;
+import io.suanpan.node.config.DiskLimits;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.standby.Standby;
 import io.suanpan.replication.standby.StandbyContext;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,24 +27,29 @@ public final class StandbyServer {
     private static final Duration FIRST_LOG = Duration.ofSeconds(15);
 
     private final StandbyContext context;
+    private final DiskLimits limits;
     private final HttpContext http;
     private final PrintWriter out;
     private final ShutdownSignal shutdown;
     private final ListeningAddress address;
     private final Deadline patience;
-    private boolean live;
+    private volatile boolean live;
     private boolean told;
 
     /**
      * Creates a server.
      *
      * @param context  settings of the standby
+     * @param limits   limits of its disk; a standby only warns
      * @param http     settings of the HTTP server
      * @param out      receives the messages of the start
      * @param shutdown request to end the server
      */
-    public StandbyServer(final StandbyContext context, final HttpContext http, final PrintWriter out, final ShutdownSignal shutdown) {
+    public StandbyServer(
+        final StandbyContext context, final DiskLimits limits, final HttpContext http, final PrintWriter out,
+        final ShutdownSignal shutdown) {
         this.context = context;
+        this.limits = new DiskLimits(limits.warnBytes(), 0);
         this.http = http;
         this.out = out;
         this.shutdown = shutdown;
@@ -79,6 +86,9 @@ public final class StandbyServer {
             .meter(
                 gauge("suanpan_standby_lag_bytes", "Bytes of the log that the standby has not applied yet; -1 = unknown.", view::lagBytes))
             .meter(gauge("suanpan_journal_sequence", "Last sequence in the standby's journal.", standby::journaled));
+        final Path data = context.backup().directory();
+        new NodeMeters(http).role(() -> "standby").results(view, standby.reads().results()).history(standby::history).tasks(data, null);
+        final DiskWatch disk = DiskWatch.begin(data, limits, http);
         try (HttpDoor door = new HttpDoor(http, (batch, handler) -> Submission.STOPPED, view)) {
             address.open(door);
             shutdown.install();
@@ -86,6 +96,7 @@ public final class StandbyServer {
             out.flush();
             while (!standby.isEnded() && !shutdown.await(LOOK_MS)) {
                 Protection.look(http);
+                disk.look();
                 tell(view.lookAnew());
             }
             LOG.info("Shutting down at sequence {}", view.sequence());
@@ -104,9 +115,5 @@ public final class StandbyServer {
                     status.lastFailure() == null ? "no member answers" : status.lastFailure());
             }
         }
-    }
-
-    private static Meter gauge(final String name, final String help, final DoubleSupplier value) {
-        return new Meter(name, help, false, value);
     }
 }

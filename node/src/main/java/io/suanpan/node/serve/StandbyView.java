@@ -1,6 +1,7 @@
 package io.suanpan.node.serve;
 
 import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.http.ClusterStanding;
@@ -108,6 +109,11 @@ final class StandbyView implements ClusterStanding, HttpResource, SuanpanStatus 
     @Override
     public boolean isRunning() {
         return !standby.isEnded();
+    }
+
+    @Override
+    public ResultCounts results() {
+        return standby.results();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.suanpan.node.serve;
 
+import static io.suanpan.http.Meter.gauge;
+
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
@@ -8,7 +10,6 @@ import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.function.BooleanSupplier;
-import java.util.function.DoubleSupplier;
 
 /**
  * TCP port of a node, with its metrics and messages. A member that comes back after it stepped down has the same port.
@@ -59,16 +60,13 @@ final class TcpPort {
             throw cannotListen(e);
         }
         settings.port(door.port());
-        http.meter(gauge("suanpan_tcp_connections", "Open connections of the TCP port; limit: tcp.connections.", door::connections))
+        http.tcpDurations(door.durations())
+            .meter(gauge("suanpan_tcp_connections", "Open connections of the TCP port; limit: tcp.connections.", door::connections))
             .meter(gauge("suanpan_tcp_commands_in_flight", "Commands of the TCP port in the engine; limit: tcp.commands.", door::commands))
             .meter(gauge("suanpan_tcp_queued_bytes", "Open requests and answers of the TCP port; limit: tcp.queued-bytes.",
                 door::queuedBytes))
-            .meter(new Meter("suanpan_tcp_overloaded_total", "Requests that a limit of the TCP port refused.", true, door::refused));
+            .meter(Meter.counter("suanpan_tcp_overloaded_total", "Requests that a limit of the TCP port refused.", door::refused));
         return door;
-    }
-
-    private static Meter gauge(final String name, final String help, final DoubleSupplier value) {
-        return new Meter(name, help, false, value);
     }
 
     /** Prints the address of an open port; null = there is none. */

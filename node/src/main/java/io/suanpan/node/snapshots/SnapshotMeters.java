@@ -4,8 +4,10 @@ import io.suanpan.http.Meter;
 import io.suanpan.node.compose.JournalTrim;
 import io.suanpan.snapshot.SnapshotOutcome;
 import io.suanpan.snapshot.Snapshotter;
+import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotPhase;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** Metrics of snapshots. */
@@ -17,29 +19,34 @@ public final class SnapshotMeters {
     /** Metrics of the archiving and deletion of journal files. */
     public static List<Meter> of(final JournalTrim trim) {
         return List.of(
-            new Meter("suanpan_journal_archived_files_total", "Archived journal files.", true, trim::archived),
-            new Meter("suanpan_journal_trim_failures_total", "Failed attempts to archive or delete journal files.", true,
+            Meter.counter("suanpan_journal_archived_files_total", "Archived journal files.", trim::archived),
+            Meter.counter("suanpan_journal_trim_failures_total", "Failed attempts to archive or delete journal files.",
                 trim::failures));
     }
 
     /** Metrics of a node's snapshots. */
     public static List<Meter> of(final Snapshotter snapshotter) {
         return List.of(
-            new Meter("suanpan_snapshots_taken_total", "Snapshots taken.", true, () -> snapshotter.status().taken()),
-            new Meter("suanpan_snapshots_gave_up_total", "Snapshots given up because the ledger changed too much meanwhile.", true,
+            Meter.counter("suanpan_snapshots_taken_total", "Snapshots taken.", () -> snapshotter.status().taken()),
+            Meter.counter("suanpan_snapshots_gave_up_total", "Snapshots given up because the ledger changed too much meanwhile.",
                 () -> snapshotter.status().gaveUp()),
-            new Meter("suanpan_snapshots_failed_total", "Snapshots that could not be written.", true,
+            Meter.counter("suanpan_snapshots_failed_total", "Snapshots that could not be written.",
                 () -> snapshotter.status().failed()),
-            new Meter("suanpan_snapshot_under_way", "1 while the node takes a snapshot.", false,
+            Meter.gauge("suanpan_snapshot_under_way", "1 while the node takes a snapshot.",
                 () -> snapshotter.status().phase() == SnapshotPhase.ENDED ? 0 : 1),
-            new Meter("suanpan_snapshot_last_sequence", "Sequence of the last snapshot since the start; 0 = none.", false,
+            Meter.gauge("suanpan_snapshot_last_sequence", "Sequence of the last snapshot since the start; 0 = none.",
                 () -> ofLast(snapshotter, last -> last.facts().sequence())),
-            new Meter("suanpan_snapshot_last_taken_timestamp_seconds", "Start time of the last snapshot since the start; 0 = none.",
-                false, () -> ofLast(snapshotter, last -> last.facts().takenAtMs() / MS_PER_S)),
-            new Meter("suanpan_snapshot_last_seconds", "Duration of the last snapshot since the start.", false,
+            Meter.gauge("suanpan_snapshot_last_seconds", "Duration of the last snapshot since the start.",
                 () -> ofLast(snapshotter, last -> last.tookMs() / MS_PER_S)),
-            new Meter("suanpan_snapshot_last_bytes", "Bytes of the last snapshot since the start.", false,
+            Meter.gauge("suanpan_snapshot_last_bytes", "Bytes of the last snapshot since the start.",
                 () -> ofLast(snapshotter, SnapshotOutcome::bytes)));
+    }
+
+    /** Time of the newest snapshot, also of one from before the start: milliseconds since 1970; 0 = there is none. */
+    public static LongSupplier newestMs(final Snapshotter snapshotter, final SnapshotCatalog catalog) {
+        final long beforeMs = catalog.list().stream().filter(entry -> entry.fault() == null)
+            .mapToLong(entry -> entry.header().facts().takenAtMs()).findFirst().orElse(0);
+        return () -> Math.max(beforeMs, (long) ofLast(snapshotter, last -> last.facts().takenAtMs()));
     }
 
     private static double ofLast(final Snapshotter snapshotter, final ToDoubleFunction<SnapshotOutcome> figure) {

@@ -23,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,10 +37,12 @@ class RecoveringPortTest {
         private static final long serialVersionUID = 1L;
         private final transient HttpResponse<String> ready;
         private final transient HttpResponse<String> live;
+        private final String metrics;
 
-        Seen(final HttpResponse<String> ready, final HttpResponse<String> live) {
+        Seen(final HttpResponse<String> ready, final HttpResponse<String> live, final String metrics) {
             this.ready = ready;
             this.live = live;
+            this.metrics = metrics;
         }
     }
 
@@ -55,7 +58,7 @@ class RecoveringPortTest {
         }
         final int port = freePort();
         final ProgressReport progress = new ProgressReport("recovering", System.err, false, () -> {
-            throw new Seen(get(port, "/health/ready"), get(port, "/health/live"));
+            throw new Seen(get(port, "/health/ready"), get(port, "/health/live"), get(port, "/metrics").body());
         });
         final Server server = new Server(settings, data, new HttpContext().port(port), new PrintWriter(Writer.nullWriter()),
             new ShutdownSignal());
@@ -63,6 +66,8 @@ class RecoveringPortTest {
         assertEquals(503, seen.ready.statusCode());
         assertTrue(seen.ready.body().contains("it is recovering: "), seen.ready::body);
         assertEquals(200, seen.live.statusCode());
+        assertEquals(List.of("suanpan_ready", "suanpan_recovery_progress_ratio"),
+            seen.metrics.lines().filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 2)[0]).toList());
     }
 
     private static int freePort() throws IOException {

@@ -89,7 +89,7 @@ public final class ClusterMember implements AutoCloseable {
         }
         archive = ArchiveStart.launch(parts::archive);
         consensusModule = ConsensusModule.launch(parts.consensusModule(door, context.onTermination()));
-        counters = MemberCounters.of(consensusModule.context());
+        counters = MemberCounters.of(consensusModule.context(), archive.context());
         container = ClusteredServiceContainer.launch(parts.container(service, context.onTermination()));
         reads.start(context.network().idleStrategy().get());
         self = new MemberUpkeep(context, parts, counters, service);
@@ -189,6 +189,16 @@ public final class ClusterMember implements AutoCloseable {
     public long lagBytes() {
         final long reached = service.logPosition();
         return Math.max(0, counters.commitPosition().get() - reached);
+    }
+
+    /** Time spent writing the log and snapshots, including forces to disk. Any thread. */
+    public long writeNs() {
+        return counters.writeNs().get();
+    }
+
+    /** Longest single write of {@link #writeNs()}. Any thread. */
+    public long longestWriteNs() {
+        return counters.longestWriteNs().get();
     }
 
     /** Last sequence in this member's journal; -1 = it has no journal. */

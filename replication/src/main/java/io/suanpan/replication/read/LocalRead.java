@@ -7,6 +7,7 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.PastStatements;
 import io.suanpan.engine.ring.ResultHandler;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,9 +33,10 @@ final class LocalRead {
     }
 
     /** Reads. An exception goes to the caller, because the state is unchanged and the log must continue. */
-    void read(final Ledger ledger, final RowMemory rows) {
+    void read(final Ledger ledger, final RowMemory rows, final ResultCounts counts) {
         try {
             ledger.read(frames, results, rows);
+            counts.add(results);
         } catch (final RuntimeException e) {
             fault = e;
         }

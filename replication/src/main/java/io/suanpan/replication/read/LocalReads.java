@@ -11,6 +11,7 @@ import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.engine.ring.PastStatements;
 import io.suanpan.engine.ring.ResultHandler;
@@ -75,6 +76,7 @@ public final class LocalReads implements Submitter, AutoCloseable {
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicLong overloaded = new AtomicLong();
     private final AtomicLong answered = new AtomicLong();
+    private final ResultCounts counts = new ResultCounts();
     private volatile boolean closed;
     private Thread thread;
 
@@ -172,7 +174,7 @@ public final class LocalReads implements Submitter, AutoCloseable {
             if (next == null) {
                 break;
             }
-            next.read(ledger, rows);
+            next.read(ledger, rows, counts);
             done += next.count();
             read.offer(next); // has room for all reads in progress
         }
@@ -332,6 +334,11 @@ public final class LocalReads implements Submitter, AutoCloseable {
     /** Batches that were refused because too many were in progress. Any thread. */
     public long overloaded() {
         return overloaded.get();
+    }
+
+    /** Results of the reads. Any thread. */
+    public ResultCounts results() {
+        return counts;
     }
 
     /** Batches that were answered. Any thread. */

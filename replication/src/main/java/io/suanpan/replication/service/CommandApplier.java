@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
@@ -44,6 +45,7 @@ public final class CommandApplier {
     private final UnsafeBuffer results = new UnsafeBuffer(answer, EgressMessage.HEADER_BYTES,
         EgressMessage.MAX_BYTES - EgressMessage.HEADER_BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
+    private final ResultCounts counts = new ResultCounts();
     private final RowAnswers rowAnswers;
     private final OldRecords oldRecords;
     private int operations;
@@ -98,6 +100,11 @@ public final class CommandApplier {
     /** Ledger to which the commands are applied. Only the owner's thread may use it. */
     public Ledger ledger() {
         return ledger;
+    }
+
+    /** Results of the applied commands. Any thread. */
+    ResultCounts counts() {
+        return counts;
     }
 
     /** Copies the commands out of the message and checks them. Returns null if they can be applied. */
@@ -163,6 +170,7 @@ public final class CommandApplier {
             oldRecords.apply(commands, count, needsOldRecords, results);
         }
         progress.publish(ledger, logPosition);
+        counts.add(resultWindow.wrap(results, count));
         final long firstSequence = ledger.sequence() - count + 1;
         if ((operations & PAGES) != 0) {
             rowAnswers.answer(results, count, message.correlationId(), firstSequence, caller);

@@ -1,6 +1,7 @@
 package io.suanpan.replication.service;
 
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -59,6 +60,11 @@ public final class LedgerReplica {
     /** Progress of the replica. Any thread. */
     public LedgerProgress.Reading progress() {
         return progress.read();
+    }
+
+    /** Results of the applied commands. Any thread. */
+    public ResultCounts results() {
+        return applier.counts();
     }
 
     /** Notes the principal of a session that was opened. */

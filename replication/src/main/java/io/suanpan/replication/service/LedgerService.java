@@ -10,6 +10,7 @@ import io.aeron.logbuffer.Header;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.replication.driver.RestingIdleStrategy;
@@ -49,6 +50,7 @@ public final class LedgerService implements ClusteredService {
     private volatile RecordHistory history;
     private CommandApplier applier;
     private TimeUnit timeUnit;
+    private volatile ResultCounts results = new ResultCounts();
     private volatile long startedFrom;
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
     private volatile long term = -1;
@@ -79,6 +81,11 @@ public final class LedgerService implements ClusteredService {
     /** Progress of the service; all values are 0 before the start. Any thread. */
     public LedgerProgress.Reading progress() {
         return progress.read();
+    }
+
+    /** Results of the commands that this node has applied, including those that its start replayed. Any thread. */
+    public ResultCounts results() {
+        return results;
     }
 
     /** Sequence of the snapshot from which this node started; 0 = it started without a snapshot. Any thread. */
@@ -117,6 +124,7 @@ public final class LedgerService implements ClusteredService {
             history = HistoryOpening.open(context.history(), ledger);
             feed.start(ledger.sequence(), ledger.digest());
             applier = new CommandApplier(ledger, feed, progress);
+            results = applier.counts();
             cluster.forEachClientSession(sessions::open);
             progress.publish(ledger, cluster.logPosition());
         } catch (final RuntimeException | Error e) {

@@ -2,6 +2,7 @@ package io.suanpan.replication.standby;
 
 import io.aeron.archive.client.AeronArchive;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.replication.backup.BackupStatus;
@@ -120,6 +121,12 @@ public final class Standby implements AutoCloseable {
      */
     public long appliedPosition() {
         return appliedPosition;
+    }
+
+    /** Results of the commands that the standby has applied. Any thread. */
+    public ResultCounts results() {
+        final StandbyStart.Begun now = begun;
+        return now == null ? new ResultCounts() : now.replica().results();
     }
 
     /** The last sequence that the journal has; 0 before the first. Any thread. */

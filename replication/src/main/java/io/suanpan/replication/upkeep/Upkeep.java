@@ -42,6 +42,7 @@ public final class Upkeep implements Agent, AutoCloseable {
     private long nextPeriodNs;
     private String toldOf = "";
     private volatile LogExtent log = LogExtent.NOTHING;
+    private volatile long snapshotTimeNs;
 
     /**
      * Starts the upkeep of a member.
@@ -96,6 +97,11 @@ public final class Upkeep implements Agent, AutoCloseable {
         return KeptSnapshots.read(member.clusterDirectory(), 1).oldestPosition();
     }
 
+    /** Time of this member's newest snapshot, nanoseconds since 1970; 0 = it has none, or has not joined yet. Any thread. */
+    public long snapshotTimeNs() {
+        return snapshotTimeNs;
+    }
+
     /** Snapshots that were requested but not taken. Any thread. */
     public long failures() {
         return failures.get();
@@ -129,6 +135,7 @@ public final class Upkeep implements Agent, AutoCloseable {
             return;
         }
         final KeptSnapshots kept = KeptSnapshots.read(member.clusterDirectory(), context.keep());
+        snapshotTimeNs = kept.newestTime();
         if (schedule == null) {
             counted = member.snapshots();
             schedule = new ClusterSnapshotSchedule(context, member.startedFrom(), nowNs, age(kept));

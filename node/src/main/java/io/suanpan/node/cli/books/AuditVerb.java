@@ -18,6 +18,8 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.WaitOption;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.tasks.Task;
+import io.suanpan.node.tasks.TaskNotes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -81,6 +83,7 @@ public final class AuditVerb implements Verb {
 
     private int auditJournal() throws InterruptedException {
         final JournalFiles files = journal.files();
+        final TaskNotes notes = new TaskNotes(journal.data());
         if (against != null && node != null) {
             throw VerbException.badInput("--against and --node: use only one of them");
         }
@@ -94,8 +97,10 @@ public final class AuditVerb implements Verb {
             }
             final AuditReport report = new JournalAudit(files, start, live, progress).run();
             spec.commandLine().getOut().println(AuditOutput.of(report, choice.format()));
+            notes.note(Task.AUDIT, report.finding() == null);
             return report.finding() == null ? ExitCode.OK : ExitCode.FAILED;
         } catch (final AuditFailedException | DamagedJournalException e) {
+            notes.note(Task.AUDIT, false);
             throw VerbException.failed(e.getMessage(), e);
         }
     }

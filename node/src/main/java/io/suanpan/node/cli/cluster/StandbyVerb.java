@@ -67,7 +67,8 @@ public final class StandbyVerb implements Verb {
             if (context.history() != null) {
                 context.historyCopy(new StandbyHistory(nodes.uris(), directory.resolve(MemberParts.HISTORY)));
             }
-            return new StandbyServer(context, http, spec.commandLine().getOut(), new ShutdownSignal()).run() ? ExitCode.OK
+            return new StandbyServer(context, settings.disk(), http, spec.commandLine().getOut(), new ShutdownSignal()).run()
+                ? ExitCode.OK
                 : ExitCode.FAILED;
         } catch (final SettingsException e) {
             throw VerbException.badInput(e.getMessage());

@@ -14,8 +14,10 @@ import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.node.tasks.Task;
+import io.suanpan.node.tasks.TaskNotes;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,11 +90,14 @@ final class ArchiveVerb implements Verb {
     /** Archives files. If originals may be deleted, it holds the directory's lock, so that no node opens it meanwhile. */
     private void archive(final ArchiveContext context) {
         final DirectoryLock lock = keep ? null : DirectoryLock.take(data);
+        boolean isArchived = false;
         try {
             final long floor = SnapshotRange.oldest(data);
             final List<ArchiveOutcome> outcomes = run(context.floor(keep ? 0 : floor).upTo(upTo(floor)));
             spec.commandLine().getOut().println(ArchiveOutput.of(outcomes, floor, choice.format()));
+            isArchived = true;
         } finally {
+            new TaskNotes(data).note(Task.ARCHIVE, isArchived);
             if (lock != null) {
                 lock.close();
             }

@@ -1,0 +1,119 @@
+package io.suanpan.node.serve;
+
+import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.metrics.ResultCounts;
+import io.suanpan.history.DiskHistory;
+import io.suanpan.http.HttpContext;
+import io.suanpan.http.Meter;
+import io.suanpan.journal.CommitStatus;
+import io.suanpan.node.tasks.Task;
+import io.suanpan.node.tasks.TaskNotes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Metrics that standalone nodes, members and standbys have in common. Each method adds some to the HTTP server's settings. */
+final class NodeMeters {
+    private static final List<String> ROLES = List.of("standalone", "leader", "follower", "candidate", "standby");
+    private static final double MS_IN_S = 1e3;
+    private static final double NS_IN_S = 1e9;
+
+    private final HttpContext http;
+
+    NodeMeters(final HttpContext http) {
+        this.http = http;
+    }
+
+    NodeMeters role(final Supplier<String> role) {
+        return add(Meter.gauges("suanpan_role", "1 for the role that this node has now.", samples -> {
+            final String now = role.get();
+            ROLES.forEach(name -> samples.add(name.equals(now) ? 1 : 0, name));
+        }, "role"));
+    }
+
+    /** Adds the results of the numbered commands, and of the reads that the node answers beside them. */
+    NodeMeters results(final SuanpanStatus status, final ResultCounts localReads) {
+        add(Meter.counters("suanpan_commands_total", "Commands that are no reads. Each leg of a payment counts.",
+            samples -> count(false, status.results(), localReads, samples), "operation", "result"));
+        return add(Meter.counters("suanpan_reads_total", "Reads.",
+            samples -> count(true, status.results(), localReads, samples), "operation", "result"));
+    }
+
+    private static void count(final boolean reads, final ResultCounts numbered, final ResultCounts local, final Meter.Samples samples) {
+        Stream.of(Operation.values()).filter(operation -> operation.isRead() == reads && !operation.isOfNodes()).forEach(operation -> {
+            for (final ResultCode code : ResultCode.values()) {
+                final long count = numbered.of(operation, code) + local.of(operation, code);
+                if (count > 0 || code == ResultCode.OK) {
+                    samples.add((double) count, operation.text(), code.text());
+                }
+            }
+        });
+    }
+
+    NodeMeters ring(final int commands) {
+        return add(Meter.gauge("suanpan_ring_size_commands", "Commands that the ring can have.", () -> commands));
+    }
+
+    NodeMeters commits(final CommitStatus commits, final long ringBytes) {
+        add(Meter.histogram("suanpan_journal_force_duration_seconds", "Time to write a journal entry and force it to disk.",
+            commits.forces()));
+        add(Meter.gauge("suanpan_commit_ring_used_bytes", "Part of the commit ring that the journal's files do not have on disk yet.",
+            commits::usedBytes));
+        return add(Meter.gauge("suanpan_commit_ring_size_bytes", "Size of the commit ring.", () -> (double) ringBytes));
+    }
+
+    NodeMeters recovery(final LongSupplier tookNs) {
+        return add(Meter.gauge("suanpan_recovery_duration_seconds", "Time that the node needed to become ready; 0 = it is not yet.",
+            () -> tookNs.getAsLong() / NS_IN_S));
+    }
+
+    /** Adds the history. Its metrics are missing while the source gives null. */
+    NodeMeters history(final Supplier<RecordHistory> source) {
+        history("suanpan_history_records", "Records in the history on disk.", source, DiskHistory::durable);
+        history("suanpan_history_bytes", "Size of the history on disk.", source, DiskHistory::bytes);
+        history("suanpan_history_behind_records", "Records that are not in the history yet.", source, DiskHistory::behind);
+        history("suanpan_history_filter_bytes", "Heap that the filters of ids take.", source, DiskHistory::filterBytes);
+        history("suanpan_history_lost_records", "Records that the history has lost.", source, DiskHistory::lost);
+        return this;
+    }
+
+    private void history(
+        final String name, final String help, final Supplier<RecordHistory> source, final ToLongFunction<DiskHistory> value) {
+        add(Meter.gauges(name, help, samples -> {
+            if (source.get() instanceof DiskHistory history) {
+                samples.add((double) value.applyAsLong(history));
+            }
+        }));
+    }
+
+    /**
+     * Adds the outcomes of tasks.
+     *
+     * @param snapshotMs time of the newest snapshot, milliseconds since 1970; null = this node takes none
+     */
+    NodeMeters tasks(final Path data, final LongSupplier snapshotMs) throws IOException {
+        final TaskNotes notes = new TaskNotes(data);
+        notes.prepare();
+        final List<Task> tasks = List.of(Task.values());
+        add(Meter.gauges("suanpan_task_last_success_timestamp_seconds", "Time of the last successful run; 0 = none.", samples -> {
+            tasks.forEach(task -> samples.add(notes.succeededAtMs(task) / MS_IN_S, task.text()));
+            if (snapshotMs != null) {
+                samples.add(snapshotMs.getAsLong() / MS_IN_S, "snapshot");
+            }
+        }, "task"));
+        return add(Meter.gauges("suanpan_task_failed", "1 if the last run has failed.",
+            samples -> tasks.forEach(task -> samples.add(notes.hasFailed(task) ? 1 : 0, task.text())), "task"));
+    }
+
+    private NodeMeters add(final Meter meter) {
+        http.meter(meter);
+        return this;
+    }
+}

@@ -1,0 +1,2 @@
+/** Regular tasks of operators, such as backups: their last outcomes, which any process notes and the node publishes as metrics. */
+package io.suanpan.node.tasks;
