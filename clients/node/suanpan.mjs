@@ -228,8 +228,10 @@ class Sender {
         }
         this.#trouble = `${this.#addresses[this.#node]}: ${problem.detail ?? status}`;
         this.#node = (this.#node + 1) % this.#addresses.length;
+        // A read-only node does not look at the id, and the caller may be repeating a payment that was made.
+        const isReadOnly = problem.type === "urn:problem:suanpan:read_only";
         for (const call of left) {
-            call.wasLost ||= !isCertain;
+            call.wasLost ||= !isCertain || isReadOnly;
         }
         return false;
     }

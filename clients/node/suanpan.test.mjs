@@ -160,6 +160,22 @@ test("a key that must not freeze still pays", async () => {
     node.closeAllConnections();
 });
 
+test("a retry at a read-only node stays unknown", async () => {
+    const node = http.createServer(async (request, response) => {
+        await request.toArray();
+        response.statusCode = 503;
+        response.end(JSON.stringify({type: "urn:problem:suanpan:read_only", applied: "no", detail: "read-only"}));
+    });
+    await new Promise(resolve => node.listen(0, "127.0.0.1", resolve));
+    let outcome;
+    for (let ms = 100; ms < deadlineMs && !outcome?.text.includes("read-only"); ms *= 2) {
+        outcome = await new Client(`http://127.0.0.1:${node.address().port}`, {deadlineMs: ms}).execute("transfer", {});
+    }
+    node.close();
+    node.closeAllConnections();
+    assert.equal(outcome.status, "unknown");
+});
+
 test("the types have every method", () => {
     const types = readFileSync(new URL("suanpan.d.mts", import.meta.url), "utf8");
     for (const method of Object.getOwnPropertyNames(Client.prototype)) {

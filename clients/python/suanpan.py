@@ -394,8 +394,10 @@ class _Sender:
         self._trouble = f"{self._addresses[self._node]}: {problem.get('detail', status)}"
         self._disconnect()
         self._node = (self._node + 1) % len(self._addresses)
+        # A read-only node does not look at the id, and the caller may be repeating a payment that was made.
+        is_read_only = problem.get("type") == "urn:problem:suanpan:read_only"
         for call in calls:
-            call.was_lost |= not is_certain
+            call.was_lost |= not is_certain or is_read_only
         return False
 
     def _disconnect(self) -> None:

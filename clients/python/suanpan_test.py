@@ -160,6 +160,21 @@ class ClientTest(unittest.TestCase):
             self.assertEqual((calls[7].result().status, calls[7].result().text), (Status.NOT_APPLIED, "the key has too low a role"))
             node.shutdown()
 
+    def test_retry_at_read_only_node_stays_unknown(self):
+        class Node(BaseHTTPRequestHandler):
+            protocol_version = "HTTP/1.1"
+
+            def do_POST(self):
+                self.rfile.read(int(self.headers["Content-Length"]))
+                answer = json.dumps({"type": "urn:problem:suanpan:read_only", "applied": "no", "detail": "read-only"}).encode()
+                self.wfile.write(b"HTTP/1.1 503 No\r\nContent-Length: %d\r\n\r\n%s" % (len(answer), answer))
+
+        with ThreadingHTTPServer(("127.0.0.1", 0), Node) as node:
+            threading.Thread(target=node.serve_forever, daemon=True).start()
+            outcomes = (pay(Client(f"http://127.0.0.1:{node.server_port}", deadline_s=0.1 * 2**n)) for n in range(10))
+            self.assertIs(next(one for one in outcomes if "read-only" in one.text).status, Status.UNKNOWN)
+            node.shutdown()
+
     def test_child_process_pays_too(self):
         child = os.fork()
         if child == 0:

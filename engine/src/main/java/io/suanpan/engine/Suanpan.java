@@ -258,7 +258,7 @@ public final class Suanpan implements AutoCloseable {
         return switch (submission) {
             case OVERLOADED -> new OverloadedException();
             case STOPPED -> new StoppedException(ring.fault());
-            case ACCEPTED, MALFORMED -> new IllegalStateException("submission: " + submission);
+            case ACCEPTED, READ_ONLY, MALFORMED -> new IllegalStateException("submission: " + submission);
         };
     }
 }

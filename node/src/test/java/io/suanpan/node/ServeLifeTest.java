@@ -129,7 +129,8 @@ class ServeLifeTest {
         final Path data = mountPoint.resolve("data");
         try (SmallDisk disk = SmallDisk.mount(mountPoint, 28 << 20, 8 << 20)) {
             final Payers payers = new Payers(0);
-            try (ServingNode node = new ServingNode(home, data)) {
+            final String settings = ServingNode.SETTINGS + "node.reserve-free-bytes = 0\n";
+            try (ServingNode node = new ServingNode(home, data, settings)) {
                 payers.open(node);
                 assertStops(payers.payUntilRefused(node, 2_000));
                 assertEquals(1, node.exitCode());
@@ -141,7 +142,7 @@ class ServeLifeTest {
             assertEquals(1, full.exitCode(), full::err);
             assertTrue(saysNoSpace(full.err(), data), full::err);
             disk.makeRoom();
-            try (ServingNode node = new ServingNode(home, data)) {
+            try (ServingNode node = new ServingNode(home, data, settings)) {
                 payers.requireAsMuch(node);
                 assertEquals(200, node.post("{'op':'open_account','id':3,'ledger':156,'code':1}").statusCode());
                 assertEquals(0, node.terminate(), node::err);

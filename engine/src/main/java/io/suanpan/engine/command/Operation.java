@@ -95,6 +95,9 @@ public enum Operation {
         }
     }
 
+    /** Operations that a read-only node refuses, as bits: they open accounts or move money. */
+    public static final int BOOKINGS = (1 << (REVERSE.number + 1)) - (1 << OPEN_ACCOUNT.number);
+
     private static final int FIRST_READ = 20;
     private static final Operation[] BY_NUMBER = new Operation[32];
 

@@ -11,6 +11,7 @@ final class Answer {
     static final int OVERLOADED = 2;
     static final int UNKNOWN = 5;
     static final int NOT_ALLOWED = 6;
+    static final int READ_ONLY = 7;
 
     private ByteBuffer bytes;
     private int start;

@@ -197,10 +197,11 @@ final class Dispatcher implements Runnable {
 
     private void refused(final Call<?> call, final Answer answer) {
         call.isSent = false;
-        call.wasLost |= answer.status() == Answer.UNKNOWN;
+        // A read-only node does not look at the id, and the caller may be repeating a payment that was made.
+        call.wasLost |= answer.status() == Answer.UNKNOWN || answer.status() == Answer.READ_ONLY;
         call.retryNs = System.nanoTime() + pauseNs(call.refusals++);
         trouble = answer.text();
-        if (answer.status() != Answer.OVERLOADED) { // another node may take it
+        if (answer.status() != Answer.OVERLOADED && answer.status() != Answer.READ_ONLY) { // another node may take it
             refusal = trouble;
             ready = null;
         }

@@ -203,6 +203,7 @@ final class Commands {
             case OVERLOADED -> exchange.problem(
                 Problem.overloaded(answering == engine ? "the ring is full" : "the member has too many open reads (cluster.local-reads)"));
             case STOPPED -> exchange.problem(Problem.stopped(status.fault()));
+            case READ_ONLY -> exchange.problem(Problem.readOnly());
             case MALFORMED -> throw new IllegalStateException("the engine refuses a command that the JSON parser accepted");
         }
     }

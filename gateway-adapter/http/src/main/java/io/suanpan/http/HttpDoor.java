@@ -25,6 +25,7 @@ public final class HttpDoor implements AutoCloseable {
 
     private final Server server;
     private final ServerConnector connector;
+    private final HttpMetrics metrics;
 
     /**
      * Creates the HTTP server of a standalone node. {@link #open()} starts it.
@@ -62,7 +63,7 @@ public final class HttpDoor implements AutoCloseable {
         final SlowClients clients = new SlowClients(context.connections(), context.idleTimeoutMs(), server.getScheduler());
         connector.addBean(clients);
         final Admission admission = new Admission(context.requests(), context.queuedBytes());
-        final HttpMetrics metrics = new HttpMetrics(context, status, durability, admission);
+        metrics = new HttpMetrics(context, status, durability, admission);
         final SequenceWait sequences = new SequenceWait(status::sequence, context.sequenceTimeoutMs(), server.getScheduler(), threads);
         final KeyCheck keys = new KeyCheck(context.keys(), new ActJournal(engine));
         final Commands commands = new Commands(context, keys, engine, status, sequences, threads, metrics);
@@ -94,6 +95,11 @@ public final class HttpDoor implements AutoCloseable {
             stop(server);
             throw new IOException("the HTTP server cannot start: " + e.getMessage(), e);
         }
+    }
+
+    /** Number of requests that were refused as overloaded. */
+    public long overloaded() {
+        return metrics.overloads();
     }
 
     /** Port on which the server listens; negative = not open. */

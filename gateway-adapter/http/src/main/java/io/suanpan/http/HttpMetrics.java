@@ -77,6 +77,10 @@ final class HttpMetrics {
         overloads.increment();
     }
 
+    long overloads() {
+        return overloads.sum();
+    }
+
     void onAnswer(final long ns) {
         latency.record(ns);
     }

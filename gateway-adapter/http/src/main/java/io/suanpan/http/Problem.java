@@ -84,6 +84,13 @@ record Problem(
             what + "; nothing of this request was applied, send it again later", Applied.NO, null, 1, null);
     }
 
+    static Problem readOnly() {
+        return new Problem(503, "read_only", "The node accepts no payments",
+            "the node is read-only, because a disk is almost full; this request was not applied, but an earlier one with the same ids"
+                + " may have been; send it again later",
+            Applied.NO, null, 1, null);
+    }
+
     static Problem recallNeeded() {
         return new Problem(503, "recall_needed", "The node has lost this record",
             "its history is damaged; ask again when it is rebuilt", null, null, 1, null);

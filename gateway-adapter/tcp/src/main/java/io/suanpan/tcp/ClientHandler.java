@@ -252,6 +252,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
             case ACCEPTED -> true;
             case OVERLOADED -> takeBack(reply, Wire.OVERLOADED, number, "the ring is full");
             case STOPPED -> takeBack(reply, Wire.STOPPED, number, "the node shuts down or has failed");
+            case READ_ONLY -> takeBack(reply, Wire.READ_ONLY, number, "the node is read-only, because a disk is almost full");
             case MALFORMED -> takeBack(reply, Wire.BAD_INPUT, number, Faults.text(batch));
         };
     }

@@ -51,6 +51,7 @@ final class Wire {
     static final int STOPPED = 4;
     static final int UNKNOWN = 5;
     static final int NOT_ALLOWED = 6;
+    static final int READ_ONLY = 7;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 

@@ -138,6 +138,10 @@ public final class Script {
             LockSupport.parkNanos(RETRY_NS);
             submission = engine.submit(batch, answer);
         }
+        if (submission == Submission.READ_ONLY) {
+            throw new ScriptFailedException("line " + lineNumber + ": refused; the cluster is read-only, because a disk is almost full."
+                + " An earlier run may have applied the line. Run the script again later", null);
+        }
         if (submission != Submission.ACCEPTED) {
             final Throwable cause = fault.get();
             throw new ScriptFailedException("line " + lineNumber + ": not applied; the engine " + (cause == null

@@ -128,7 +128,13 @@ final class MemberStay {
         http.resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
             node.ledger().remembersAll() ? data.resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot));
         addMeters(node, view);
+        listen(node, view, sizes, first);
+    }
+
+    private void listen(final MemberNode node, final MemberView view, final SizesResource sizes, final boolean first)
+        throws IOException, InterruptedException {
         final DiskWatch disk = DiskWatch.begin(data, settings.disk(), http);
+        node.client().reportDisk(node.context().memberId(), disk.isBelowReserve());
         try (TcpDoor binary = tcp.open(node.commands(), view.durability(), view::takesCommands, http);
             HttpDoor door = new HttpDoor(http, node.commands(), view)) {
             address.open(door);
@@ -140,12 +146,16 @@ final class MemberStay {
             out.println("listening at " + address.url(port) + ", waiting for a leader");
             final ClockWatch clock = new ClockWatch(view, LOG::warn);
             final TableWatch tables = new TableWatch(node.ledger().remembersAll(), LOG::warn);
+            final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
             final ActJournal acts = new ActJournal(node.commands());
             while (!shutdown.await(LOOK_MS) && !leaves) {
                 look(view, node.ledger(), sizes);
                 Protection.look(http);
                 acts.addChangesOf(http.keys());
                 disk.look();
+                node.client().reportDisk(node.context().memberId(), disk.isBelowReserve());
+                final int fullMember = node.client().fullMember();
+                service.look(fullMember < 0 ? null : "member " + fullMember, view, door, binary);
                 clock.look();
                 tables.look(view.ledger());
             }
@@ -157,7 +167,7 @@ final class MemberStay {
         final ClusterMember member = node.member();
         MemberMeters.of(node, view).forEach(http::meter);
         new NodeMeters(http).role(view::role).results(view, member.reads().results()).ring(settings.cluster().client().ringCommands())
-            .history(member.service()::history).recovery(() -> recoveryNs)
+            .history(member.service()::history).recovery(() -> recoveryNs).readOnly(() -> node.client().fullMember() >= 0)
             .tasks(data, () -> TimeUnit.NANOSECONDS.toMillis(member.upkeep().snapshotTimeNs()));
         http.resource(BackupReports.PATH, new BackupReports(new TaskNotes(data)));
     }

@@ -14,6 +14,7 @@ import io.suanpan.node.tasks.TaskNotes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -55,6 +56,10 @@ final class NodeMeters {
                 }
             }
         });
+    }
+
+    NodeMeters readOnly(final BooleanSupplier isReadOnly) {
+        return add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full.", isReadOnly));
     }
 
     NodeMeters ring(final int commands) {

@@ -4,7 +4,7 @@ import io.suanpan.access.ActJournal;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.log.Durability;
-import io.suanpan.engine.metrics.ResultCounts;
+import io.suanpan.engine.ring.Submitter;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.http.Meter;
@@ -26,6 +26,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,18 +135,28 @@ public final class Server {
         http.resource(SizesResource.PATH,
             new SizesResource(status, engine.ledger(), request -> engine.engine().grow(request.sizes())));
         final DiskWatch disk = engine.recovery() == null ? null : DiskWatch.begin(data, settings.disk(), http);
-        addMeters(engine, recoveryNs, new ResultCounts());
+        final BooleanSupplier isReadOnly = () -> disk != null && disk.isBelowReserve();
+        try (ReadOnlyGate gate = new ReadOnlyGate(engine, isReadOnly)) {
+            addMeters(engine).results(status, gate.localReads()).recovery(() -> recoveryNs).readOnly(isReadOnly);
+            listen(engine, gate, disk);
+        }
+    }
+
+    /** Serves until a signal or a fault. The watch of the disk is null if the node has no journal. */
+    private void listen(final NodeEngine engine, final Submitter gate, final DiskWatch disk) throws IOException, InterruptedException {
+        final SuanpanStatus status = engine.engine().status();
         try (CheckpointSender checkpoints = new CheckpointSender(engine.engine(), settings.checkpointCommands());
-            TcpDoor binary = tcp.open(engine.engine()::submit, engine.durability().text(), () -> true, http);
+            TcpDoor binary = tcp.open(gate, engine.durability().text(), () -> true, http);
             HttpDoor door = new HttpDoor(http.meter(Meter.gauge("suanpan_checkpoint_sequence",
                 "Sequence of the last digest checkpoint since the start; 0 = none.", checkpoints::lastSequence)),
-                engine.engine()::submit, status, engine.durability())) {
+                gate, status, engine.durability())) {
             address.open(door);
             shutdown.install();
             tcp.report(binary, out);
             out.println("ready at " + address.url(door.port()));
             final ClockWatch clock = new ClockWatch(status, LOG::warn);
             final TableWatch tables = new TableWatch(engine.ledger().remembersAll(), LOG::warn);
+            final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
             final ActJournal acts = new ActJournal(engine.engine()::submit);
             do {
                 Protection.look(http);
@@ -153,6 +164,7 @@ public final class Server {
                 if (disk != null) {
                     disk.look();
                 }
+                service.look(disk != null && disk.isBelowReserve() ? data.toString() : null, status, door, binary);
                 clock.look();
                 tables.look(status.ledger());
             } while (!shutdown.await(LOOK_MS));
@@ -160,10 +172,9 @@ public final class Server {
         }
     }
 
-    private void addMeters(final NodeEngine engine, final long recoveryNs, final ResultCounts localReads) throws IOException {
+    private NodeMeters addMeters(final NodeEngine engine) throws IOException {
         final NodeMeters meters = new NodeMeters(http.meter(StartingDoor.meter(() -> 1))).role(() -> "standalone")
-            .results(engine.engine().status(), localReads).ring(settings.engine().ringCommands()).history(engine::history)
-            .recovery(() -> recoveryNs);
+            .ring(settings.engine().ringCommands()).history(engine::history);
         if (engine.commits() != null) {
             meters.commits(engine.commits(), settings.journal().ringBytes());
         }
@@ -172,6 +183,7 @@ public final class Server {
             SnapshotMeters.of(engine.snapshotter()).forEach(http::meter);
             SnapshotMeters.of(engine.trim()).forEach(http::meter);
         }
+        return meters;
     }
 
     private void onFault(final Throwable fault) {

@@ -12,6 +12,7 @@ import io.suanpan.replication.errors.AeronErrors;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Opens Aeron sessions for one client, one after the other. Owns the connection to the media driver, and the driver
@@ -70,7 +71,7 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
             .isIngressExclusive(true)
             .messageTimeoutNs(CONNECT_TIMEOUT_NS)
             .errorHandler(ERRORS)
-            .credentialsSupplier(new SessionKey(context.key()));
+            .credentialsSupplier(new SessionKey(context.key(), notice -> events.onMessage(new UnsafeBuffer(notice), 0, notice.length)));
         return new AeronClusterSession(cluster, events, () -> attempts = 0);
     }
 

@@ -3,6 +3,7 @@ package io.suanpan.replication.client;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.ring.Intake;
+import io.suanpan.replication.wire.DiskNotice;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BufferUtil;
@@ -23,6 +24,7 @@ final class ClientAgent implements ClusterSession.Events {
     private static final long KEEP_ALIVE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int ALIGNMENT = 64;
 
+    final FullDisks disks;
     private final Intake intake;
     private final ClusterSession.Opener opener;
     private final ClusterClientStatus status;
@@ -53,6 +55,7 @@ final class ClientAgent implements ClusterSession.Events {
         this.opener = opener;
         this.status = status;
         this.clock = context.clock();
+        this.disks = new FullDisks(clock.nanoTime());
         this.deadlineNs = context.deadlineNs();
         this.inFlight = new InFlight(context.messagesInFlight());
         this.packing = new Packing(intake, inFlight, context.messageCommands(), context.pageRows());
@@ -152,6 +155,9 @@ final class ClientAgent implements ClusterSession.Events {
             return packing.pack(nowNs) ? 1 : 0;
         }
         try {
+            if (status.state == ClientState.CONNECTED) {
+                disks.poll(session, nowNs);
+            }
             return sendMessages() + sendKeepAlive();
         } catch (final RuntimeException e) {
             onClosed(e);
@@ -264,6 +270,7 @@ final class ClientAgent implements ClusterSession.Events {
         status.leaderMemberId = leaderMemberId;
         status.state = ClientState.CONNECTED;
         inFlight.rewind();
+        disks.prolong(nowNs);
         gapAt = 0;
         keepAliveDueNs = nowNs;
     }
@@ -274,7 +281,10 @@ final class ClientAgent implements ClusterSession.Events {
             return;
         }
         try {
-            if (answers.onMessage(buffer, offset, length) == AnswerDelivery.Verdict.GAP) {
+            final int fullMember = DiskNotice.member(buffer, offset, length);
+            if (fullMember != DiskNotice.NONE) {
+                disks.onNotice(fullMember, nowNs);
+            } else if (answers.onMessage(buffer, offset, length) == AnswerDelivery.Verdict.GAP) {
                 sendAgain();
             }
         } catch (final Throwable e) { // also an Error: poll() throws it again, outside of the session

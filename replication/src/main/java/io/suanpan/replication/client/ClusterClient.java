@@ -1,12 +1,14 @@
 package io.suanpan.replication.client;
 
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ring.Intake;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.replication.driver.RestingIdleStrategy;
+import io.suanpan.replication.wire.DiskNotice;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -68,7 +70,24 @@ public final class ClusterClient implements Submitter, AutoCloseable {
      */
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+        if (fullMember() != DiskNotice.NONE && (batch.operations() & Operation.BOOKINGS) != 0) {
+            return Submission.READ_ONLY;
+        }
         return intake.submit(batch, handler);
+    }
+
+    /**
+     * Member whose disk is almost full, so that the cluster is read-only. Batches that were accepted before still get their results.
+     *
+     * @return its id; -1 = the cluster is not read-only
+     */
+    public int fullMember() {
+        return agent.disks.member();
+    }
+
+    /** Says whether the disk of this process's member is almost full. While it is, the whole cluster is read-only. Any thread. */
+    public void reportDisk(final int memberId, final boolean isFull) {
+        agent.disks.own(isFull ? memberId : DiskNotice.NONE);
     }
 
     /** Counters and state of the client. The object is always the same, and shows the current values. */

@@ -22,7 +22,7 @@ public interface ClusterSession extends AutoCloseable {
     /** Receiver of a session's events, on the thread that polls it. */
     interface Events {
         /**
-         * Called once, as the first event, when the session is open.
+         * Called once, when the session is open. Only a notice of a full disk can come before.
          *
          * @param leaderMemberId member id of the leader
          */

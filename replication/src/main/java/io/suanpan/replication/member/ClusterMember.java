@@ -48,9 +48,9 @@ public final class ClusterMember implements AutoCloseable {
         this.context = context;
         this.errors = new AeronErrors("member " + context.memberId());
         this.parts = new MemberParts(context, errors, this::onDamage);
-        this.door = new SessionDoor(context.service().keys());
         this.journal = context.journal() == null ? null : new JournalFeed(context.journal());
         this.service = new LedgerService(serviceContext());
+        this.door = new SessionDoor(context.service().keys(), service::fullMember);
         this.reads = new LocalReads(context.localReads(), context.service().ledger().pageRows(), service::history);
     }
 

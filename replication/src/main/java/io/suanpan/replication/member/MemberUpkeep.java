@@ -7,6 +7,7 @@ import io.aeron.cluster.service.Cluster;
 import io.suanpan.replication.service.LedgerService;
 import io.suanpan.replication.upkeep.OutOfReachException;
 import io.suanpan.replication.upkeep.UpkeptMember;
+import io.suanpan.replication.wire.DiskNotice;
 import java.io.File;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -39,6 +40,11 @@ final class MemberUpkeep implements UpkeptMember {
     @Override
     public boolean hasJoined() {
         return counters.hasJoined();
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return service.fullMember() != DiskNotice.NONE;
     }
 
     @Override

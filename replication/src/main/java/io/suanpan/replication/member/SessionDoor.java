@@ -12,13 +12,18 @@ import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.replication.service.Principal;
+import io.suanpan.replication.wire.DiskNotice;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Authenticates sessions by the keys of the ports, and decides which cluster operations they may request. A key with a
  * rate limit opens no session, because the log accepts commands before anything could count them.
+ *
+ * <p>While the cluster is read-only, a new client gets the {@link DiskNotice} as a challenge. So it knows before it can send.
  *
  * <p>Owned by the thread of the consensus module.
  */
@@ -26,11 +31,14 @@ final class SessionDoor implements Authenticator, AuthorisationService {
     private static final int MOST_CONNECTING = 1_024;
 
     private final Keys keys;
+    private final IntSupplier fullMember;
     private final Long2ObjectHashMap<AccessKey> connecting = new Long2ObjectHashMap<>();
+    private final LongHashSet responded = new LongHashSet();
     private final AtomicLong refused = new AtomicLong();
 
-    SessionDoor(final Keys keys) {
+    SessionDoor(final Keys keys, final IntSupplier fullMember) {
         this.keys = keys;
+        this.fullMember = fullMember;
     }
 
     /** Number of refused sessions and requests. Any thread. */
@@ -42,12 +50,22 @@ final class SessionDoor implements Authenticator, AuthorisationService {
     public void onConnectRequest(final long sessionId, final byte[] key, final long nowMs) {
         if (connecting.size() >= MOST_CONNECTING) {
             connecting.clear(); // most of these clients are gone; the others are refused and try again
+            responded.clear();
         }
         connecting.put(sessionId, keys.find(key.length == 0 ? null : new String(key, StandardCharsets.US_ASCII)));
     }
 
     @Override
     public void onConnectedSession(final SessionProxy session, final long nowMs) {
+        final int member = fullMember.getAsInt();
+        if (member == DiskNotice.NONE) {
+            authenticate(session);
+        } else {
+            session.challenge(DiskNotice.of(member));
+        }
+    }
+
+    private void authenticate(final SessionProxy session) {
         final AccessKey key = connecting.get(session.sessionId());
         if (key == null || keys.check(key, 0) != null || key.rate() > 0) {
             refused.incrementAndGet();
@@ -60,12 +78,16 @@ final class SessionDoor implements Authenticator, AuthorisationService {
 
     @Override
     public void onChallengeResponse(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
-        // Sessions are accepted or refused without a challenge.
+        if (connecting.containsKey(sessionId)) {
+            responded.add(sessionId);
+        }
     }
 
     @Override
     public void onChallengedSession(final SessionProxy session, final long nowMs) {
-        session.reject();
+        if (responded.remove(session.sessionId())) { // until then, the client would not recognise the answer
+            authenticate(session);
+        }
     }
 
     @Override

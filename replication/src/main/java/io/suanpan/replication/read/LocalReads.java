@@ -62,6 +62,7 @@ public final class LocalReads implements Submitter, AutoCloseable {
 
     private final int capacity;
     private final Supplier<RecordHistory> history;
+    private final Runnable wake;
     private final RowMemory rows;
     private final ResultBatch results;
     private final ManyToOneConcurrentArrayQueue<LocalRead> asked;
@@ -102,6 +103,12 @@ public final class LocalReads implements Submitter, AutoCloseable {
      *                 there is none, and pages then have {@code truncatedAt}
      */
     public LocalReads(final int capacity, final int pageRows, final Supplier<RecordHistory> history) {
+        this(capacity, pageRows, history, RestingIdleStrategy::wake);
+    }
+
+    /** Creates reads for a ledger whose thread polls only on request: {@code wake} must cause one {@link #poll}. */
+    public LocalReads(final int capacity, final int pageRows, final Supplier<RecordHistory> history, final Runnable wake) {
+        this.wake = wake;
         this.capacity = capacity;
         this.history = history;
         this.rows = new RowMemory(pageRows);
@@ -143,7 +150,7 @@ public final class LocalReads implements Submitter, AutoCloseable {
             return Submission.STOPPED;
         }
         asked.offer(new LocalRead(batch, handler)); // has room for all reads in progress
-        RestingIdleStrategy.wake();
+        wake.run();
         LockSupport.unpark(thread);
         return Submission.ACCEPTED;
     }
@@ -303,7 +310,7 @@ public final class LocalReads implements Submitter, AutoCloseable {
     private void onLedger(final Consumer<Ledger> work) {
         final LedgerTask task = new LedgerTask(work, new CompletableFuture<>());
         tasks.add(task);
-        RestingIdleStrategy.wake();
+        wake.run();
         task.done.join();
     }
 

@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.suanpan.access.Role;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.RecordHistory;
@@ -14,6 +15,7 @@ import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.replication.driver.RestingIdleStrategy;
+import io.suanpan.replication.wire.DiskNotice;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
@@ -56,6 +58,8 @@ public final class LedgerService implements ClusteredService {
     private volatile long term = -1;
     private volatile int leaderMemberId = -1;
     private volatile long logPosition;
+    private volatile int fullMember = DiskNotice.NONE;
+    private volatile long fullAtNs;
 
     /** Caller of messages without a session: a member has sent them. */
     private static final class NodeCaller implements MessageSender {
@@ -113,6 +117,11 @@ public final class LedgerService implements ClusteredService {
         return logPosition;
     }
 
+    /** Member whose disk is almost full; {@link DiskNotice#NONE} = there is none. No part of the state. Any thread. */
+    public int fullMember() {
+        return System.nanoTime() - fullAtNs < DiskNotice.VALID_NS ? fullMember : DiskNotice.NONE;
+    }
+
     @Override
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         cluster = startedCluster;
@@ -150,8 +159,12 @@ public final class LedgerService implements ClusteredService {
         try {
             egressHeader.time(timestamp);
             final SessionAnswers answers = session == null ? null : Objects.requireNonNull(sessions.of(session.id()), "session");
-            applier.onMessage(
-                buffer, offset, length, timeUnit.toNanos(timestamp), header.position(), answers == null ? node : answers);
+            if (answers != null && isNotice(answers, buffer, offset, length)) {
+                onNotice(buffer, offset, length);
+            } else {
+                applier.onMessage(
+                    buffer, offset, length, timeUnit.toNanos(timestamp), header.position(), answers == null ? node : answers);
+            }
             if (answers != null) {
                 RestingIdleStrategy.wake();
                 sessions.note(answers);
@@ -164,6 +177,20 @@ public final class LedgerService implements ClusteredService {
         } catch (final RuntimeException | Error e) {
             context.faultHandler().onFault("message at log position " + header.position(), e);
             throw e;
+        }
+    }
+
+    /** Only a session with a member's role may make the cluster read-only. The applier refuses the notices of others. */
+    private static boolean isNotice(final MessageSender sender, final DirectBuffer buffer, final int offset, final int length) {
+        return DiskNotice.member(buffer, offset, length) != DiskNotice.NONE && Principal.allows(sender.principal(), Role.ACTS);
+    }
+
+    /** Only the leader acts on a notice. So the replay of an old one has no effect. */
+    private void onNotice(final DirectBuffer buffer, final int offset, final int length) {
+        if (role == Cluster.Role.LEADER) {
+            fullAtNs = System.nanoTime();
+            fullMember = DiskNotice.member(buffer, offset, length);
+            sessions.tellAll(buffer, offset, length);
         }
     }
 

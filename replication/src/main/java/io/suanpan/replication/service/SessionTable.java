@@ -5,6 +5,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.suanpan.access.Keys;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -72,6 +73,14 @@ final class SessionTable {
             }
         } else if (answers.isWaiting() && !waiting.contains(answers)) {
             waiting.add(answers);
+        }
+    }
+
+    /** Sends a message to all sessions. */
+    void tellAll(final DirectBuffer buffer, final int offset, final int length) {
+        for (final SessionAnswers answers : byId.values()) {
+            answers.onAnswer(buffer, offset, length);
+            note(answers);
         }
     }
 

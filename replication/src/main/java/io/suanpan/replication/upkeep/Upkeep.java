@@ -174,7 +174,7 @@ public final class Upkeep implements Agent, AutoCloseable {
             schedule.onFailed(nowNs);
             LOG.warn("The cluster did not take the requested snapshot. The next attempt is in {} s",
                 TimeUnit.NANOSECONDS.toSeconds(context.retryNs()));
-        } else if (!asked && member.leads() && schedule.isDue(member.sequence(), nowNs)) {
+        } else if (!asked && member.leads() && !member.isReadOnly() && schedule.isDue(member.sequence(), nowNs)) {
             askedSequence = member.sequence();
             asked = member.requestSnapshot();
         }

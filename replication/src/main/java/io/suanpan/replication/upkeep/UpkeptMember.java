@@ -15,6 +15,9 @@ public interface UpkeptMember {
     /** Whether the member is the leader or a follower, and has recovered its log. False during an election. */
     boolean hasJoined();
 
+    /** Whether the leader knows that a member's disk is almost full. A snapshot could fill it then. */
+    boolean isReadOnly();
+
     /** Member id of the last known leader; -1 before the first term. */
     int leader();
 
