@@ -2,11 +2,16 @@ package io.suanpan.node;
 
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.logs.JsonLog;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /** Entry point of the program: {@code ./suanpan} starts it. */
 public final class Main {
+    /** Subcommands whose whole output is a log. */
+    private static final Set<String> SERVERS = Set.of("serve", "standby", "iso8583");
+
     private Main() {}
 
     /**
@@ -15,9 +20,14 @@ public final class Main {
      * @param args name and options of the subcommand
      */
     public static void main(final String[] args) {
+        if (JsonLog.fault() != null) {
+            System.err.println("suanpan: " + JsonLog.fault());
+            System.exit(ExitCode.USAGE);
+        }
+        final boolean isLogged = JsonLog.isOn() && args.length > 0 && SERVERS.contains(args[0]);
         final StandardOutput standardOutput = new StandardOutput();
-        final PrintWriter out = new PrintWriter(standardOutput, true, StandardCharsets.UTF_8);
-        final PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+        final PrintWriter out = new PrintWriter(isLogged ? JsonLog.info() : standardOutput, true, StandardCharsets.UTF_8);
+        final PrintWriter err = new PrintWriter(isLogged ? JsonLog.error() : System.err, true, StandardCharsets.UTF_8);
         final int exitCode = new SuanpanCommand(Terminal.ofProcess(), out, err).run(args);
         out.flush();
         if (standardOutput.complaint() != null) {

@@ -120,7 +120,7 @@ final class PendingReply implements ResultHandler, Runnable {
         try {
             writer.execute(this);
         } catch (final RejectedExecutionException e) {
-            LOG.warn("An answer came after the HTTP server had stopped", e);
+            LOG.debug("An answer came after the HTTP server had stopped", e);
         }
     }
 }

@@ -70,7 +70,7 @@ final class SequenceWait {
                 }
             });
         } catch (final RejectedExecutionException e) {
-            LOG.warn("A read continued after the HTTP server had stopped", e);
+            LOG.debug("A read continued after the HTTP server had stopped", e);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
+import io.suanpan.http.Incident;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesRequest;
@@ -80,9 +81,16 @@ public final class ClusterGrowth implements SizesResource.Growth {
     /** Asks one member; completes with null if it can enlarge its tables. */
     private static CompletableFuture<String> ask(final NodeClient client, final int id, final URI address, final SizesRequest request) {
         return client.post(address, request.path(true), ATTEMPT).handle((response, failure) -> {
-            final String obstacle = failure == null ? obstacle(response) : NodeClient.complaint(failure);
+            final String obstacle = failure == null ? obstacle(response) : complaint(failure);
             return obstacle == null ? null : "Member " + id + " (" + address + ") " + obstacle;
         });
+    }
+
+    /** A client reads this, so only the log gets the message of an exception. */
+    private static String complaint(final Throwable failure) {
+        final String complaint = NodeClient.complaint(failure);
+        return complaint.equals(NodeClient.LATE) || complaint.equals(NodeClient.DOWN) ? complaint
+            : "cannot be asked: " + Incident.describe(failure);
     }
 
     private static String obstacle(final HttpResponse<String> response) {
@@ -117,7 +125,7 @@ public final class ClusterGrowth implements SizesResource.Growth {
         try {
             return answer.join().sequence();
         } catch (final CompletionException e) {
-            throw new IllegalStateException("the answer is unknown: " + e.getCause().getMessage() + ". See /v1/sizes of each member", e);
+            throw new IllegalStateException("the answer is unknown: " + e.getCause().getMessage(), e);
         }
     }
 }

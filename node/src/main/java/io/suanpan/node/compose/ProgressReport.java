@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.journal.JournalProgress;
+import io.suanpan.node.logs.JsonLog;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +63,7 @@ public final class ProgressReport implements JournalProgress, AutoCloseable {
      * @param interactive whether standard error is a terminal
      */
     public static ProgressReport onStandardError(final String task, final boolean interactive) {
-        return new ProgressReport(task, System.err, interactive, System::nanoTime);
+        return new ProgressReport(task, JsonLog.isOn() ? JsonLog.info() : System.err, interactive && !JsonLog.isOn(), System::nanoTime);
     }
 
     /**

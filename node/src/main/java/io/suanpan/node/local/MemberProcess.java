@@ -1,5 +1,6 @@
 package io.suanpan.node.local;
 
+import io.suanpan.node.logs.JsonLog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,9 @@ final class MemberProcess {
     static MemberProcess start(
         final int id, final int count, final List<String> jvmOptions, final Path config, final PrintWriter out, final PrintWriter err)
         throws IOException {
-        final MemberProcess member = new MemberProcess(id, new ProcessBuilder(command(count, jvmOptions, config)).start());
+        final ProcessBuilder builder = new ProcessBuilder(command(count, jvmOptions, config));
+        builder.environment().remove(JsonLog.VARIABLE); // this process reads the lines, and prints them for people
+        final MemberProcess member = new MemberProcess(id, builder.start());
         member.passOn(member.process.getInputStream(), out);
         member.passOn(member.process.getErrorStream(), err);
         return member;

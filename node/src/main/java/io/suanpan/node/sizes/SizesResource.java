@@ -8,6 +8,7 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
+import io.suanpan.http.Incident;
 import io.suanpan.text.JsonBytes;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -107,8 +108,7 @@ public final class SizesResource implements HttpResource {
         } catch (final GrowthRefusedException e) {
             return answer(CONFLICT, "refused", e.getMessage());
         } catch (final RuntimeException e) {
-            LOG.warn("The tables were not enlarged", e);
-            return answer(CONFLICT, "unknown", e.getMessage());
+            return answer(CONFLICT, "unknown", "the outcome is unknown: " + Incident.describe(e) + ". See /v1/sizes of each node");
         }
     }
 
