@@ -3,6 +3,7 @@ package io.suanpan.engine.process;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -46,6 +47,18 @@ public final class SmallDisk implements AutoCloseable {
             if (Files.getFileStore(root).getUsableSpace() > 0) {
                 throw e;
             }
+        }
+    }
+
+    /**
+     * Lets the ballast take all but some bytes.
+     *
+     * @throws IOException if it cannot be written
+     */
+    public void leave(final long freeBytes) throws IOException {
+        final FileStore store = Files.getFileStore(root);
+        while (store.getUsableSpace() > freeBytes) {
+            Files.write(ballast, new byte[1 << 18], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
     }
 

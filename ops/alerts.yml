@@ -1,0 +1,170 @@
+# Alerts for Prometheus. They expect the job "suanpan", and the label "cluster" on each target: see prometheus.yml.
+# Severity: critical = wake somebody; warning = act today; info = for the record.
+groups:
+  - name: suanpan
+    rules:
+      - alert: SuanpanDown
+        expr: up{job="suanpan"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer"
+          runbook: docs/monitor.md#suanpandown
+
+      - alert: SuanpanNotReady
+        expr: suanpan_ready == 0 unless suanpan_standby_live
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready"
+          runbook: docs/monitor.md#suanpannotready
+
+      - alert: SuanpanNoLeader
+        expr: max by (cluster) (suanpan_role{role="leader"} and on (instance) suanpan_cluster_members) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cluster }} has no leader and takes no payments"
+          runbook: docs/monitor.md#suanpannoleader
+
+      - alert: SuanpanLeaderChanged
+        expr: max by (cluster) (changes((suanpan_cluster_term >= 0)[10m:])) > 0
+        labels: {severity: info}
+        annotations:
+          summary: "{{ $labels.cluster }} has elected a leader"
+          runbook: docs/monitor.md#suanpanleaderchanged
+
+      - alert: SuanpanStandbyBehind
+        expr: suanpan_standby_live == 0 or suanpan_standby_lag_bytes > 64 * 2^20
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not follow its cluster"
+          runbook: docs/monitor.md#suanpanstandbybehind
+
+      - alert: SuanpanBooksWrong
+        expr: suanpan_books_balanced == 0 or suanpan_task_failed{task="audit"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The books of {{ $labels.instance }} have failed a check"
+          runbook: docs/monitor.md#suanpanbookswrong
+
+      - alert: SuanpanHistoryDamaged
+        expr: suanpan_history_lost_records > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has lost old records"
+          runbook: docs/monitor.md#suanpanhistorydamaged
+
+      - alert: SuanpanReadOnly
+        expr: max by (cluster) (suanpan_read_only) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cluster }} refuses payments, because a disk is almost full"
+          runbook: docs/monitor.md#suanpanreadonly
+
+      - alert: SuanpanDiskLow
+        expr: suanpan_disk_free_bytes < suanpan_disk_warn_bytes
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk left"
+          runbook: docs/monitor.md#suanpandisklow
+
+      - alert: SuanpanDiskFilling
+        expr: predict_linear(suanpan_disk_free_bytes[6h], 24 * 3600) < suanpan_disk_reserve_bytes
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} will be full within a day"
+          runbook: docs/monitor.md#suanpandiskfilling
+
+      - alert: SuanpanTableFilling
+        expr: |
+          suanpan_table_used{table!~"transfers|closings"} / suanpan_table_size > 0.8
+            or predict_linear(suanpan_table_used{table="accounts"}[6h], 24 * 3600) > suanpan_table_size
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The table {{ $labels.table }} of {{ $labels.instance }} will soon be full"
+          runbook: docs/monitor.md#suanpantablefilling
+
+      - alert: SuanpanOverloaded
+        expr: |
+          rate(suanpan_http_overloaded_total[2m]) > 0
+            or rate(suanpan_tcp_overloaded_total[2m]) > 0
+            or rate(suanpan_batches_overloaded_total[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses requests"
+          runbook: docs/monitor.md#suanpanoverloaded
+
+      - alert: SuanpanSlow
+        expr: histogram_quantile(0.99, rate(suanpan_request_duration_seconds_bucket[5m])) > 0.2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.port }} port of {{ $labels.instance }} answers slowly"
+          runbook: docs/monitor.md#suanpanslow
+
+      - alert: SuanpanSnapshotFailed
+        expr: |
+          increase(suanpan_snapshots_failed_total[15m]) > 0
+            or increase(suanpan_snapshots_gave_up_total[15m]) > 2
+            or increase(suanpan_cluster_snapshots_failed_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} could not take a snapshot"
+          runbook: docs/monitor.md#suanpansnapshotfailed
+
+      - alert: SuanpanTaskFailed
+        expr: suanpan_task_failed{task!="audit"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last {{ $labels.task }} of {{ $labels.instance }} has failed"
+          runbook: docs/monitor.md#suanpantaskfailed
+
+      - alert: SuanpanTaskOverdue
+        expr: |
+          time() - max by (cluster, task) (suanpan_task_last_success_timestamp_seconds{task="backup"}
+            or suanpan_task_last_success_timestamp_seconds{task="audit"} > 0) > 26 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }} has had no {{ $labels.task }} for more than a day"
+          runbook: docs/monitor.md#suanpantaskoverdue
+
+      - alert: SuanpanDayCutMissed
+        expr: |
+          max by (cluster) (suanpan_book_date_timestamp_seconds > 0
+            and (suanpan_book_date_timestamp_seconds == suanpan_book_date_timestamp_seconds offset 25h
+              or time() - suanpan_book_date_timestamp_seconds > 48 * 3600))
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The book date of {{ $labels.cluster }} has not changed for more than a day"
+          runbook: docs/monitor.md#suanpandaycutmissed
+
+      - alert: SuanpanClockWrong
+        expr: abs(suanpan_clock_ahead_seconds) > 1 or abs(suanpan_time_seconds - timestamp(suanpan_time_seconds)) > 15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is wrong by {{ $value | humanizeDuration }}"
+          runbook: docs/monitor.md#suanpanclockwrong
+
+      - alert: SuanpanCertificateExpires
+        expr: suanpan_certificate_expires_timestamp_seconds - time() < 14 * 24 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires within two weeks"
+          runbook: docs/monitor.md#suanpancertificateexpires
+
+      - alert: SuanpanInsecure
+        expr: suanpan_insecure == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} runs with --insecure"
+          runbook: docs/monitor.md#suanpaninsecure
