@@ -99,6 +99,7 @@ class Sender {
     #node = 0;
     #mostCalls = REQUEST_LENGTH;
     #trouble = "none";
+    #isReadOnly = false; // whether the last refusal said so, and no answer has come since
 
     constructor(addresses, key, deadlineMs) {
         this.#addresses = addresses;
@@ -118,7 +119,7 @@ class Sender {
 
     #giveUp(call) {
         const isOnItsWay = !this.#waiting.delete(call);
-        call.end(isOnItsWay || call.wasLost ? "unknown" : "not_applied", null,
+        call.end(isOnItsWay || call.wasLost || this.#isReadOnly ? "unknown" : "not_applied", null,
             `no node has answered; last trouble: ${this.#trouble}`);
     }
 
@@ -198,6 +199,7 @@ class Sender {
 
     #answered(calls, answers) {
         this.#mostCalls = REQUEST_LENGTH;
+        this.#isReadOnly = false;
         answers.forEach((answer, i) => {
             this.sequence = answer.sequence > this.sequence ? answer.sequence : this.sequence;
             if (!calls[i].isDone) { // its deadline may have passed
@@ -229,9 +231,9 @@ class Sender {
         this.#trouble = `${this.#addresses[this.#node]}: ${problem.detail ?? status}`;
         this.#node = (this.#node + 1) % this.#addresses.length;
         // A read-only node does not look at the id, and the caller may be repeating a payment that was made.
-        const isReadOnly = problem.type === "urn:problem:suanpan:read_only";
+        this.#isReadOnly = problem.type === "urn:problem:suanpan:read_only";
         for (const call of left) {
-            call.wasLost ||= !isCertain || isReadOnly;
+            call.wasLost ||= !isCertain || this.#isReadOnly;
         }
         return false;
     }

@@ -312,6 +312,7 @@ class _Sender:
         self._node = 0
         self._most_calls = _REQUEST_BYTES
         self._trouble = "none"
+        self._is_read_only = False  # whether the last refusal said so, and no answer has come since
 
     def add(self, call: _Call) -> None:
         self._waiting[call] = None
@@ -322,7 +323,7 @@ class _Sender:
     def _give_up(self, call: _Call) -> None:
         is_on_its_way = call not in self._waiting
         self._waiting.pop(call, None)
-        call.end(Outcome(Status.UNKNOWN if is_on_its_way or call.was_lost else Status.NOT_APPLIED, None,
+        call.end(Outcome(Status.UNKNOWN if is_on_its_way or call.was_lost or self._is_read_only else Status.NOT_APPLIED, None,
                          f"no node has answered; last trouble: {self._trouble}", call.id))
 
     async def _send(self) -> None:
@@ -370,6 +371,7 @@ class _Sender:
 
     def _answered(self, calls: List[_Call], answers: List[Dict[str, Any]]) -> None:
         self._most_calls = _REQUEST_BYTES
+        self._is_read_only = False
         self.sequence = max(self.sequence, *(answer["sequence"] for answer in answers))
         for call, answer in zip(calls, answers):
             if not call.future.done():  # its deadline may have passed
@@ -395,9 +397,9 @@ class _Sender:
         self._disconnect()
         self._node = (self._node + 1) % len(self._addresses)
         # A read-only node does not look at the id, and the caller may be repeating a payment that was made.
-        is_read_only = problem.get("type") == "urn:problem:suanpan:read_only"
+        self._is_read_only = problem.get("type") == "urn:problem:suanpan:read_only"
         for call in calls:
-            call.was_lost |= not is_certain or is_read_only
+            call.was_lost |= not is_certain or self._is_read_only
         return False
 
     def _disconnect(self) -> None:

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 /** Nodes of a cluster, as an HTTP client sees them. */
 public final class ClusterNodes {
     private static final Duration ATTEMPT = Duration.ofSeconds(3);
+    private static final Duration REPORT = Duration.ofSeconds(30);
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
@@ -124,7 +125,7 @@ public final class ClusterNodes {
 
     /** Tells all nodes that a backup is complete. A node that does not answer goes on showing the backup before. */
     public void reportBackup() {
-        nodes.stream().map(node -> client.post(node, BackupReports.PATH, ATTEMPT).exceptionally(failure -> null)).toList()
+        nodes.stream().map(node -> client.post(node, BackupReports.PATH, REPORT).exceptionally(failure -> null)).toList()
             .forEach(CompletableFuture::join);
     }
 

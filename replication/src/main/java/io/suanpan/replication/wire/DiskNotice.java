@@ -23,8 +23,8 @@ public final class DiskNotice {
     public static final int BYTES = 8;
     /** Member id that means: there is no notice. */
     public static final int NONE = -1;
-    /** Time for which a notice counts. */
-    public static final long VALID_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Time for which a notice counts: longer than a pause of its member. */
+    public static final long VALID_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int MAGIC = 0x31445053;
 

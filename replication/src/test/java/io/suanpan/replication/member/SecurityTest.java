@@ -13,11 +13,13 @@ import io.suanpan.access.Role;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.replication.driver.SessionKey;
+import io.suanpan.replication.wire.DiskNotice;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.MessageRefusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +44,7 @@ class SecurityTest {
                 final EgressMessage refused = till.askOne(Command.of(Operation.DAY_CUT).bookDate(5).build());
                 assertEquals(MessageRefusal.NOT_AUTHORISED, refused.refusal());
             }
+            requireNoticeToBeIgnored(rig, tillKey, reading);
             try (PlainClient auditor = new PlainClient(rig.addresses(), auditorKey)) {
                 assertEquals(EgressMessage.RESULTS, auditor.askOne(reading).kind());
                 assertEquals(MessageRefusal.NOT_AUTHORISED, auditor.askOne(opening).refusal());
@@ -69,6 +72,16 @@ class SecurityTest {
                 });
             }
             assertEquals(1, keys.refused(Refusal.KEY_UNKNOWN));
+        }
+    }
+
+    /** A key without the role of a member cannot make the cluster read-only. */
+    private static void requireNoticeToBeIgnored(final ClusterRig rig, final SessionKey key, final Command reading) {
+        try (PlainClient client = new PlainClient(rig.addresses(), key)) {
+            final AeronCluster session = client.connect();
+            ClusterRig.await("room for a notice", () -> session.offer(new UnsafeBuffer(DiskNotice.of(0)), 0, DiskNotice.BYTES) > 0);
+            client.askOne(reading);
+            assertEquals(DiskNotice.NONE, rig.member(0).service().fullMember());
         }
     }
 }
