@@ -205,11 +205,10 @@ public final class OperatorLists {
         final RecordHistory past = row[AccountSearch.TIMESTAMP] == 0 ? history.get() : null;
         for (int side = Postings.DEBIT; past != null && side <= Postings.CREDIT; side++) {
             final PastChain chain = new PastChain(past, (int) row[RANK], side, row[AccountSearch.LAST + side], 0);
-            for (final PastChain.Posting posting : chain.newest(0, Long.MAX_VALUE, 1)) {
-                if (posting.timestamp() > row[AccountSearch.TIMESTAMP]) {
-                    row[AGE] = posting.ordinal();
-                    row[AccountSearch.TIMESTAMP] = posting.timestamp();
-                }
+            final PastChain.Posting posting = chain.newest(0, Long.MAX_VALUE).get();
+            if (posting != null && posting.timestamp() > row[AccountSearch.TIMESTAMP]) {
+                row[AGE] = posting.ordinal();
+                row[AccountSearch.TIMESTAMP] = posting.timestamp();
             }
         }
     }

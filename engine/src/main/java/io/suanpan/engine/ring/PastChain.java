@@ -3,9 +3,9 @@ package io.suanpan.engine.ring;
 import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Supplier;
 
 /**
  * Debits or credits of one account that have left memory. Follows the links between postings in the history, beginning
@@ -26,7 +26,7 @@ final class PastChain {
      *
      * @param account  ordinal of the account
      * @param side     {@link Postings#DEBIT} or {@link Postings#CREDIT}
-     * @param youngest ordinal of the youngest posting, or a multiple of 2^32 more
+     * @param youngest ordinal of the youngest posting, or a multiple of 2^32 more; 0 = the chain is empty
      * @param since    time since which the ledger has all postings in memory
      */
     PastChain(final RecordHistory history, final int account, final int side, final long youngest, final long since) {
@@ -65,53 +65,47 @@ final class PastChain {
         }
     }
 
-    /** The newest postings between two times, newest first. */
-    List<Posting> newest(final long from, final long to, final int most) {
-        final List<Posting> postings = new ArrayList<>();
-        Posting next = after(to);
-        while (next != null && next.timestamp() >= from) {
-            if (next.timestamp() <= to) {
-                postings.add(next);
+    /** The postings between two times, newest first. Each call reads only as far as it must; null = there are no more. */
+    Supplier<Posting> newest(final long from, final long to) {
+        return new Supplier<>() {
+            private Posting last;
+
+            @Override
+            public Posting get() {
+                last = last == null ? after(to) : before(last);
+                while (last != null && last.timestamp() > to) {
+                    last = before(last);
+                }
+                return last == null || last.timestamp() < from ? null : last;
             }
-            if (postings.size() == most) {
-                return postings;
-            }
-            next = before(next);
-        }
-        return postings;
+        };
     }
 
-    /**
-     * The oldest postings between two times, oldest first. Goes forward from one indexed posting to the next, and
-     * follows the links back between them.
-     */
-    List<Posting> oldest(final long from, final long to, final int most) {
-        final List<Posting> postings = new ArrayList<>();
-        final List<Posting> stretch = new ArrayList<>();
-        long passed = from - 1;
-        while (postings.size() < most && passed < to) {
-            final Posting last = after(passed);
-            Posting next = last;
-            while (next != null && next.timestamp() > passed) {
-                if (next.timestamp() <= to) {
-                    stretch.add(next);
+    /** The same, oldest first. Goes forward from one indexed posting to the next, and follows the links back between them. */
+    Supplier<Posting> oldest(final long from, final long to) {
+        return new Supplier<>() {
+            private final Deque<Posting> stretch = new ArrayDeque<>();
+            private long passed = from - 1;
+
+            @Override
+            public Posting get() {
+                if (stretch.isEmpty() && passed < to) {
+                    for (Posting next = after(passed); next != null && next.timestamp() > passed; next = before(next)) {
+                        stretch.push(next);
+                    }
                 }
-                next = before(next);
+                if (stretch.isEmpty() || stretch.peek().timestamp() > to) {
+                    return null;
+                }
+                passed = stretch.peek().timestamp();
+                return stretch.pop();
             }
-            Collections.reverse(stretch);
-            postings.addAll(stretch);
-            stretch.clear();
-            if (last == null || last.timestamp() <= passed) {
-                break;
-            }
-            passed = last.timestamp();
-        }
-        return postings.subList(0, Math.min(most, postings.size()));
+        };
     }
 
     /** An indexed posting soon after a time, or the newest one; null = the chain is empty. */
     private Posting after(final long timestamp) {
-        final long known = history.after(account, side, timestamp);
+        final long known = youngest == 0 ? 0 : history.after(account, side, timestamp);
         return posting(known > 0 && known < youngest ? known : youngest, since);
     }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -23,6 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class PastStatements {
     /** Rows that the ledger's thread completes at once. */
     private static final int ROWS_A_TASK = 128;
+    private static final Comparator<PastChain.Posting> OLDEST_FIRST = Comparator.comparingLong(PastChain.Posting::ordinal);
 
     private final RecordHistory history;
     private final Consumer<Consumer<Ledger>> onLedger;
@@ -83,18 +85,31 @@ public final class PastStatements {
         final boolean isReversed = (page.flags() & PageFlags.REVERSED) != 0;
         final int most = page.rowLimit() - (isReversed ? page.rowCount() : 0);
         final long to = page.toTimestamp() == 0 ? Long.MAX_VALUE : page.toTimestamp();
-        final List<PastChain.Posting> postings = new ArrayList<>();
-        for (final int side : new int[] {Postings.DEBIT, Postings.CREDIT}) {
-            final long youngest = side == Postings.DEBIT ? page.olderDebit() : page.olderCredit();
-            if (youngest != 0) {
-                final PastChain chain = new PastChain(history, page.accountOrdinal(), side, youngest, page.truncatedAt());
-                postings.addAll(isReversed ? chain.newest(page.fromTimestamp(), to, most) : chain.oldest(page.fromTimestamp(), to, most));
-                truncatedAt[index] = Math.max(truncatedAt[index], chain.truncatedAt());
+        final long from = page.fromTimestamp();
+        final PastChain debits = new PastChain(history, page.accountOrdinal(), Postings.DEBIT, page.olderDebit(), page.truncatedAt());
+        final PastChain credits = new PastChain(history, page.accountOrdinal(), Postings.CREDIT, page.olderCredit(), page.truncatedAt());
+        final List<long[]> records = isReversed ? merge(debits.newest(from, to), credits.newest(from, to), OLDEST_FIRST.reversed(), most)
+            : merge(debits.oldest(from, to), credits.oldest(from, to), OLDEST_FIRST, most);
+        truncatedAt[index] = Math.max(debits.truncatedAt(), credits.truncatedAt());
+        return rows(records, page.accountOrdinal());
+    }
+
+    /** Takes the first postings of two chains. Each can cost a read of the disk, so no chain is read beyond the page. */
+    private static List<long[]> merge(final Supplier<PastChain.Posting> debits, final Supplier<PastChain.Posting> credits,
+        final Comparator<PastChain.Posting> order, final int most) {
+        final List<long[]> records = new ArrayList<>();
+        PastChain.Posting debit = debits.get();
+        PastChain.Posting credit = credits.get();
+        while (records.size() < most && (debit != null || credit != null)) {
+            if (credit == null || (debit != null && order.compare(debit, credit) < 0)) {
+                records.add(debit.words());
+                debit = records.size() < most ? debits.get() : null;
+            } else {
+                records.add(credit.words());
+                credit = records.size() < most ? credits.get() : null;
             }
         }
-        final Comparator<PastChain.Posting> order = Comparator.comparingLong(PastChain.Posting::ordinal);
-        postings.sort(isReversed ? order.reversed() : order);
-        return rows(postings.stream().limit(most).map(PastChain.Posting::words).toList(), page.accountOrdinal());
+        return records;
     }
 
     private UnsafeBuffer rows(final List<long[]> records, final int account) {
