@@ -24,6 +24,7 @@ public final class Main {
             System.err.println("suanpan: " + JsonLog.fault());
             System.exit(ExitCode.USAGE);
         }
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled"); // it takes 5 % of the TCP port's time
         final boolean isLogged = JsonLog.isOn() && args.length > 0 && SERVERS.contains(args[0]);
         final StandardOutput standardOutput = new StandardOutput();
         final PrintWriter out = new PrintWriter(isLogged ? JsonLog.info() : standardOutput, true, StandardCharsets.UTF_8);

@@ -248,20 +248,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
             return refuse(Wire.OVERLOADED, number, "too many commands wait for the engine");
         }
         final Reply reply = open.begin(context.alloc().directBuffer(Wire.HEADER_BYTES + count * ResultFrame.BYTES), number, count, bytes);
-        return switch (service.engine.submit(batch, reply)) {
-            case ACCEPTED -> true;
-            case OVERLOADED -> takeBack(reply, Wire.OVERLOADED, number, "the ring is full");
-            case STOPPED -> takeBack(reply, Wire.STOPPED, number, "the node shuts down or has failed");
-            case READ_ONLY -> takeBack(reply, Wire.READ_ONLY, number, "the node is read-only, because a disk is almost full");
-            case MALFORMED -> takeBack(reply, Wire.BAD_INPUT, number, Faults.text(batch));
-        };
-    }
-
-    private boolean takeBack(final Reply reply, final int status, final long number, final String text) {
-        admission.leave(reply.commands);
-        reply.take().release();
-        open.end(reply);
-        return refuse(status, number, text);
+        service.submit(batch, reply);
+        return true;
     }
 
     /** Answers that nothing of a request was applied. Always false. */
@@ -314,10 +302,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private void writeReady() {
         Reply reply = ready.takeAll();
         final long nowNs = System.nanoTime();
+        for (Reply each = reply; each != null; each = each.next) {
+            service.durations.record(nowNs - each.receivedNs);
+        }
         while (reply != null) {
-            final Reply following = reply.next;
-            reply.next = null;
-            service.durations.record(nowNs - reply.receivedNs);
+            final Reply following = reply.gather();
             write(reply);
             reply = following;
         }
@@ -337,7 +326,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     }
 
     void onWritten(final Reply reply) {
-        open.end(reply);
+        for (Reply each = reply; each != null; each = each.next) {
+            admission.giveBack(each.bytes);
+            open.end(each);
+        }
         unwritten--;
         if (owesReadingSinceNs != 0) {
             owesReadingSinceNs = unwritten == 0 ? 0 : now();

@@ -20,13 +20,14 @@ import org.slf4j.LoggerFactory;
  */
 final class Reply implements ResultHandler, ChannelFutureListener {
     private static final Logger LOG = LoggerFactory.getLogger(Reply.class);
+    private static final int GATHERED_BYTES = 16_384;
 
     private final ClientHandler connection;
     private final TcpLimits admission;
     private final UnsafeBuffer target = new UnsafeBuffer(0, 0);
     private ByteBuf answer;
     private long number;
-    /** Next reply that is ready; only {@link ReadyReplies} uses it. */
+    /** Next reply that is ready, or that leaves in the same buffer. */
     Reply next;
     int commands;
     long bytes;
@@ -47,10 +48,33 @@ final class Reply implements ResultHandler, ChannelFutureListener {
      */
     Reply begin(final ByteBuf memory, final long requestNumber, final int count, final long taken) {
         answer = memory;
+        next = null;
         number = requestNumber;
         commands = count;
         bytes = taken;
         return this;
+    }
+
+    /**
+     * Appends the answers of the next replies to this one, as far as they fit. Copying a short answer costs less than writing it.
+     *
+     * @return the first reply that did not fit; null = none
+     */
+    Reply gather() {
+        Reply last = this;
+        int more = 0;
+        while (last.next != null && answer.readableBytes() + more + last.next.answer.readableBytes() <= GATHERED_BYTES) {
+            last = last.next;
+            more += last.answer.readableBytes();
+        }
+        final Reply rest = last.next;
+        last.next = null;
+        answer.ensureWritable(more);
+        for (Reply each = next; each != null; each = each.next) {
+            answer.writeBytes(each.answer);
+            each.take().release();
+        }
+        return rest;
     }
 
     /** The whole answer. The caller must write or release it. */
@@ -66,15 +90,15 @@ final class Reply implements ResultHandler, ChannelFutureListener {
             write(results);
         } catch (final RuntimeException | OutOfMemoryError e) { // an exception would stop the engine
             LOG.warn("An answer cannot be written; the client must ask again", e);
-            refuse("the node could not write the answer");
+            refuse(Wire.UNKNOWN, "the node could not write the answer");
+            return;
         }
         passOn();
     }
 
     @Override
     public void onUnknown(final Throwable cause) {
-        refuse("the node stopped before it answered");
-        passOn();
+        refuse(Wire.UNKNOWN, "the node stopped before it answered");
     }
 
     private void write(final ResultBatch results) {
@@ -104,8 +128,10 @@ final class Reply implements ResultHandler, ChannelFutureListener {
         }
     }
 
-    private void refuse(final String text) {
-        Wire.writeRefusal(answer.clear(), Wire.UNKNOWN, number, text);
+    /** Answers without results. */
+    void refuse(final int status, final String text) {
+        Wire.writeRefusal(answer.clear(), status, number, text);
+        passOn();
     }
 
     private void passOn() {
@@ -116,7 +142,6 @@ final class Reply implements ResultHandler, ChannelFutureListener {
     /** Called when the answer has left, or when its connection has ended. */
     @Override
     public void operationComplete(final ChannelFuture written) {
-        admission.giveBack(bytes);
         connection.onWritten(this);
     }
 }

@@ -146,5 +146,6 @@ public final class TcpDoor implements AutoCloseable {
 
     private void shutDown() {
         loops.shutdownGracefully(0, context.stopTimeoutMs(), TimeUnit.MILLISECONDS).awaitUninterruptibly();
+        service.close();
     }
 }

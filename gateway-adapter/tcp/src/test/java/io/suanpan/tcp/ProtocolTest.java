@@ -3,6 +3,7 @@ package io.suanpan.tcp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome.Status;
 import io.suanpan.engine.command.CommandBatch;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -215,6 +217,29 @@ class ProtocolTest {
             assertEquals(5, one.answer().get(0));
             Await.until("all is given back", () -> bank.door.queuedBytes() == 0 && bank.door.commands() == 0);
             assertEquals(1, bank.door.refused());
+        }
+    }
+
+    @Test
+    void shouldPayWhileARefundWaitsForTheDisk() throws IOException {
+        final Semaphore disk = new Semaphore(0);
+        try (Bank bank = new Bank(engine -> (batch, handler) -> {
+            if (batch.operations() == 1 << Operation.REFUND.number()) {
+                disk.acquireUninterruptibly();
+            }
+            return engine.submit(batch, handler);
+        }, new TcpContext()); Raw raw = new Raw(bank).greet()) {
+            final CommandBatch refund = new CommandBatch(1);
+            refund.transfer(Operation.REFUND).idLo(50).referenceLo(1).amount(1);
+            raw.send(request(1, refund)).send(request(2, transfers(3)));
+            try {
+                Await.until("the payments are made", () -> bank.engine.status().transfers() == 3);
+                assertEquals(List.of(0, 2L, 3), raw.answer());
+            } finally {
+                disk.release();
+            }
+            assertEquals(List.of(0, 1L, 1), raw.answer());
+            assertEquals(2, bank.client.execute(Account.read(Bank.WALLET)).available().getAsLong());
         }
     }
 
