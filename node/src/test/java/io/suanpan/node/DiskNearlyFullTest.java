@@ -135,7 +135,7 @@ class DiskNearlyFullTest {
         assertTrue(node.metric("suanpan_request_duration_seconds_count{port=\"tcp\"}") > 0);
     }
 
-private static String result(final ServingNode node, final String command) throws IOException {
+    private static String result(final ServingNode node, final String command) throws IOException {
         return FlatJson.of(node.post(command).body()).get("result");
     }
 
