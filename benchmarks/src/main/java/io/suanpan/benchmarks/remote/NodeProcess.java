@@ -8,6 +8,7 @@ import io.suanpan.client.SuanpanClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLConnection;
@@ -27,6 +28,8 @@ import javax.net.ssl.HttpsURLConnection;
  */
 final class NodeProcess implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("(?:tcp port +|ready at https?://)([0-9.]+):([0-9]+)");
+    /** Lines of the log that every run causes. */
+    private static final Pattern ROUTINE = Pattern.compile(" INFO |accounts_exhausted");
     private static final Pattern SEQUENCE = Pattern.compile("\"sequence\":\"?([0-9]+)");
 
     private final RunCertificate tls; // null = the ports are not encrypted
@@ -45,10 +48,21 @@ final class NodeProcess implements AutoCloseable {
         final Path config = Files.writeString(settings.directory().resolve("node.conf"),
             config(settings) + (tls == null ? "" : tls.setting()));
         process = new ProcessBuilder(JavaCommand.of("io.suanpan.node.Main",
-            List.of("serve", "--until-input-ends", "--config", config.toString()))).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            List.of("serve", "--until-input-ends", "--config", config.toString()))).start();
+        final Thread log = new Thread(() -> passOnLog(process), "bench-node-log");
+        log.setDaemon(true);
+        log.start();
         final BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
         tcp = awaitAddress(lines);
         http = awaitAddress(lines);
+    }
+
+    private static void passOnLog(final Process node) {
+        try {
+            node.errorReader(StandardCharsets.UTF_8).lines().filter(ROUTINE.asPredicate().negate()).forEach(System.err::println);
+        } catch (final UncheckedIOException e) {
+            // The node has ended.
+        }
     }
 
     private static String config(final RunSettings settings) {
@@ -121,7 +135,7 @@ final class NodeProcess implements AutoCloseable {
     /** Ends the node, which first answers all accepted commands. */
     @Override
     public void close() {
-        process.destroy();
+        process.toHandle().destroy(); // leaves its log open
         process.onExit().join();
     }
 }
