@@ -58,7 +58,7 @@ export interface Outcome {
      * Handle all four:
      * - `succeeded`: the money has moved, now or in an earlier attempt. It moved once.
      * - `declined`: the ledger has declined. No money has moved.
-     * - `not_applied`: the request did not reach the ledger before the deadline. No money has moved. Send it again, or give up.
+     * - `not_applied`: this call did not reach the ledger in time. Send it again. Give up only if no earlier call was unknown.
      * - `unknown`: nobody can know yet whether the money has moved. Do not treat it as failed, and do not pay in another way.
      *   Keep the payment open, and send the same request with the same reference or id until the outcome is another.
      */

@@ -43,7 +43,7 @@ class Status(str, Enum):
     DECLINED = "declined"
     """The ledger has declined. No money has moved."""
     NOT_APPLIED = "not_applied"
-    """The request did not reach the ledger before the deadline. No money has moved. Send it again, or give up."""
+    """This call did not reach the ledger in time. Send it again. Give up only if no earlier call was unknown."""
     UNKNOWN = "unknown"
     """Nobody can know yet whether the money has moved. Do not treat it as failed, and do not pay in another way. Keep the
     payment open, and send the same request with the same reference or id until the outcome is another."""

@@ -16,8 +16,8 @@ public final class Outcome {
         /** The ledger has declined: {@link Outcome#reason()} says why. No money has moved. */
         DECLINED,
         /**
-         * The request did not reach the ledger before the deadline. No money has moved. Send it again with the same id, or
-         * tell the customer to try later.
+         * This call did not reach the ledger before the deadline. Send it again with the same id. Give up only if no earlier
+         * call with this id was {@link #UNKNOWN}: that one may have moved the money.
          */
         NOT_APPLIED,
         /**
