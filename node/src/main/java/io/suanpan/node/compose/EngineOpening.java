@@ -242,7 +242,7 @@ public final class EngineOpening {
 
     /** Settings of the history in a data directory. */
     static HistoryContext history(final NodeSettings settings, final LedgerContext ledger, final Path data) {
-        return settings.history().segmentRows(HeapNeed.segmentRows(ledger)).directory(data.resolve("history"));
+        return HeapNeed.fit(settings.history(), ledger, Runtime.getRuntime().maxMemory()).directory(data.resolve("history"));
     }
 
     private DiskHistory history(final LedgerContext ledger, final ChronicleCommandLog log) {

@@ -2,6 +2,7 @@ package io.suanpan.node.compose;
 
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.history.HistoryContext;
 import java.util.Locale;
 
 /**
@@ -12,15 +13,22 @@ import java.util.Locale;
 final class HeapNeed {
     private static final int MOST_SEGMENT_ROWS = 1 << 18;
     private static final int SEGMENTS = 2;
+    private static final int FILTER_SHARE = 3;
     private static final double MIB = 1 << 20;
 
     private HeapNeed() {}
+
+    /** Fits a history to its ledger. Its filters only save time, so they take at most a third of the heap that the tables leave. */
+    static HistoryContext fit(final HistoryContext history, final LedgerContext ledger, final long heapBytes) {
+        final long spare = Math.max(0, heapBytes - bytes(ledger));
+        return history.segmentRows(segmentRows(ledger)).filterBytes(Math.min(history.filterBytes(), spare / FILTER_SHARE));
+    }
 
     /**
      * Number of rows that the history writes at once. At most half of the rows in memory are on their way to the
      * history, so that the ledger never waits for it.
      */
-    static int segmentRows(final LedgerContext ledger) {
+    private static int segmentRows(final LedgerContext ledger) {
         return Math.min(MOST_SEGMENT_ROWS, ledger.recordsInMemory() / (2 * SEGMENTS));
     }
 

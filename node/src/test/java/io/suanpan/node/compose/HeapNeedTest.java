@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.history.HistoryContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,5 +31,13 @@ class HeapNeedTest {
         assertEquals("memory: the ledger's tables need 11,403 MiB, but the heap has 1,024 MiB. Increase SUANPAN_HEAP, or reduce"
             + " ledger.accounts, closings, transfers or holds (60,000,000, 60,000,000, 1,000, 1,000)",
             refused.getMessage());
+    }
+
+    @Test
+    void shouldGiveTheFiltersOnlyHeapThatIsThere() {
+        final LedgerContext ledger = new LedgerContext().remembersAll(true);
+        final long heap = HeapNeed.bytes(ledger) + (90 << 20);
+        assertEquals(30 << 20, HeapNeed.fit(new HistoryContext().filterBytes(256 << 20), ledger, heap).filterBytes());
+        assertEquals(16 << 20, HeapNeed.fit(new HistoryContext().filterBytes(16 << 20), ledger, heap).filterBytes());
     }
 }
