@@ -13,7 +13,7 @@ import java.lang.invoke.VarHandle;
  */
 public final class LedgerProgress {
     /** Number of values in a {@link #copyTo copy}. */
-    public static final int VALUES = 16;
+    public static final int VALUES = 17;
     /** Index of the last applied sequence in a copy. */
     public static final int SEQUENCE = 0;
     /** Index of the digest after that sequence in a copy. */
@@ -35,6 +35,7 @@ public final class LedgerProgress {
     private static final int GROUPS = 13;
     private static final int CLOSINGS = 14;
     private static final int VELOCITIES = 15;
+    private static final int CHECKPOINT_DIGEST = 16;
     /** In the order of {@link LedgerTable}. */
     private static final int[] USED = {ACCOUNTS, TRANSFERS, HOLDS, GROUPS, CLOSINGS, VELOCITIES};
     private static final VarHandle VERSION;
@@ -68,10 +69,11 @@ public final class LedgerProgress {
      * @param timestamp        timestamp of the last applied command, nanoseconds since 1970
      * @param checkedSequence  last command before the newest check that debits equal credits; 0 = none yet
      * @param checkedTimestamp time of that check, nanoseconds since 1970
+     * @param checkpointDigest digest at the last checkpoint; 0 = none
      */
     public record Reading(
         long sequence, long digest, int bookDate, long logPosition, long checkpoint, TableRows used, TableRows sizes, long declined,
-        long timestamp, long checkedSequence, long checkedTimestamp) {
+        long timestamp, long checkedSequence, long checkedTimestamp, long checkpointDigest) {
 
         /**
          * Creates a reading with only these counts. All other values are 0.
@@ -84,7 +86,7 @@ public final class LedgerProgress {
         public static Reading of(final long sequence, final int accounts, final int transfers) {
             final TableRows used = TableRows.of(table -> table == LedgerTable.ACCOUNTS ? accounts
                 : table == LedgerTable.TRANSFERS ? transfers : 0);
-            return new Reading(sequence, 0, 0, 0, 0, used, TableRows.NONE, 0, 0, 0, 0);
+            return new Reading(sequence, 0, 0, 0, 0, used, TableRows.NONE, 0, 0, 0, 0, 0);
         }
 
         /** Open accounts. */
@@ -118,6 +120,7 @@ public final class LedgerProgress {
         values[BOOK_DATE] = ledger.bookDate();
         values[LOG_POSITION] = logPosition;
         values[CHECKPOINT] = ledger.checkpoints().lastSequence();
+        values[CHECKPOINT_DIGEST] = ledger.checkpoints().lastDigest();
         values[ACCOUNTS] = ledger.accounts();
         values[TRANSFERS] = ledger.transfers();
         values[HOLDS] = ledger.holds();
@@ -170,6 +173,6 @@ public final class LedgerProgress {
         copyTo(copy);
         return new Reading(copy[SEQUENCE], copy[DIGEST], (int) copy[BOOK_DATE], copy[LOG_POSITION], copy[CHECKPOINT],
             TableRows.of(table -> (int) copy[USED[table.ordinal()]]), sizes, copy[DECLINED], copy[TIMESTAMP], copy[CHECKED_SEQUENCE],
-            copy[CHECKED_TIMESTAMP]);
+            copy[CHECKED_TIMESTAMP], copy[CHECKPOINT_DIGEST]);
     }
 }

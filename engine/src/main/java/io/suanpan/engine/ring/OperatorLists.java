@@ -24,7 +24,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -107,14 +109,11 @@ public final class OperatorLists {
      * @return null = there is no such account
      */
     public Holds holds(final long accountId, final Place after, final int limit) {
-        final int[] account = new int[1];
-        if (accountId != 0) {
-            run(ledger -> account[0] = ordinal(ledger, accountId));
-            if (account[0] == 0) {
-                return null;
-            }
+        final int account = accountId == 0 ? 0 : read(ledger -> ordinal(ledger, accountId));
+        if (accountId != 0 && account == 0) {
+            return null;
         }
-        final List<long[]> found = search(new HoldSearch(account[0]), row -> {}, after, limit);
+        final List<long[]> found = search(new HoldSearch(account), row -> {}, after, limit);
         return new Holds(lookUp(found.subList(0, Math.min(limit, found.size()))), next(found, limit), sequence);
     }
 
@@ -141,6 +140,19 @@ public final class OperatorLists {
                 row[AccountSearch.AVAILABLE], row[AccountSearch.TIMESTAMP]));
         }
         return new Accounts(accounts, next, sequence);
+    }
+
+    /**
+     * Reads something else on the ledger's thread. The read takes no sequence.
+     *
+     * @param <T>    type of the result
+     * @param reader must change nothing, and must be short, because payments wait for it
+     * @return its result
+     */
+    public <T> T read(final Function<Ledger, T> reader) {
+        final AtomicReference<T> result = new AtomicReference<>();
+        run(ledger -> result.set(reader.apply(ledger)));
+        return result.get();
     }
 
     /** Finds the oldest rows behind a place: one more than the limit, if there are so many. */

@@ -16,7 +16,7 @@ class TableWatchTest {
 
     /** One look: size and use of a table, and the number of warnings so far. */
     private void look(final LedgerTable table, final int size, final int used, final int warned) {
-        watch.look(new LedgerProgress.Reading(1, 0, 0, 0, 0, rows(table, used), rows(table, size), 0, 0, 0, 0));
+        watch.look(new LedgerProgress.Reading(1, 0, 0, 0, 0, rows(table, used), rows(table, size), 0, 0, 0, 0, 0));
         assertEquals(warned, warnings.size(), () -> "at " + used + " of " + size + ": " + warnings);
     }
 

@@ -193,7 +193,7 @@ public final class RecordTable {
     }
 
     /** Time at which the record was inserted after which there are a number of younger ones; 0 = there is none. */
-    long insertionTime(final int younger) {
+    public long insertionTime(final int younger) {
         final int at = at(rowOf(inserted - Math.max(younger, 0)));
         return younger < 0 ? 0 : words[at + ((words[at + KIND] & AGAIN_BIT) == 0 ? TIMESTAMP : LINKS)];
     }
