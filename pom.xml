@@ -253,6 +253,12 @@
                 <version>${jetty.version}</version>
             </dependency>
             <dependency>
+                <!-- Charts of the console. ConsoleFiles names the version too. -->
+                <groupId>org.webjars.npm</groupId>
+                <artifactId>uplot</artifactId>
+                <version>1.6.30</version>
+            </dependency>
+            <dependency>
                 <groupId>org.postgresql</groupId>
                 <artifactId>postgresql</artifactId>
                 <version>${postgresql.version}</version>

@@ -43,6 +43,11 @@
             <artifactId>slf4j-api</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>uplot</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-engine</artifactId>
             <type>test-jar</type>

@@ -44,7 +44,7 @@ class KeysServeTest {
         try (ServingNode node = new ServingNode(home, Path.of(data))) {
             assertEquals(200, node.send(node.request("/v1/commands").header("Content-Type", "application/json")
                 .header("Authorization", "Bearer " + ops)
-                .POST(BodyPublishers.ofString("{\"op\":\"day_cut\",\"book_date\":\"2026-11-11\"}")))
+                .POST(BodyPublishers.ofString("[{\"op\":\"day_cut\",\"book_date\":\"2026-11-11\"},{\"op\":\"release\",\"id\":1}]")))
                 .statusCode());
             assertEquals(401, node.get("/v1/accounts/1").statusCode());
             assertEquals(200, node.get("/health/ready").statusCode());
@@ -65,7 +65,7 @@ class KeysServeTest {
         }
         final String dump = new Program(home).run("journal", "dump", "--data", data).out();
         assertTrue(dump.contains("\"op\":\"day_cut\",\"book_date\":\"2026-11-11\",\"key\":1}"), dump);
-        for (final String act : List.of("key_accepted 1", "key_accepted 2", "key_revoked 2", "snapshot 1")) {
+        for (final String act : List.of("key_accepted 1", "key_accepted 2", "key_revoked 2", "snapshot 1", "release 1")) {
             assertTrue(dump.contains("\"op\":\"act\",\"act\":\"" + act.replace(" ", "\",\"key\":") + "}"), dump);
         }
         final String list = new Program(home).run("keys", "list", "--data", data).out();

@@ -18,7 +18,9 @@ public enum Act {
     /** A node accepts the key from now on. */
     KEY_ACCEPTED(5),
     /** A node refuses the key from now on. */
-    KEY_REVOKED(6);
+    KEY_REVOKED(6),
+    /** The key has asked to release a hold. The command follows; it has no room for a key. */
+    RELEASE(7);
 
     private final int number;
 

@@ -198,6 +198,7 @@ final class Commands {
     }
 
     private void submit(final Exchange exchange, final Submitter answering, final CommandBatch batch, final PendingReply reply) {
+        keys.journalRelease(exchange.key(), batch);
         switch (answering.submit(batch, reply)) {
             case ACCEPTED -> {}
             case OVERLOADED -> exchange.problem(

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.RowMemory;
 import io.suanpan.text.JsonBytes;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.PreEncodedHttpField;
@@ -148,6 +149,16 @@ final class Exchange {
 
     private boolean hasBody() {
         return request.getLength() > 0 || request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING);
+    }
+
+    void headers(final HttpFields fields) {
+        response.getHeaders().add(fields);
+    }
+
+    /** Answers with status 200 and one line of JSON. */
+    void send(final JsonBytes json) {
+        json.newLine();
+        send(HttpStatus.OK_200, JSON, ByteBuffer.wrap(json.bytes(), 0, json.length()));
     }
 
     void send(final int status, final String contentType, final ByteBuffer body) {

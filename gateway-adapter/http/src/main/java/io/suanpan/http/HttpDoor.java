@@ -26,6 +26,7 @@ public final class HttpDoor implements AutoCloseable {
     private final Server server;
     private final ServerConnector connector;
     private final HttpMetrics metrics;
+    private final Trends trends;
 
     /**
      * Creates the HTTP server of a standalone node. {@link #open()} starts it.
@@ -67,10 +68,12 @@ public final class HttpDoor implements AutoCloseable {
         final SequenceWait sequences = new SequenceWait(status::sequence, context.sequenceTimeoutMs(), server.getScheduler(), threads);
         final KeyCheck keys = new KeyCheck(context.keys(), new ActJournal(engine));
         final Commands commands = new Commands(context, keys, engine, status, sequences, threads, metrics);
+        final Lists lists = new Lists(context.lists(), commands::reference, status, sequences);
+        trends = new Trends(metrics::read);
+        final ConsoleApi console = new ConsoleApi(new Summaries(context.lists(), status), trends);
         server.setErrorHandler(new ProblemPages(clients, metrics));
         final GracefulHandler graceful = new GracefulHandler(
-            new Router(keys, commands, new Lists(context.lists(), commands::reference, status, sequences), context, status, durability,
-                admission, clients, metrics, threads));
+            new Router(keys, commands, lists, console, context, status, durability, admission, clients, metrics, threads));
         graceful.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
         server.setHandler(graceful);
         server.setStopTimeout(context.stopTimeoutMs());
@@ -83,6 +86,7 @@ public final class HttpDoor implements AutoCloseable {
      */
     public void open() throws IOException {
         start(server);
+        trends.start(server.getScheduler());
     }
 
     static void start(final Server server) throws IOException {

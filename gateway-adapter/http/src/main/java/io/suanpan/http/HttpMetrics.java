@@ -8,6 +8,7 @@ import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
@@ -27,6 +28,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** Metrics of the HTTP server, the engine and the JVM, in Prometheus text format. Thread-safe. */
@@ -83,6 +85,11 @@ final class HttpMetrics {
 
     void onAnswer(final long ns) {
         latency.record(ns);
+    }
+
+    /** Current values of the metrics with some names. */
+    MetricSnapshots read(final Predicate<String> names) {
+        return registry.scrape(names);
     }
 
     byte[] scrape() throws IOException {

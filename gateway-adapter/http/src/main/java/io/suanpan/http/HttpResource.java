@@ -1,12 +1,18 @@
 package io.suanpan.http;
 
 import io.suanpan.engine.command.Act;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Resource of the node that the HTTP server offers at a path. A GET shows it; a POST makes it act. */
 public interface HttpResource {
     /** Answers a GET. Called on one of the server's threads; must return quickly. */
     HttpAnswer look();
+
+    /** Answers a GET that may have to wait. Called on one of the server's threads, and must not block it. */
+    default CompletableFuture<HttpAnswer> lookLater() {
+        return CompletableFuture.completedFuture(look());
+    }
 
     /**
      * Answers a GET of a path below the resource's. Called on one of the server's threads; must return quickly.

@@ -1,5 +1,6 @@
 package io.suanpan.http;
 
+import io.suanpan.engine.ledger.books.UnbalancedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
@@ -54,6 +55,9 @@ public final class Incident {
 
     private static String plainly(final Throwable fault) {
         for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnbalancedException) {
+                return "debits and credits differ";
+            }
             if (cause instanceof OutOfMemoryError) {
                 return "the node ran out of memory";
             }

@@ -8,6 +8,7 @@ import io.suanpan.access.Role;
 import io.suanpan.access.Tls;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Operation;
 import java.security.cert.X509Certificate;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ final class KeyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(KeyCheck.class);
     private static final String SCHEME = "Bearer ";
     /** Paths with rows of all accounts. */
-    private static final Set<String> LISTS = Set.of("/v1/accounts", "/v1/holds");
+    private static final Set<String> LISTS = Set.of("/v1/accounts", "/v1/holds", Summaries.LEDGERS, Summaries.HOT_ACCOUNTS);
     private static final String HISTORY = "/v1/cluster/history";
 
     private final Keys keys;
@@ -83,9 +84,20 @@ final class KeyCheck {
         if (act != null && key.number() > 0) {
             final CompletableFuture<Boolean> isJournaled = new CompletableFuture<>();
             acts.add(act, key, isJournaled::complete);
-            if (!isJournaled.join()) {
-                LOG.warn("The journal may not have the last request of key {} ({})", key.number(), key.name());
-            }
+            warnUnless(isJournaled.join(), key);
+        }
+    }
+
+    /** Journals which operator asks for a release. Call it before the batch is submitted; it does not wait. */
+    void journalRelease(final AccessKey key, final CommandBatch batch) {
+        if (key.number() > 0 && key.role() == Role.OPERATE && (batch.operations() & (1 << Operation.RELEASE.number())) != 0) {
+            acts.add(Act.RELEASE, key, isJournaled -> warnUnless(isJournaled, key));
+        }
+    }
+
+    private static void warnUnless(final boolean isJournaled, final AccessKey key) {
+        if (!isJournaled) {
+            LOG.warn("The journal may not have the last request of key {} ({})", key.number(), key.name());
         }
     }
 

@@ -8,7 +8,6 @@ import io.suanpan.engine.ring.OperatorLists.Place;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.ListWriter;
 import io.suanpan.text.TextFault;
-import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -70,22 +69,25 @@ final class Lists {
 
     private void start(final Exchange exchange, final ListPath page) {
         try {
-            threads.execute(() -> answer(exchange, page));
+            threads.execute(() -> answer(exchange, status, () -> source.accept(lists -> search(exchange, page, lists))));
         } catch (final RejectedExecutionException e) {
             exchange.problem(Problem.overloaded("the node already makes " + AT_ONCE + " lists"));
         }
     }
 
-    private void answer(final Exchange exchange, final ListPath page) {
+    private void search(final Exchange exchange, final ListPath page, final OperatorLists lists) {
+        if (page.path().equals(ListPath.HOLDS)) {
+            sendHolds(exchange, page, lists.holds(page.accountId(), page.after(), page.limit()));
+        } else {
+            final Accounts accounts = lists.accounts(page.ledger(), page.code(), page.after(), page.limit());
+            send(exchange, page, body -> ListWriter.writeAccounts(accounts.accounts(), body), accounts.next(), accounts.sequence());
+        }
+    }
+
+    /** Runs a read that sends the answer. If it fails, answers in its place. */
+    static void answer(final Exchange exchange, final SuanpanStatus status, final Runnable read) {
         try {
-            source.accept(lists -> {
-                if (page.path().equals(ListPath.HOLDS)) {
-                    sendHolds(exchange, page, lists.holds(page.accountId(), page.after(), page.limit()));
-                } else {
-                    final Accounts accounts = lists.accounts(page.ledger(), page.code(), page.after(), page.limit());
-                    send(exchange, page, body -> ListWriter.writeAccounts(accounts.accounts(), body), accounts.next(), accounts.sequence());
-                }
-            });
+            read.run();
         } catch (final RuntimeException e) {
             if (status.isRunning()) {
                 exchange.fail(e); // no other thread would answer
@@ -111,8 +113,7 @@ final class Lists {
         if (next != null) {
             body.name("next").text(page.next(sequence, next));
         }
-        body.endObject().newLine();
         exchange.appliedSequence(sequence);
-        exchange.send(200, Exchange.JSON, ByteBuffer.wrap(body.bytes(), 0, body.length()));
+        exchange.send(body.endObject());
     }
 }

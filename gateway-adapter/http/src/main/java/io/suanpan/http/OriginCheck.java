@@ -30,16 +30,22 @@ final class OriginCheck {
 
     /** Returns why a request is refused; null = it is not. */
     Problem refusal(final HttpFields headers) {
-        final String host = headers.get(HttpHeader.HOST);
-        if (host != null && !isOwn(host)) {
-            return Problem.unknownHost(host);
+        final Problem refusal = hostRefusal(headers);
+        if (refusal != null) {
+            return refusal;
         }
         final String origin = headers.get(HttpHeader.ORIGIN);
         if (origin == null) {
             final String site = headers.get(FETCH_SITE);
             return site == null || OWN_SITE.contains(site) ? null : Problem.foreignPage();
         }
-        return origins.contains(origin) || origin.endsWith("://" + host) ? null : Problem.foreignOrigin(origin);
+        return origins.contains(origin) || origin.endsWith("://" + headers.get(HttpHeader.HOST)) ? null : Problem.foreignOrigin(origin);
+    }
+
+    /** As {@link #refusal}, for a file to which any site may link. */
+    Problem hostRefusal(final HttpFields headers) {
+        final String host = headers.get(HttpHeader.HOST);
+        return host == null || isOwn(host) ? null : Problem.unknownHost(host);
     }
 
     /** Whether a host, with or without a port, is an IP address or a name of this node. */

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
@@ -42,6 +43,7 @@ final class Router extends Handler.Abstract.NonBlocking {
     private final KeyCheck keys;
     private final Commands commands;
     private final Lists lists;
+    private final ConsoleApi console;
     private final Map<String, HttpResource> resources;
     private final ClusterStanding standing;
     private final SuanpanStatus status;
@@ -52,12 +54,14 @@ final class Router extends Handler.Abstract.NonBlocking {
     private final Executor threads;
 
     Router(
-        final KeyCheck keys, final Commands commands, final Lists lists, final HttpContext context, final SuanpanStatus status,
-        final String durability, final Admission admission, final SlowClients clients, final HttpMetrics metrics, final Executor threads) {
+        final KeyCheck keys, final Commands commands, final Lists lists, final ConsoleApi console, final HttpContext context,
+        final SuanpanStatus status, final String durability, final Admission admission, final SlowClients clients,
+        final HttpMetrics metrics, final Executor threads) {
         this.origins = new OriginCheck(context);
         this.keys = keys;
         this.commands = commands;
         this.lists = lists;
+        this.console = console;
         this.resources = context.resources();
         this.standing = context.standing();
         this.status = status;
@@ -81,8 +85,9 @@ final class Router extends Handler.Abstract.NonBlocking {
         final Exchange exchange = new Exchange(request, response, callback, admission, clients, metrics);
         final String path = request.getHttpURI().getPath();
         final boolean isCommand = COMMANDS.equals(path);
-        Problem refusal = origins.refusal(request.getHeaders());
-        if (refusal == null) {
+        final boolean isFile = !isCommand && ConsoleFiles.has(path);
+        Problem refusal = isFile ? origins.hostRefusal(request.getHeaders()) : origins.refusal(request.getHeaders());
+        if (refusal == null && !isFile) {
             refusal = isCommand || isPlain(path) ? keys.refusal(exchange, path) : Problem.badPath();
         }
         if (refusal == null && isCommand) {
@@ -117,7 +122,7 @@ final class Router extends Handler.Abstract.NonBlocking {
         }
         if (resources.containsKey(path)) {
             answer(exchange, resources.get(path), method);
-        } else if (read == null && !isList && !OWN.contains(path)) {
+        } else if (read == null && !isList && !OWN.contains(path) && !console.has(path)) {
             lookBelow(exchange, path, method);
         } else if (!method.equals("GET") && !method.equals("HEAD")) {
             exchange.problem(Problem.methodNotAllowed(method, READ_METHODS));
@@ -125,6 +130,8 @@ final class Router extends Handler.Abstract.NonBlocking {
             commands.read(exchange, read);
         } else if (isList) {
             lists.read(exchange, path);
+        } else if (console.has(path)) {
+            console.read(exchange, path);
         } else {
             get(exchange, path);
         }
@@ -149,7 +156,10 @@ final class Router extends Handler.Abstract.NonBlocking {
             return;
         }
         switch (method) {
-            case "GET", "HEAD" -> send(exchange, resource.look());
+            case "GET", "HEAD" -> resource.lookLater().thenAccept(answer -> send(exchange, answer)).exceptionally(failure -> {
+                exchange.fail(failure instanceof CompletionException ? failure.getCause() : failure);
+                return null;
+            });
             case "POST" -> {
                 final String query = exchange.request().getHttpURI().getQuery();
                 keys.journal(resource.actOf(query), exchange.key());

@@ -16,8 +16,8 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * Keeps the port of an {@link HttpDoor} while the node recovers. Answers {@code /health/live} and {@code /metrics} with 200,
- * and all other requests with 503 and the progress. Close it before the {@link HttpDoor} opens.
+ * Keeps the port of an {@link HttpDoor} while the node recovers. Answers {@code /health/live}, {@code /metrics} and the
+ * console with 200, and all other requests with 503 and the progress. Close it before the {@link HttpDoor} opens.
  */
 public final class StartingDoor implements AutoCloseable {
     private static final String LIVE = "/health/live";
@@ -64,6 +64,12 @@ public final class StartingDoor implements AutoCloseable {
             if (Request.getPathInContext(request).equals("/metrics")) {
                 response.getHeaders().put(HttpHeader.CONTENT_TYPE, HttpMetrics.CONTENT_TYPE);
                 response.write(true, ByteBuffer.wrap(HttpMetrics.scrape(metrics)), callback);
+                return true;
+            }
+            final HttpAnswer file = ConsoleFiles.find(Request.getPathInContext(request));
+            if (file != null) {
+                response.getHeaders().add(ConsoleFiles.HEADERS).put(HttpHeader.CONTENT_TYPE, file.contentType());
+                response.write(true, ByteBuffer.wrap(file.body()), callback);
                 return true;
             }
             final JsonBytes body = new JsonBytes(BODY_BYTES);

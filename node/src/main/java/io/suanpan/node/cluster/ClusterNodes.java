@@ -59,7 +59,7 @@ public final class ClusterNodes {
             : MemberReport.silent(node, NodeClient.complaint(failure)));
     }
 
-    private static MemberReport report(final URI node, final HttpResponse<String> response) {
+    static MemberReport report(final URI node, final HttpResponse<String> response) {
         return switch (response.statusCode()) {
             case OK -> MemberReport.read(node, response.body());
             case NOT_FOUND -> MemberReport.silent(node, "is not a member of a cluster");

@@ -142,6 +142,7 @@ public final class MemberView implements ClusterStanding, HttpResource, SuanpanS
             .name("log_position").plain(progress.logPosition()).name("lag_bytes").plain(node.member().lagBytes())
             .name("journal_sequence").plain(node.member().journaled())
             .name("checkpoint_sequence").plain(progress.checkpoint()).name("snapshots").plain(node.member().snapshots())
+            .name("checkpoint_digest").text(String.format(Locale.ROOT, "%016x", progress.checkpointDigest()))
             .name("log_start").plain(node.member().upkeep().logStart())
             .name("refused").plain(node.member().refused()).name("errors").plain(node.member().errors())
             .name("accounts").plain(progress.accounts()).name("transfers").plain(progress.transfers()).name("holds").plain(progress.holds())

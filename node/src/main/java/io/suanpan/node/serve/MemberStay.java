@@ -8,6 +8,7 @@ import io.suanpan.http.HttpDoor;
 import io.suanpan.node.cluster.BackupReports;
 import io.suanpan.node.cluster.ClusterGrowth;
 import io.suanpan.node.cluster.HistoryCopy;
+import io.suanpan.node.cluster.MemberList;
 import io.suanpan.node.cluster.MemberMeters;
 import io.suanpan.node.cluster.MemberPlace;
 import io.suanpan.node.cluster.MemberView;
@@ -119,6 +120,7 @@ final class MemberStay {
         final MemberView view = new MemberView(node, settings.cluster());
         http.standing(view).history(node.member().service()::history).lists(node.member().reads()::lists)
             .resource(MemberView.PATH, view)
+            .resource(MemberList.PATH, new MemberList(settings.cluster().httpAddresses()))
             .resource(SnapshotResource.PATH, new SnapshotRequests(node))
             .resource(PurgeRequests.PATH, new PurgeRequests(node, false))
             .resource(PurgeRequests.FORCED_PATH, new PurgeRequests(node, true))
@@ -135,8 +137,9 @@ final class MemberStay {
         throws IOException, InterruptedException {
         final DiskWatch disk = DiskWatch.begin(data, settings.disk(), http);
         node.client().reportDisk(node.context().memberId(), disk.isBelowReserve());
+        final StopNotice notice = new StopNotice(http, shutdown::fault, () -> leaves);
         try (TcpDoor binary = tcp.open(node.commands(), view.durability(), view::takesCommands, http);
-            HttpDoor door = new HttpDoor(http, node.commands(), view)) {
+            HttpDoor door = new HttpDoor(http, node.commands(), view); notice) {
             address.open(door);
             port = door.port();
             if (first) {

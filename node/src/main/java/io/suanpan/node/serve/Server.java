@@ -145,11 +145,13 @@ public final class Server {
     /** Serves until a signal or a fault. The watch of the disk is null if the node has no journal. */
     private void listen(final NodeEngine engine, final Submitter gate, final DiskWatch disk) throws IOException, InterruptedException {
         final SuanpanStatus status = engine.engine().status();
+        final StopNotice notice = new StopNotice(http, shutdown::fault, () -> false);
         try (CheckpointSender checkpoints = new CheckpointSender(engine.engine(), settings.checkpointCommands());
             TcpDoor binary = tcp.open(gate, engine.durability().text(), () -> true, http);
             HttpDoor door = new HttpDoor(http.meter(Meter.gauge("suanpan_checkpoint_sequence",
                 "Sequence of the last digest checkpoint since the start; 0 = none.", checkpoints::lastSequence)),
-                gate, status, engine.durability())) {
+                gate, status, engine.durability());
+            notice) {
             address.open(door);
             shutdown.install();
             tcp.report(binary, out);

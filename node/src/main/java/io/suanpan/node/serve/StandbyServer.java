@@ -89,7 +89,9 @@ public final class StandbyServer {
         final Path data = context.backup().directory();
         new NodeMeters(http).role(() -> "standby").results(view, standby.reads().results()).history(standby::history).tasks(data, null);
         final DiskWatch disk = DiskWatch.begin(data, limits, http);
-        try (HttpDoor door = new HttpDoor(http, (batch, handler) -> Submission.STOPPED, view)) {
+        final StopNotice notice = new StopNotice(http,
+            () -> standby.isEnded() ? new IllegalStateException("the standby cannot follow the cluster") : null, () -> false);
+        try (HttpDoor door = new HttpDoor(http, (batch, handler) -> Submission.STOPPED, view); notice) {
             address.open(door);
             shutdown.install();
             out.println("standby at " + address.url(door.port()));

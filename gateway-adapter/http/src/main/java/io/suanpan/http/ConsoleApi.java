@@ -1,0 +1,58 @@
+package io.suanpan.http;
+
+import io.suanpan.access.AccessKey;
+import io.suanpan.text.JsonBytes;
+import io.suanpan.text.TextFault;
+import java.nio.ByteBuffer;
+
+/** Files of the console, and the paths that it needs beside those for payments. Any client may use them. Thread-safe. */
+final class ConsoleApi {
+    private static final String KEY = "/v1/key";
+    private static final String TRENDS = "/v1/trends";
+    private static final int KEY_BYTES = 128;
+
+    private final Summaries summaries;
+    private final Trends trends;
+
+    ConsoleApi(final Summaries summaries, final Trends trends) {
+        this.summaries = summaries;
+        this.trends = trends;
+    }
+
+    boolean has(final String path) {
+        return path.equals(KEY) || path.equals(TRENDS) || summaries.has(path) || ConsoleFiles.find(path) != null;
+    }
+
+    void read(final Exchange exchange, final String path) {
+        final HttpAnswer file = ConsoleFiles.find(path);
+        if (file != null) {
+            exchange.headers(ConsoleFiles.HEADERS);
+            exchange.send(file.status(), file.contentType(), ByteBuffer.wrap(file.body()));
+            return;
+        }
+        try {
+            switch (path) {
+                case KEY -> sendKey(exchange);
+                case TRENDS -> sendTrends(exchange);
+                default -> summaries.read(exchange, path);
+            }
+        } catch (final TextFault fault) {
+            exchange.problem(Problem.badInput(fault));
+        }
+    }
+
+    private static void sendKey(final Exchange exchange) throws TextFault {
+        Query.of(exchange);
+        final AccessKey key = exchange.key();
+        exchange.send(new JsonBytes(KEY_BYTES).startObject().name("key").plain(key.number()).name("name").escaped(key.name())
+            .name("role").text(key.role().text()).endObject());
+    }
+
+    private void sendTrends(final Exchange exchange) throws TextFault {
+        final Query query = Query.of(exchange, "step", "after_ms");
+        final JsonBytes json = trends.write(query.choice("step", "second", "minute").equals("minute"), query.number("after_ms"));
+        if (exchange.take(json.length())) {
+            exchange.send(json);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+// Page of an account: balances, limits, open holds and the statement.
+import { freeze, setDailyLimits, setLimit, unfreeze } from './actions.js';
+import { read, use, useOnce } from './api.js';
+import { holds } from './books.js';
+import { h } from './dom.js';
+import { LIVE_MS } from './node.js';
+import {
+  accountLink, badge, empty, facts, filter, heading, marked, note, pager, panel, paymentLink, refreshButton, table,
+  tiles, when,
+} from './parts.js';
+import { term } from './terms.js';
+import { amount, balance, count, currency, money, t, time } from './text.js';
+
+const STATEMENT_ROWS = 25;
+const BLOCKS = ['closed', 'debit_frozen', 'credit_frozen'];
+const PENDING = ['hold', 'increment', 'release'];
+
+export const isAccountId = text => /^[1-9]\d*$/.test(text) && BigInt(text) < 1n << 63n;
+
+export function account(node, { id, until, next }) {
+  const source = isAccountId(id) ? use(`account ${id}`, LIVE_MS, () => read(`/v1/accounts/${id}`)) : { data: null };
+  const isFrozen = source.data?.flags.some(flag => flag.endsWith('frozen'));
+  return [
+    heading([t('Account {0}', id), source.data && blocks(source.data)],
+      source.data && [refreshButton(), freeze(node, source.data), isFrozen && unfreeze(node, source.data)]),
+    when(source, found => !found ? empty(t('There is no such account.')) : [
+      balances(found), h('div.grid.two', details(found), limits(node, found)), holds(node, id),
+      statement(found, until, next)]),
+  ];
+}
+
+export const blocks = ({ flags }) => flags.filter(flag => BLOCKS.includes(flag)).map(flag => badge('warn', term(flag)));
+
+export const balances = ({ ledger, available, ...sums }) => tiles([
+  [`${t('Balance')} · ${currency(ledger)}`, balance(sums, ledger)],
+  [t('Available'), available == null ? t('no limit') : amount(available, ledger)],
+  [t('Held debits'), amount(sums.debits_pending, ledger)],
+  [t('Held credits'), amount(sums.credits_pending, ledger)]]);
+
+const details = found => panel(t('Details'), null, facts([
+  [t('Ledger and code'), `${found.ledger} · ${found.code}`],
+  [t('Debits'), money(found.debits_posted, found.ledger)],
+  [t('Credits'), money(found.credits_posted, found.ledger)],
+  [t('Opened'), time(found.timestamp)],
+  ...['user_data_128', 'user_data_64', 'user_data_32'].map(name => String(found[name]) !== '0' && [name, found[name]]),
+]));
+
+function limits(node, found) {
+  const source = use(`/v1/limits?account_id=${found.id}`, LIVE_MS);
+  const guard = found.flags.find(flag => flag.includes('must_not_exceed'));
+  const usage = (used, most, format) => most ? t('{0} of {1}', format(used), format(most)) : t('no limit');
+  return panel(t('Limits'), [guard && setLimit(node, found), source.data && setDailyLimits(node, found, source.data)],
+    when(source, daily => facts([
+      [t('Guard'), guard ? term(guard) : t('not set')],
+      [t('Credit limit'), money(found.credit_limit, found.ledger)],
+      [t('Daily amount'), usage(daily.used_debit_amount, daily.max_debit_amount, minor => money(minor, found.ledger))],
+      [t('Daily debits'), usage(daily.used_debit_count, daily.max_debit_count, count)]])));
+}
+
+function statement({ id, ledger }, until, next) {
+  const untilMs = Date.parse(until);
+  const first = { reversed: true, limit: STATEMENT_ROWS, to: untilMs > 0 && BigInt(untilMs + 60000) * 1000000n - 1n };
+  const load = () => read(`/v1/accounts/${id}/transfers`, next ? { next } : first);
+  const isDebit = row => String(row.debit_account_id) === String(id);
+  const moved = row => PENDING.includes(row.kind) || row.reversed === 'hold'
+    ? h('small', `(${amount(row.amount, ledger)})`) : amount(row.amount, ledger);
+  const view = page => [
+    !page.transfers.length ? empty(t('No postings.')) : table(t('Statement'), page.transfers, [
+      [t('Time'), row => time(row.timestamp).slice(0, -4)],
+      [t('Kind'), row => [term(row.kind), row.status && h('small', ' ', term(row.status))]],
+      [t('Order or id'), paymentLink],
+      [t('Other account'), row => accountLink(isDebit(row) ? row.credit_account_id : row.debit_account_id)],
+      [t('Debits'), row => isDebit(row) && moved(row), 'number'],
+      [t('Credits'), row => !isDebit(row) && moved(row), 'number'],
+      [t('Balance'), row => h('b', balance(row, ledger)), 'number']]),
+    note(t('Newest first. Amounts in brackets change only what is held.')),
+    page.truncated_at && note(marked('warn',
+      t('Rows before {0} may be missing; suanpan statement has them.', time(page.truncated_at)))),
+    pager('next', page.next)];
+  return panel(t('Statement'), filter(t('Until'), { type: 'datetime-local', name: 'until', value: until }),
+    when(useOnce(`statement ${id} ${until} ${next}`, load), view));
+}

@@ -1,0 +1,76 @@
+// Building blocks of the pages. A level is 'ok', 'warn', 'bad' or 'unknown'; each has a colour and a sign.
+import { refresh } from './api.js';
+import { h } from './dom.js';
+import { t } from './text.js';
+
+export const badge = (level, text) => h(`span.badge.${level}`, text);
+export const marked = (level, text) => level ? h(`span.marked.${level}`, text) : text;
+export const empty = text => h('p.empty', text);
+export const note = (...text) => h('p.note', text);
+export const loading = () => h('p.empty.loading', t('Loading…'));
+export const button = (text, onclick, attributes) => h('button', { type: 'button', onclick, ...attributes }, text);
+export const refreshButton = () => button(t('Refresh'), refresh);
+export const needsAudit = () => empty(t('This needs a key with the role audit or operate.'));
+export const field = (label, attributes) => h('label', label, h('input', attributes));
+export const bar = (ratio, label, level) => h('progress', { value: ratio, class: level, 'aria-label': label });
+
+export const heading = (title, ...tools) => h('div.head.top', h('h1', title), h('div.tools', tools));
+export const panel = (title, tools, ...body) =>
+  h('section.panel', h('div.head', h('h2', title), h('div.tools', tools)), body);
+
+const pairs = rows => rows.filter(Boolean)
+  .map(([name, value, level]) => h('div', h('dt', name), h('dd', marked(level, value))));
+/** List of [name, value, level]. */
+export const facts = rows => h('dl.facts', pairs(rows));
+export const tiles = rows => h('dl.tiles', pairs(rows));
+
+/** Table with columns of [title, cell of a row, class]. On a phone, the rows of a wide one become cards. */
+export function table(label, rows, columns) {
+  const shown = columns.filter(Boolean);
+  return h('div.scroll', { tabindex: 0, role: 'group', 'aria-label': label }, h('table',
+    h('thead', h('tr', shown.map(([title, , kind]) => h('th', { scope: 'col', class: kind }, title)))),
+    h('tbody', rows.map((row, i) => h('tr',
+      shown.map(([title, cell, kind]) => h('td', { class: kind, 'data-title': title }, cell(row, i))))))));
+}
+
+/** Shows the data of a source, or that it loads, or why it has failed. The banner reports a lost connection. */
+export function when({ data, error }, view) {
+  if (data !== undefined) return [view(data), error?.status > 0 && note(marked('warn', error.message))];
+  return error ? h('p.empty', marked('warn', error.message)) : loading();
+}
+
+/** Page and parameters in the address, such as #account?id=7. */
+export function route() {
+  const [, page, query] = location.hash.match(/^#?([^?]*)\??(.*)/);
+  return { ...Object.fromEntries(new URLSearchParams(query)), page: page || 'overview' };
+}
+
+export function href({ page, ...parameters }) {
+  const query = String(new URLSearchParams(Object.entries(parameters).filter(([, value]) => value)));
+  return `#${page}${query && '?'}${query}`;
+}
+
+/** Changes parameters of the current page. */
+export function go(changes) {
+  location.hash = href({ ...route(), ...changes });
+}
+
+/** Handler of a form, which gets the values of the fields. */
+export const onValues = handle => event => {
+  event.preventDefault();
+  handle(Object.fromEntries(new FormData(event.currentTarget)));
+};
+
+/** Form with one field that sets a parameter of the page, and leads back to the first rows. */
+export const filter = (label, attributes) => h('form.tools',
+  { 'data-key': attributes.value, onsubmit: onValues(values => go({ ...values, next: null })) },
+  field(label, attributes), h('button', t('Show')));
+
+/** Buttons to the first and the next page of a list, whose place is in a parameter. */
+export const pager = (name, next) => (next || route()[name]) && h('div.tools.pager',
+  button(t('First page'), () => go({ [name]: null }), { disabled: !route()[name] }),
+  button(t('Next page'), () => go({ [name]: next }), { disabled: !next }));
+
+export const accountLink = id => h('a', { href: href({ page: 'account', id }) }, id);
+export const paymentLink = ({ id, reference }) =>
+  h('a.reference', { href: href({ page: 'search', q: id }) }, h('bdi', reference ?? id));

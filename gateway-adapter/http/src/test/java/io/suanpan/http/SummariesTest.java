@@ -1,0 +1,125 @@
+package io.suanpan.http;
+
+import static io.suanpan.http.DoorClient.body;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.PostingSample;
+import io.suanpan.engine.ledger.PostingSample.HotAccount;
+import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.LedgerProgress;
+import java.io.IOException;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Hot accounts, sums of ledgers and daily limits, from a real engine. */
+class SummariesTest {
+    /** Twice the size of a sample. */
+    private static final int RING = 4_096;
+
+    private final AtomicLong now = new AtomicLong(TimeUnit.DAYS.toNanos(1));
+    private Suanpan engine;
+    private HttpDoor door;
+    private DoorClient client;
+    private int lastId;
+
+    @BeforeEach
+    void open() throws IOException {
+        engine = Suanpan.open(new SuanpanContext().clock(now::get).ledger(new LedgerContext().accounts(10).transfers(RING).holds(10)));
+        door = new HttpDoor(new HttpContext().port(0).lists(engine::lists), engine::submit, engine.status(), Durability.MEMORY);
+        door.open();
+        client = new DoorClient(door.port());
+        client.post("[{'op':'open_account','id':1,'ledger':156,'code':7},{'op':'open_account','id':2,'ledger':156,'code':7},"
+            + "{'op':'open_account','id':3,'ledger':156,'code':7},{'op':'open_account','id':4,'ledger':156,'code':8},"
+            + "{'op':'open_account','id':5,'ledger':4294967295,'code':7}]");
+    }
+
+    @AfterEach
+    void close() {
+        door.close();
+        engine.close();
+    }
+
+    private String posting(final String operation, final int debit, final int credit, final long amount) {
+        return "{'op':'" + operation + "','id':" + ++lastId + ",'debit_account_id':" + debit + ",'credit_account_id':" + credit
+            + ",'amount':" + amount + ",'ledger':156,'code':1}";
+    }
+
+    private void pay(final int count, final IntUnaryOperator receiver) {
+        client.post(IntStream.range(0, count).mapToObj(i -> posting("transfer", 1, receiver.applyAsInt(i), 5))
+            .collect(Collectors.joining(",", "[", "]")));
+    }
+
+    /** Reads a path, and checks that sequence and digest stay the same. */
+    private String read(final String path) {
+        final LedgerProgress.Reading before = engine.status().ledger();
+        final String answer = body(client.get(path)).strip();
+        assertEquals(before, engine.status().ledger());
+        return answer;
+    }
+
+    @Test
+    void shouldCountOnlyPostingsOfTheLastMinute() {
+        assertEquals("{'duration_ms':60000,'postings':0,'exact':true,'accounts':[]}", read("/v1/hot-accounts"));
+        pay(5, i -> 2);
+        now.addAndGet(TimeUnit.SECONDS.toNanos(61));
+        pay(100, i -> i < 70 ? 4 : i < 90 ? 3 : 99); // account 99 does not exist
+        assertEquals("{'duration_ms':60000,'postings':90,'exact':true,'accounts':[{'id':1,'ledger':156,'code':7,'debits':90,'credits':0},"
+            + "{'id':4,'ledger':156,'code':8,'debits':0,'credits':70},{'id':3,'ledger':156,'code':7,'debits':0,'credits':20}]}",
+            read("/v1/hot-accounts"));
+    }
+
+    @Test
+    void shouldSampleBothLegsOfPaymentsAndSkipOverwrittenRows() {
+        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
+        System.out.println("SummariesTest: -Dsuanpan.seed=" + seed);
+        pay(RING + 100, i -> 2 + i % 2);
+        final PostingSample sample = new PostingSample(0, new SplittableRandom(seed));
+        engine.lists(lists -> {
+            boolean goesOn = lists.read(sample::run);
+            pay(256, i -> 4); // overwrites the 128 rows of the first part, and 128 more
+            while (goesOn) {
+                goesOn = lists.read(sample::run);
+            }
+        });
+        final List<HotAccount> hottest = sample.hottest(10);
+        assertEquals(3, hottest.size(), hottest::toString);
+        assertEquals(new HotAccount(1, 156, 7, RING - 128, 0), hottest.get(0));
+        assertTrue(hottest.get(2).credits() > RING * 0.4, hottest::toString); // more than 7 standard deviations
+        assertTrue(sample.fromNs() > now.get(), "begins with the oldest record in memory");
+    }
+
+    @Test
+    void shouldAddLedgersBeyond64Bits() {
+        for (int account = 1; account <= 3; account++) {
+            client.post(posting("transfer", account, account + 1, Long.MAX_VALUE));
+        }
+        client.post(posting("hold", 4, 1, 9));
+        assertEquals("{'ledgers':[{'ledger':156,'debits_pending':9,'debits_posted':'27670116110564327421','credits_pending':9,"
+            + "'credits_posted':'27670116110564327421'},"
+            + "{'ledger':4294967295,'debits_pending':0,'debits_posted':0,'credits_pending':0,'credits_posted':0}]}", read("/v1/ledgers"));
+    }
+
+    @Test
+    void shouldShowTheUseOfDailyLimitsUntilTheDayCut() {
+        client.post("{'op':'set_velocity','account_id':1,'max_debit_amount':100,'max_debit_count':9}");
+        pay(3, i -> 2);
+        final String limits = "/v1/limits?account_id=";
+        assertEquals("{'max_debit_amount':100,'used_debit_amount':15,'max_debit_count':9,'used_debit_count':3}", read(limits + 1));
+        client.post("{'op':'day_cut','book_date':'2026-11-11'}");
+        assertEquals("{'max_debit_amount':100,'used_debit_amount':0,'max_debit_count':9,'used_debit_count':0}", read(limits + 1));
+        assertEquals("{'max_debit_amount':0,'used_debit_amount':0,'max_debit_count':0,'used_debit_count':0}", read(limits + 2));
+        assertEquals(404, client.get(limits + 99).statusCode());
+    }
+}
