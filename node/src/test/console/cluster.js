@@ -1,0 +1,96 @@
+// A cluster of three under load: its leader steps down, and the next one is killed.
+const { once } = require('node:events');
+const fs = require('node:fs');
+const net = require('node:net');
+const { click, confirm, fact, panel, photograph, run, search, see, signIn } = require('./browser');
+const { CHANNEL, MERCHANT, call, home, load, move, openAccounts, send, serve, suanpan, until } = require('./nodes');
+
+const IDS = [0, 1, 2];
+/** No other test uses these UDP ports. */
+const BASE_PORT = 27900;
+const WALLETS = 1000;
+const memory = fs.mkdtempSync('/dev/shm/suanpan-console-');
+process.on('exit', () => fs.rmSync(memory, { recursive: true }));
+let members, watched;
+
+async function freePorts() {
+  const servers = IDS.map(() => net.createServer().listen(0, '127.0.0.1'));
+  await Promise.all(servers.map(server => once(server, 'listening')));
+  const ports = servers.map(server => server.address().port);
+  servers.forEach(server => server.close());
+  return ports;
+}
+
+const leader = () => until('a leader', () =>
+  Promise.any(members.map(member => call(member, '/health/leader').then(() => member))).catch(() => null));
+
+async function start(page) {
+  const key = await suanpan('keys', 'create', 'alice', '--role', 'operate', '--data', home);
+  const ports = await freePorts();
+  members = await Promise.all(IDS.map(id => serve(`member-${id}`, `
+    ledger { accounts = 10000, transfers = 200000, holds = 1000 }
+    keys.file = "${home}/keys"
+    http.port = ${ports[id]}
+    cluster { member-id = ${id}, timeouts = patient, aeron-dir = "${memory}/${id}", checkpoint-interval = 1 s }
+    cluster.members = ${JSON.stringify(IDS.map(other => `localhost:${BASE_PORT + 10 * other}`))}
+    cluster.http-addresses = ${JSON.stringify(ports.map(port => `http://127.0.0.1:${port}`))}`, key)));
+  watched = await leader();
+  await openAccounts(watched, WALLETS);
+  await send(watched, move(CHANNEL, MERCHANT, 9940, { reference: 'ORDER-1' }));
+  load(watched, WALLETS);
+  await page.goto(`${members.find(member => member !== watched).url}/console`);
+  await signIn(key);
+  await see('Nothing if one machine fails');
+  await see('equal on 3 of 3');
+  await see(/in each second[0.]*[1-9]/, panel('Time to write to disk'));
+}
+
+async function stepDown(page) {
+  await click('Members', 'link');
+  await click('Snapshot and step-down: open the leader', 'link');
+  await signIn(watched.key);
+  await click('Take a snapshot');
+  await confirm('All members will write', 'Started.');
+  await see(/(Last snapshot[^F]+ago.*){3}/);
+  await photograph('members');
+  await click('Step down');
+  await see('will leave and return as a follower');
+  await until('the leader to agree', async () => { // it refuses while a follower is late
+    await page.locator('dialog .primary').click();
+    await see(/Started|Not done/, page.getByRole('status'));
+    return page.getByText('Started.').isVisible();
+  });
+  await click('Close');
+  await see(/The leader has stepped down|· Follower/);
+  await see('· Follower');
+  await click('Overview', 'link');
+  await see('3 of 3', fact('Members up'));
+}
+
+async function failOver() {
+  const killed = await leader();
+  killed.child.kill('SIGKILL');
+  await killed.ended;
+  await leader();
+  await see('One more failure stops payments');
+  await see('equal on 2 of 3');
+  const before = await fact('CNY, each side').textContent();
+  await until('payments after the failover', async () => await fact('CNY, each side').textContent() !== before);
+  await search('ORDER-1');
+  await see('Transfer 99.40 CNY Done');
+  await click('Members', 'link');
+  await see('No answer', panel(`Member ${members.indexOf(killed)}`));
+  await photograph('failover', ['phone-light']);
+}
+
+async function disconnectInChinese(page) {
+  await click('Overview', 'link');
+  await click('中文');
+  await see('再坏一台');
+  await photograph('chinese');
+  members.forEach(member => member.child.kill('SIGKILL'));
+  await see('无法连接节点', page.getByRole('alert'));
+  await photograph('disconnected', ['desktop-dark']);
+}
+
+run(start, stepDown, failOver, disconnectInChinese);

@@ -1,0 +1,77 @@
+package io.suanpan.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.suanpan.engine.stream.Campaign;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Console in Chromium, against real processes. The scripts in {@code src/test/console} have the steps. Their screenshots go
+ * to {@code .build/console}.
+ */
+@Tag(Campaign.LONG)
+class ConsoleTest {
+    private static final Path OUT = Path.of("../.build/console").toAbsolutePath().normalize();
+    private static final Path DESCRIPTION = Path.of("../gateway-adapter/http/src/main/resources/io/suanpan/http/openapi.json");
+    private static final long DEADLINE_MINUTES = 15;
+
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"standalone", "cluster"})
+    void shouldServeAnOperator(final String script) throws IOException, InterruptedException {
+        final ProcessBuilder steps = new ProcessBuilder(program("node"), "src/test/console/" + script + ".js", program("chromium"),
+            home.toString(), OUT.toString());
+        if (!Files.exists(OUT.resolve("package-lock.json"))) {
+            run(new ProcessBuilder(program("npm"), "install", "--prefix", OUT.toString(), "--no-audit", "--no-fund",
+                "playwright-core@1.66.1", "axe-core@4.11.0"));
+        }
+        steps.command().addAll(Program.process(List.of("-Xmx768m")).command());
+        steps.environment().put("NODE_PATH", OUT.resolve("node_modules").toString());
+        run(steps);
+        requireDescribed(ApiDescription.object(ApiDescription.json(Files.readString(home.resolve("answers.json")))));
+    }
+
+    /** Compares the last answer that the page has read from each path with the description of the API. */
+    private static void requireDescribed(final Map<String, Object> answers) throws IOException {
+        final ApiDescription api = new ApiDescription(Files.readString(DESCRIPTION));
+        assertTrue(answers.containsKey("/v1/trends") && api.part("paths").keySet().containsAll(answers.keySet()),
+            answers.keySet()::toString);
+        answers.forEach((path, answer) -> assertNull(
+            api.fault(api.part("paths", path, "get", "responses", "200", "content", "application/json", "schema"), answer), path));
+    }
+
+    private static String program(final String name) {
+        final List<Path> found = Stream.of(System.getenv("PATH").split(":")).map(bin -> Path.of(bin, name)).filter(Files::isExecutable)
+            .toList();
+        assumeTrue(!found.isEmpty(), "SKIPPED: " + name + " is not installed");
+        return found.get(0).toString();
+    }
+
+    private void run(final ProcessBuilder builder) throws IOException, InterruptedException {
+        final Path log = Files.createTempFile(home, "run", ".log");
+        final Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            assertTrue(process.waitFor(DEADLINE_MINUTES, TimeUnit.MINUTES), "still running");
+            assertEquals(0, process.exitValue(), "exit code; see the output above");
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+            System.out.println(Files.readString(log));
+        }
+    }
+}
