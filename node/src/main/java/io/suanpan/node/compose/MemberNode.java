@@ -92,8 +92,9 @@ public final class MemberNode implements AutoCloseable {
         if (settings.history().keepForMs() > 0) {
             throw new OpeningException("history.keep-for is only for standalone nodes: all members must remember the same payments", null);
         }
-        return !ledger.remembersAll() ? null : () -> new DiskHistory(HeapNeed.fit(settings.history(), ledger, Runtime.getRuntime().maxMemory())
-            .directory(directory.resolve(MemberParts.HISTORY)));
+        return !ledger.remembersAll() ? null
+            : () -> new DiskHistory(HeapNeed.fit(settings.history(), ledger, Runtime.getRuntime().maxMemory())
+                .directory(directory.resolve(MemberParts.HISTORY)));
     }
 
     static MemberNode join(final ClusterMemberContext context, final ClusterSettings settings) {
