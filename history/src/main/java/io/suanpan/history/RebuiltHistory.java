@@ -57,7 +57,7 @@ public final class RebuiltHistory implements AutoCloseable {
         }
     }
 
-    private static Path place(final Path history) {
+    static Path place(final Path history) {
         return history.resolveSibling(history.getFileName() + "-rebuilt");
     }
 
@@ -101,7 +101,7 @@ public final class RebuiltHistory implements AutoCloseable {
         }
     }
 
-    private static List<Path> finished(final Path history) {
+    static List<Path> finished(final Path history) {
         final Path place = place(history);
         if (!Files.isDirectory(place)) {
             return List.of();

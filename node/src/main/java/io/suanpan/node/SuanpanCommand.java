@@ -1,5 +1,6 @@
 package io.suanpan.node;
 
+import io.suanpan.node.cli.BackupVerb;
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExecVerb;
 import io.suanpan.node.cli.ExitCode;
@@ -56,6 +57,7 @@ import picocli.CommandLine;
         HoldsVerb.class,
         AccountsVerb.class,
         SnapshotVerb.class,
+        BackupVerb.class,
         GrowVerb.class,
         KeysVerb.class,
         ClusterVerb.class,
@@ -90,6 +92,15 @@ public final class SuanpanCommand implements Terminal.Owner {
      * @return an {@link ExitCode}
      */
     public int run(final String... args) {
+        try {
+            return commandLine().execute(args);
+        } catch (final Error e) { // picocli handles exceptions. After an Error, remaining threads must not keep the process alive
+            return onFault("suanpan", e);
+        }
+    }
+
+    /** Parser with all subcommands. */
+    CommandLine commandLine() {
         final CommandLine line = new CommandLine(this);
         for (final Verb verb : ServiceLoader.load(Verb.class)) {
             line.addSubcommand(verb);
@@ -97,18 +108,13 @@ public final class SuanpanCommand implements Terminal.Owner {
         addHelp(line);
         line.getCommandSpec().addOption(OptionSpec.builder("--version").versionHelp(true).description("Shows the version.").build())
             .versionProvider(() -> new String[] {"suanpan " + BuildInfo.load().text()});
-        line.registerConverter(URI.class, NodeUrl::parse)
+        return line.registerConverter(URI.class, NodeUrl::parse)
             .setOut(out)
             .setErr(err)
             .setColorScheme(Help.defaultColorScheme(terminal.ansi()))
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setParameterExceptionHandler(this::onUsageError)
             .setExecutionExceptionHandler(this::onFailure);
-        try {
-            return line.execute(args);
-        } catch (final Error e) { // picocli handles exceptions. After an Error, remaining threads must not keep the process alive
-            return onFault("suanpan", e);
-        }
     }
 
     @Override

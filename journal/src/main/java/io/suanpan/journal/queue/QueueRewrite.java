@@ -69,7 +69,15 @@ public final class QueueRewrite {
         }
     }
 
-    private static void copy(final QueueSettings settings, final Path aside, final Path file, final long end) {
+    /**
+     * Writes the documents of a file into a new file of the same name.
+     *
+     * @param settings settings of the queue
+     * @param aside    directory of the new file, without other files of the queue
+     * @param file     the file, which is only read
+     * @param end      end of its last complete document
+     */
+    public static void copy(final QueueSettings settings, final Path aside, final Path file, final long end) {
         final QueueSettings whole = new QueueSettings(aside, settings.blockBytes(), Math.max(end, settings.rollBytes()),
             settings.touchBytes(), settings.cachedBytes());
         try (DocumentScanner scanner = new DocumentScanner(); QueueAppender appender = QueueAppender.rewriting(whole, file)) {

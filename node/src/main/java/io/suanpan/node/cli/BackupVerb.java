@@ -1,0 +1,87 @@
+package io.suanpan.node.cli;
+
+import io.suanpan.history.HistoryException;
+import io.suanpan.journal.JournaledParameters;
+import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.queue.JournalFullException;
+import io.suanpan.node.compose.NodeBackup;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.config.SettingsException;
+import io.suanpan.node.tasks.Task;
+import io.suanpan.node.tasks.TaskNotes;
+import io.suanpan.snapshot.format.SnapshotException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code suanpan backup}: copies the data directory of a standalone node. */
+@Command(name = "backup", description = "Copies the snapshot, the history and the journal of a standalone node, which may run meanwhile.",
+    footer = {"", "The backup is a data directory. To restore it, copy it and start a node on the copy."})
+public final class BackupVerb implements Verb {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "Data directory of the node (default: ./data).")
+    private Path data;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "Settings file of the node (HOCON), if it has one.")
+    private Path config;
+
+    @Option(names = "--to", paramLabel = "DIR", required = true, description = "Directory of the backup. It must not exist yet.")
+    private Path to;
+
+    @Override
+    public Integer call() {
+        try {
+            final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
+            final Path from = data == null ? settings.data() : data;
+            check(from);
+            final NodeBackup backup = makeAndNote(settings, from);
+            final PrintWriter out = spec.commandLine().getOut();
+            out.println("snapshot  " + (backup.snapshotSequence() == 0 ? "none" : "sequence " + backup.snapshotSequence()));
+            out.println("journal   sequence " + backup.journal().firstSequence() + " to " + backup.journal().lastSequence());
+            out.println("the backup in " + to + " is complete");
+            return ExitCode.OK;
+        } catch (final SettingsException e) {
+            throw VerbException.badInput(e.getMessage());
+        } catch (final AccessDeniedException e) {
+            throw VerbException.failed("no backup was made: access to " + e.getFile() + " is denied", e);
+        } catch (final NoSuchFileException e) {
+            throw VerbException.failed("no backup was made: " + e.getFile() + " is missing", e);
+        } catch (final IOException | UncheckedIOException | DamagedJournalException | JournalFullException | SnapshotException
+            | HistoryException e) {
+            throw VerbException.failed("no backup was made: " + e.getMessage(), e);
+        }
+    }
+
+    private void check(final Path from) {
+        if (!JournaledParameters.hasJournal(from)) {
+            throw VerbException.badInput(from + ": has no journal");
+        }
+        if (Files.exists(from.resolve("cluster"))) {
+            throw VerbException.badInput(from + ": belongs to a cluster; use suanpan cluster backup");
+        }
+        if (Files.exists(to)) {
+            throw VerbException.badInput("--to: " + to + " exists; name a new directory");
+        }
+    }
+
+    /** Makes the backup, and leaves its outcome for the metrics of the node. */
+    private NodeBackup makeAndNote(final NodeSettings settings, final Path from) throws IOException {
+        NodeBackup backup = null;
+        try {
+            backup = NodeBackup.make(settings, from, to);
+            return backup;
+        } finally {
+            new TaskNotes(from).note(Task.BACKUP, backup != null);
+        }
+    }
+}

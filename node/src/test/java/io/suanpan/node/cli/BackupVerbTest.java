@@ -1,0 +1,183 @@
+package io.suanpan.node.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.StoreHeader;
+import io.suanpan.node.SuanpanCommand;
+import io.suanpan.node.compose.EngineOpening;
+import io.suanpan.node.compose.NodeEngine;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.snapshot.SnapshotOutcome.Kind;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Subcommand {@code backup}, and nodes that start from its result. */
+class BackupVerbTest {
+    private static final int BATCH = 500;
+    /** More payments than the node has in memory. */
+    private static final int MANY = 300_000;
+    private static final Command ORDER = transfer(0).toBuilder().merchantReference("ORDER-1").build();
+
+    private final AtomicLong answered = new AtomicLong();
+    private final StringWriter said = new StringWriter();
+    @TempDir
+    private Path home;
+    private Path config;
+
+    @BeforeEach
+    void writeSettings() throws IOException {
+        config = Files.writeString(home.resolve("suanpan.conf"), """
+            ledger { accounts = 100, transfers = 1000, holds = 100, velocities = 100 }
+            journal { block-bytes = 4 MiB, ring-bytes = 5 MiB, roll-bytes = 1 MiB, touch-bytes = 256 KiB }
+            snapshot { free-bytes = 0, at-shutdown = false }
+            history.filter-bytes = 16 MiB
+            """);
+    }
+
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldKnowOldPaymentsInBackupsOfABusyNode() throws Exception {
+        final long[] answeredBefore = new long[4];
+        final AtomicBoolean isOver = new AtomicBoolean();
+        try (NodeEngine node = begin()) {
+            final CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+                while (!isOver.get()) {
+                    pay(node);
+                }
+            });
+            Await.until("payments have left the memory", () -> answered.get() > MANY);
+            assertEquals(Kind.TAKEN, node.snapshotter().request().get().kind());
+            for (int i = 0; i < answeredBefore.length; i++) {
+                answeredBefore[i] = answered.get() - BATCH; // the last batch may be only in the commit ring
+                assertEquals(ExitCode.OK, backup("backup-" + i), said::toString);
+            }
+            isOver.set(true);
+            load.get();
+        }
+        for (int i = 0; i < answeredBefore.length; i++) {
+            assertRestores("backup-" + i, answeredBefore[i]);
+        }
+    }
+
+    @Test
+    void shouldMakeOnlyCompleteBackups() throws Exception {
+        assertRefused(ExitCode.USAGE, "has no journal");
+        try (NodeEngine node = begin()) {
+            assertEquals(Kind.TAKEN, node.snapshotter().request().get().kind());
+        }
+        final Path journal = CycleFiles.list(home.resolve("data/journal")).get(0);
+        final Path shorter = Files.copy(journal, home.resolve("shorter"));
+        try (NodeEngine node = open("data")) {
+            pay(node);
+        }
+        Files.writeString(home.resolve("data/keys"), "hashes");
+        Files.createDirectory(home.resolve("data/tasks"));
+        assertEquals(ExitCode.OK, backup("good"), said::toString);
+        assertEquals(ExitCode.USAGE, backup("good"));
+        assertEquals("hashes", Files.readString(home.resolve("good/keys")));
+        assertTrue(Files.exists(home.resolve("data/tasks/backup.ok")));
+        assertRestores("good", BATCH);
+
+        assertRefusesDamage(journal, StoreHeader.writePosition(journal) + 100);
+        assertRefusesDamage(first("data/history", ".sst"), 10);
+        assertRefusesDamage(first("data/snapshots", ".sps"), Files.size(first("data/snapshots", ".sps")) - 100);
+        Files.move(shorter, journal, StandardCopyOption.REPLACE_EXISTING);
+        assertRefused(ExitCode.FAILED, "only in the commit ring");
+        Files.move(home.resolve("data/history"), home.resolve("away"));
+        assertRefused(ExitCode.FAILED, "CURRENT is missing");
+        assertTrue(Files.exists(home.resolve("data/tasks/backup.failed")));
+        Files.createDirectory(home.resolve("data/cluster"));
+        assertRefused(ExitCode.USAGE, "use suanpan cluster backup");
+    }
+
+    /** Exactly the payments that are in the balance must be known. */
+    private void assertRestores(final String name, final long leastPayments) {
+        try (NodeEngine node = open(name)) {
+            final long paid = node.engine().execute(Command.of(Operation.LOOKUP_ACCOUNT).id(2).build()).account().balances()
+                .creditsPosted() - 1;
+            assertTrue(paid >= leastPayments, paid + " of " + leastPayments);
+            assertEquals(0, node.recovery().cutBytes());
+            assertEquals(ResultCode.EXISTS, node.engine().execute(ORDER).code());
+            assertEquals(List.of(ORDER.id()), node.history().references().find("ORDER-1", 1));
+            node.engine().execute(LongStream.rangeClosed(1, BATCH).mapToObj(i -> transfer(i * paid / BATCH)).toList())
+                .forEach(result -> assertEquals(ResultCode.EXISTS, result.code()));
+            assertEquals(ResultCode.OK, node.engine().execute(transfer(paid + 1)).code());
+        }
+    }
+
+    private void assertRefusesDamage(final Path path, final long position) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(position);
+            final int right = file.read();
+            file.seek(position);
+            file.write(~right);
+            assertRefused(ExitCode.FAILED, "damaged");
+            file.seek(position);
+            file.write(right);
+        }
+    }
+
+    private void assertRefused(final int exitCode, final String reason) throws IOException {
+        assertEquals(exitCode, backup("refused"), said::toString);
+        assertTrue(said.toString().contains(reason) && said.toString().lines().count() == 1, said::toString);
+        try (Stream<Path> files = Files.list(home)) {
+            assertEquals(List.of(), files.filter(file -> file.getFileName().toString().startsWith("refused")).toList());
+        }
+    }
+
+    private Path first(final String directory, final String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(home.resolve(directory))) {
+            return files.filter(file -> file.toString().endsWith(suffix)).sorted().findFirst().orElseThrow();
+        }
+    }
+
+    private int backup(final String name) {
+        said.getBuffer().setLength(0);
+        return new SuanpanCommand(Terminal.ofProcess(), new PrintWriter(said), new PrintWriter(said)).run("backup", "--config",
+            config.toString(), "--data", home.resolve("data").toString(), "--to", home.resolve(name).toString());
+    }
+
+    private NodeEngine open(final String name) {
+        return new EngineOpening(NodeSettings.read(config)).keptIn(home.resolve(name), Durability.DISK).takingSnapshots().open();
+    }
+
+    private NodeEngine begin() {
+        final NodeEngine node = open("data");
+        node.engine().execute(List.of(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1).build(),
+            Command.of(Operation.OPEN_ACCOUNT).id(2).ledger(156).code(1).build(), ORDER));
+        return node;
+    }
+
+    private void pay(final NodeEngine node) {
+        node.engine().execute(LongStream.rangeClosed(1, BATCH).mapToObj(i -> transfer(answered.get() + i)).toList())
+            .forEach(result -> assertEquals(ResultCode.OK, result.code()));
+        answered.addAndGet(BATCH);
+    }
+
+    private static Command transfer(final long id) {
+        return Command.of(Operation.TRANSFER).id(id).debitAccountId(1).creditAccountId(2).amount(1).ledger(156).code(1).build();
+    }
+}
