@@ -10,12 +10,24 @@
 
     <name>Suanpan</name>
     <description>An ultra-low-latency in-memory transaction core for payments.</description>
+    <!-- Maven Central requires url and scm. The project has no public address yet: replace both before the first release. -->
+    <url>https://suanpan.example</url>
     <licenses>
         <license>
             <name>Apache-2.0</name>
             <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
         </license>
     </licenses>
+    <developers>
+        <developer>
+            <name>The Suanpan maintainers</name>
+        </developer>
+    </developers>
+    <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false">
+        <connection>scm:git:https://suanpan.example/suanpan.git</connection>
+        <developerConnection>scm:git:ssh://suanpan.example/suanpan.git</developerConnection>
+        <url>https://suanpan.example/suanpan</url>
+    </scm>
 
     <modules>
         <module>engine</module>
@@ -33,6 +45,8 @@
     <properties>
         <java.release>17</java.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+        <!-- Time of all files in jars, package and image, so that two builds of one commit are equal. -->
+        <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
         <house>${maven.multiModuleProjectDirectory}</house>
         <jvm.flags>"@${house}/config/jvm.flags"</jvm.flags>
         <test.heap>-Xms512m -Xmx4g -Xmn96m</test.heap>
@@ -728,6 +742,63 @@
                 <test.long>true</test.long>
                 <test.jit>${test.campaign-jit}</test.jit>
             </properties>
+        </profile>
+        <!-- The package contains the Java runtime of the machine that builds it. -->
+        <profile>
+            <id>linux-x64</id>
+            <activation>
+                <os>
+                    <name>linux</name>
+                    <arch>amd64</arch>
+                </os>
+            </activation>
+            <modules>
+                <module>distribution</module>
+            </modules>
+        </profile>
+        <!-- mvn package -Prelease: also jars of sources and Javadoc. The module distribution adds the SBOM and the image. -->
+        <profile>
+            <id>release</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <version>3.4.0</version>
+                        <configuration>
+                            <!-- The note of config/generate depends on the directory of the build. -->
+                            <excludes>version</excludes>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <version>3.12.0</version>
+                        <configuration>
+                            <!-- The profile gates checks the comments. -->
+                            <doclint>none</doclint>
+                            <quiet>true</quiet>
+                            <notimestamp>true</notimestamp>
+                            <detectOfflineLinks>false</detectOfflineLinks>
+                            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <profile>
             <id>jdk-24-flags</id>

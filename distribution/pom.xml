@@ -1,0 +1,183 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.suanpan</groupId>
+        <artifactId>suanpan-parent</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+    </parent>
+
+    <!-- It has no classes. Its packaging is jar nevertheless, because Jib skips modules with the packaging pom. -->
+    <artifactId>suanpan-distribution</artifactId>
+    <name>Suanpan :: distribution</name>
+    <description>The package with its own Java runtime, the container image, and their list of libraries.</description>
+
+    <properties>
+        <maven.install.skip>true</maven.install.skip>
+        <maven.deploy.skip>true</maven.deploy.skip>
+        <package.name>suanpan-${project.version}</package.name>
+        <package.gzip-level>1</package.gzip-level>
+        <!-- Any image with sh, coreutils, grep, sed, glibc, libstdc++ and zlib. tar://FILE needs no registry. -->
+        <image.base>debian:12-slim</image.base>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-benchmarks</artifactId>
+            <version>${project.version}</version>
+            <exclusions>
+                <!-- 88 MiB, with the libraries of all platforms. -->
+                <exclusion>
+                    <groupId>org.rocksdb</groupId>
+                    <artifactId>rocksdbjni</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>org.rocksdb</groupId>
+            <artifactId>rocksdbjni</artifactId>
+            <version>${rocksdb.version}</version>
+            <classifier>linux64</classifier>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <skipIfEmpty>true</skipIfEmpty>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>package</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>exec</goal>
+                        </goals>
+                        <configuration>
+                            <executable>${project.basedir}/make-package</executable>
+                            <arguments>
+                                <argument>${java.home}</argument>
+                                <argument>${project.build.directory}</argument>
+                                <argument>${package.name}</argument>
+                                <argument>${project.build.outputTimestamp}</argument>
+                                <argument>${package.gzip-level}</argument>
+                                <classpath/>
+                            </arguments>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+
+    <profiles>
+        <profile>
+            <id>release</id>
+            <properties>
+                <package.gzip-level>6</package.gzip-level>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>2.9.3</version>
+                        <configuration>
+                            <projectType>application</projectType>
+                            <outputFormat>json</outputFormat>
+                            <outputName>${package.name}-sbom</outputName>
+                            <skipNotDeployed>false</skipNotDeployed>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>makeBom</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>com.google.cloud.tools</groupId>
+                        <artifactId>jib-maven-plugin</artifactId>
+                        <version>3.5.2</version>
+                        <configuration>
+                            <from>
+                                <image>${image.base}</image>
+                            </from>
+                            <to>
+                                <image>suanpan:${project.version}</image>
+                            </to>
+                            <container>
+                                <format>OCI</format>
+                                <!-- Jib writes the jars to libs below it, in layers of their own. -->
+                                <appRoot>/opt/suanpan</appRoot>
+                                <mainClass>io.suanpan.node.Main</mainClass>
+                                <!-- The launcher replaces itself with Java, which is then process 1 and receives SIGTERM. -->
+                                <entrypoint>/opt/suanpan/suanpan</entrypoint>
+                                <args>serve</args>
+                                <!-- Group 0 may write to the volume, so any other user id works too. -->
+                                <user>10001:0</user>
+                                <workingDirectory>/var/lib/suanpan</workingDirectory>
+                                <volumes>/var/lib/suanpan</volumes>
+                                <ports>8711,8721</ports>
+                                <environment>
+                                    <PATH>/opt/suanpan:/usr/bin:/bin</PATH>
+                                    <LANG>C.UTF-8</LANG>
+                                </environment>
+                                <creationTime>${project.build.outputTimestamp}</creationTime>
+                                <labels>
+                                    <org.opencontainers.image.title>Suanpan</org.opencontainers.image.title>
+                                    <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
+                                </labels>
+                            </container>
+                            <extraDirectories>
+                                <paths>
+                                    <path>
+                                        <from>${project.build.directory}/${package.name}</from>
+                                        <into>/opt/suanpan</into>
+                                        <excludes>libs/**</excludes>
+                                    </path>
+                                    <path>
+                                        <from>${project.build.directory}/volume</from>
+                                        <into>/var/lib</into>
+                                    </path>
+                                </paths>
+                                <permissions>
+                                    <permission>
+                                        <file>/opt/suanpan/{suanpan,runtime/bin/*,runtime/lib/jspawnhelper}</file>
+                                        <mode>755</mode>
+                                    </permission>
+                                    <permission>
+                                        <file>/var/lib/suanpan</file>
+                                        <mode>770</mode>
+                                    </permission>
+                                </permissions>
+                            </extraDirectories>
+                            <outputPaths>
+                                <tar>${project.build.directory}/${package.name}-image.tar</tar>
+                            </outputPaths>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>buildTar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
+</project>
