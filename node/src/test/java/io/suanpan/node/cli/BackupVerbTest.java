@@ -35,10 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Subcommand {@code backup}, and nodes that start from its result. */
+@Tag(Campaign.LONG)
 class BackupVerbTest {
     private static final int BATCH = 500;
     /** More payments than the node has in memory. */
-    private static final int MANY = 300_000;
+    private static final int MANY = 360_000;
     private static final Command ORDER = transfer(0).toBuilder().merchantReference("ORDER-1").build();
 
     private final AtomicLong answered = new AtomicLong();
@@ -58,9 +59,8 @@ class BackupVerbTest {
     }
 
     @Test
-    @Tag(Campaign.LONG)
     void shouldKnowOldPaymentsInBackupsOfABusyNode() throws Exception {
-        final long[] answeredBefore = new long[4];
+        final long[] answeredBefore = new long[3];
         final AtomicBoolean isOver = new AtomicBoolean();
         try (NodeEngine node = begin()) {
             final CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
@@ -74,11 +74,16 @@ class BackupVerbTest {
                 answeredBefore[i] = answered.get() - BATCH; // the last batch may be only in the commit ring
                 assertEquals(ExitCode.OK, backup("backup-" + i), said::toString);
             }
+            assertEquals(ExitCode.OK, backup("without-history"), said::toString);
             isOver.set(true);
             load.get();
         }
         for (int i = 0; i < answeredBefore.length; i++) {
             assertRestores("backup-" + i, answeredBefore[i]);
+        }
+        Files.move(home.resolve("without-history/history"), home.resolve("away"));
+        try (NodeEngine node = open("without-history")) {
+            assertEquals(ResultCode.RECALL_NEEDED, node.engine().execute(ORDER).code(), "only the history may know this payment");
         }
     }
 
