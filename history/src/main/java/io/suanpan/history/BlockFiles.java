@@ -162,7 +162,7 @@ final class BlockFiles implements AutoCloseable {
      *
      * @param newNotes null = none
      */
-    void writeCatalog(final byte[] catalog, final Notes newNotes) throws RocksDBException {
+    synchronized void writeCatalog(final byte[] catalog, final Notes newNotes) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
             batch.put(CATALOG, catalog);
             if (newNotes != null) {
@@ -340,9 +340,9 @@ final class BlockFiles implements AutoCloseable {
 
     /**
      * Replaces the copy of the history, in the directory next to this one. Both directories share the files, which
-     * never change.
+     * never change. The catalog waits meanwhile: a newer one could name a file that the copy does not have.
      */
-    void copy() {
+    synchronized void copy() {
         final Path copied = directory.resolveSibling(directory.getFileName() + "-copy");
         final Path part = directory.resolveSibling(directory.getFileName() + "-copy.part");
         try (Checkpoint files = Checkpoint.create(database)) {
