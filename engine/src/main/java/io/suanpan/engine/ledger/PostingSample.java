@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 
 /**
  * Sample of the newest records, which shows the accounts with the most postings. The ledger counts nothing for it: the
@@ -17,7 +16,8 @@ import java.util.random.RandomGenerator;
  * <p>Run each part on the ledger's thread, between two entries. A part reads {@value #PART} rows and allocates nothing.
  */
 public final class PostingSample {
-    private static final int SIZE = 2_048;
+    /** Most rows that a sample reads. */
+    public static final int SIZE = 2_048;
     private static final int PART = 64;
     private static final int LEAST_HITS = 8;
 
@@ -46,11 +46,11 @@ public final class PostingSample {
      * Creates a sample.
      *
      * @param fromNs time of the oldest record that counts, nanoseconds since 1970
-     * @param random chooses the rows; used only here
+     * @param draws  {@link #SIZE} random numbers, which choose the rows
      */
-    public PostingSample(final long fromNs, final RandomGenerator random) {
+    public PostingSample(final long fromNs, final long[] draws) {
         this.fromNs = fromNs;
-        this.draws = random.longs(SIZE).toArray();
+        this.draws = draws.clone();
     }
 
     /** Runs the next part; false = this was the last one. */

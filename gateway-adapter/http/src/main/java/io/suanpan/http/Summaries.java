@@ -87,7 +87,8 @@ final class Summaries {
 
     private JsonBytes hotAccounts(final OperatorLists lists) {
         final long nowNs = Math.max(status.timeNs(), status.ledger().timestamp());
-        final PostingSample sample = new PostingSample(Math.max(0, nowNs - HOT_NS), new SplittableRandom());
+        final PostingSample sample = new PostingSample(Math.max(0, nowNs - HOT_NS),
+            new SplittableRandom().longs(PostingSample.SIZE).toArray());
         boolean goesOn = true;
         while (goesOn) {
             goesOn = lists.read(sample::run);

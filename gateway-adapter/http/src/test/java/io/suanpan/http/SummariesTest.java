@@ -85,7 +85,7 @@ class SummariesTest {
         final long seed = Long.getLong("suanpan.seed", System.nanoTime());
         System.out.println("SummariesTest: -Dsuanpan.seed=" + seed);
         pay(RING + 100, i -> 2 + i % 2);
-        final PostingSample sample = new PostingSample(0, new SplittableRandom(seed));
+        final PostingSample sample = new PostingSample(0, new SplittableRandom(seed).longs(PostingSample.SIZE).toArray());
         engine.lists(lists -> {
             boolean goesOn = lists.read(sample::run);
             pay(256, i -> 4); // overwrites the 128 rows of the first part, and 128 more
