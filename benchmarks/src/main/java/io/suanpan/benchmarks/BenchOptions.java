@@ -86,11 +86,11 @@ final class BenchOptions {
             + "second's payments in its first tenth; day: a day within --seconds, with five times the mean after midnight.")
     private Arrival arrival;
 
-    @Option(names = "--force-delay", paramLabel = "TIME", converter = TimeText.class, hidden = true,
+    @Option(names = "--force-delay", paramLabel = "TIME", converter = DurationText.class, hidden = true,
         description = "Imitates a slower disk: adds this time to each forced write, for example 1ms.")
     private double forceDelaySeconds;
 
-    @Option(names = "--entry-interval", paramLabel = "TIME", converter = TimeText.class, hidden = true,
+    @Option(names = "--entry-interval", paramLabel = "TIME", converter = DurationText.class, hidden = true,
         description = "Shortest time between two journal entries, as node.entry-interval, for example 1ms.")
     private double intervalSeconds;
 

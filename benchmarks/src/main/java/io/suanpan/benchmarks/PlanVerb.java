@@ -51,7 +51,7 @@ public final class PlanVerb implements Verb {
     @Option(names = "--legs", paramLabel = "N", defaultValue = "1", description = "Transfers in each payment (default ${DEFAULT-VALUE}).")
     private int legs;
 
-    @Option(names = "--p99", paramLabel = "TIME", defaultValue = "10ms", converter = TimeText.class,
+    @Option(names = "--p99", paramLabel = "TIME", defaultValue = "10ms", converter = DurationText.class,
         description = "Time within which 99 %% of the payments must be answered (default ${DEFAULT-VALUE}).")
     private double p99Seconds;
 
@@ -61,11 +61,11 @@ public final class PlanVerb implements Verb {
     @Option(names = "--daily", paramLabel = "N", description = "Payments a day (default: a tenth of the peak rate, all day).")
     private double daily;
 
-    @Option(names = "--keep", paramLabel = "TIME", defaultValue = "5y", converter = TimeText.class,
+    @Option(names = "--keep", paramLabel = "TIME", defaultValue = "5y", converter = DurationText.class,
         description = "Time for which the journal is kept (default ${DEFAULT-VALUE}).")
     private double keepSeconds;
 
-    @Option(names = "--remember", paramLabel = "TIME", converter = TimeText.class,
+    @Option(names = "--remember", paramLabel = "TIME", converter = DurationText.class,
         description = "Time for which a node can refund a payment and recognises its id, for example 180d (default: as --keep).")
     private double rememberSeconds;
 
@@ -73,7 +73,7 @@ public final class PlanVerb implements Verb {
         description = "Members of a cluster; 1 = a standalone node (default ${DEFAULT-VALUE}).")
     private int members;
 
-    @Option(names = "--force", paramLabel = "TIME", converter = TimeText.class,
+    @Option(names = "--force", paramLabel = "TIME", converter = DurationText.class,
         description = "Time of a forced write on the disk that you plan to use (default: as measured).")
     private double forceSeconds;
 

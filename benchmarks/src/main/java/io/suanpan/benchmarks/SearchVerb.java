@@ -26,7 +26,7 @@ final class SearchVerb implements Verb {
     @ParentCommand
     private BenchVerb bench;
 
-    @Option(names = "--p99", paramLabel = "TIME", required = true, converter = TimeText.class,
+    @Option(names = "--p99", paramLabel = "TIME", required = true, converter = DurationText.class,
         description = "Time within which 99 %% of the commands must be answered, for example 10ms.")
     private double p99Seconds;
 

@@ -2,7 +2,7 @@ package io.suanpan.backoffice.audit;
 
 import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.postings.AccountWords;
-import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.backoffice.postings.BalanceChange;
 import io.suanpan.engine.command.Operation;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -101,7 +101,7 @@ public final class ExportCheck {
         }
         final long pending = last.at(ordinal, ownPending.ordinal()) - before[ownPending.ordinal()];
         final long posted = last.at(ordinal, ownPosted.ordinal()) - before[ownPosted.ordinal()];
-        if (Movement.isRight(kind(line.text("kind")), line.number("amount"), pending, posted)) {
+        if (BalanceChange.isRight(kind(line.text("kind")), line.number("amount"), pending, posted)) {
             return null;
         }
         return wrong(line, accountId, posted == 0 ? ownPending : ownPosted, ordinal);

@@ -57,7 +57,7 @@ public final class BalanceChain {
         final boolean equal = credit.creditsPending() - creditBefore.creditsPending() == pending
             && credit.creditsPosted() - creditBefore.creditsPosted() == posted;
         if (!oneSideEach || !equal
-            || !Movement.isRight(posting.expired() ? null : posting.kind(), posting.amount(), pending, posted)) {
+            || !BalanceChange.isRight(posting.expired() ? null : posting.kind(), posting.amount(), pending, posted)) {
             throw broken(posting, "moved " + debitBefore + " and " + creditBefore);
         }
     }

@@ -35,7 +35,7 @@ final class AccountLookup {
         return field;
     }
 
-    OptionalLong find(final Message message) {
+    OptionalLong find(final CardMessage message) {
         final String value = message.text(field).strip();
         final Long listed = accounts.get(value);
         if (listed != null) {

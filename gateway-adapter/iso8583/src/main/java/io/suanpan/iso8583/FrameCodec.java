@@ -61,7 +61,7 @@ final class FrameCodec extends ByteToMessageCodec<byte[]> {
             return in.getUnsignedShort(in.readerIndex());
         }
         final String digits = in.toString(in.readerIndex(), DIGITS, StandardCharsets.ISO_8859_1);
-        return Message.isDigits(digits) ? Integer.parseInt(digits) : Integer.MAX_VALUE;
+        return CardMessage.isDigits(digits) ? Integer.parseInt(digits) : Integer.MAX_VALUE;
     }
 
     private void end(final ChannelHandlerContext context, final String why) {

@@ -142,7 +142,7 @@ public final class IsoServer implements AutoCloseable {
         }
         channel.pipeline().addLast(new FrameCodec(settings.hasAsciiLength, metrics),
             new ReadTimeoutHandler(settings.idleTimeout.toMillis(), TimeUnit.MILLISECONDS),
-            new Connection(settings, issuer, metrics, room));
+            new SwitchConnection(settings, issuer, metrics, room));
     }
 
     private void sendMetrics(final HttpExchange exchange) throws IOException {

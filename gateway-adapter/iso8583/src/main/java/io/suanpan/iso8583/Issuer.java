@@ -34,12 +34,12 @@ final class Issuer {
     }
 
     /** Decides a request. If the future fails, the outcome is unknown and the switch must get no response. */
-    CompletableFuture<Response> decide(final Message message) {
+    CompletableFuture<Response> decide(final CardMessage message) {
         try {
             return switch (message.type()) {
-                case Message.AUTHORISATION, Message.FINANCIAL, Message.FINANCIAL_ADVICE -> pay(message, key(message));
-                case Message.REVERSAL, Message.REVERSAL_ADVICE -> reverse(message, key(message).original(message));
-                case Message.NETWORK, Message.NETWORK_ADVICE -> now(network(message));
+                case CardMessage.AUTHORISATION, CardMessage.FINANCIAL, CardMessage.FINANCIAL_ADVICE -> pay(message, key(message));
+                case CardMessage.REVERSAL, CardMessage.REVERSAL_ADVICE -> reverse(message, key(message).original(message));
+                case CardMessage.NETWORK, CardMessage.NETWORK_ADVICE -> now(network(message));
                 default -> now(Response.INVALID_TRANSACTION);
             };
         } catch (final FieldException e) {
@@ -49,11 +49,11 @@ final class Issuer {
         }
     }
 
-    private static Response network(final Message message) {
-        return NETWORK_CODES.contains(message.text(Message.NETWORK_CODE)) ? Response.DONE : Response.INVALID_TRANSACTION;
+    private static Response network(final CardMessage message) {
+        return NETWORK_CODES.contains(message.text(CardMessage.NETWORK_CODE)) ? Response.DONE : Response.INVALID_TRANSACTION;
     }
 
-    private MessageKey key(final Message message) {
+    private MessageKey key(final CardMessage message) {
         final LocalDate today = LocalDate.now(clock);
         final MessageKey key = MessageKey.of(message, settings.usesLocalTime, today);
         if (!key.isNear(today)) {
@@ -62,13 +62,13 @@ final class Issuer {
         return key;
     }
 
-    private CompletableFuture<Response> pay(final Message message, final MessageKey key) {
-        if (!message.digits(Message.PROCESSING_CODE, 6).startsWith(GOODS_AND_SERVICES)) {
+    private CompletableFuture<Response> pay(final CardMessage message, final MessageKey key) {
+        if (!message.digits(CardMessage.PROCESSING_CODE, 6).startsWith(GOODS_AND_SERVICES)) {
             return now(Response.INVALID_TRANSACTION);
         }
-        final int currency = Integer.parseInt(message.digits(Message.CURRENCY, 3));
+        final int currency = Integer.parseInt(message.digits(CardMessage.CURRENCY, 3));
         if (currency == 0) { // a capture would take it as any currency
-            throw new FieldException(Message.CURRENCY, "not a currency");
+            throw new FieldException(CardMessage.CURRENCY, "not a currency");
         }
         final Command command = operation(message, key).id(key.id()).reference(key.reference()).amount(message.amount()).ledger(currency)
             .debitAccountId(settings.cards.find(message).orElse(NO_CARD))
@@ -76,22 +76,22 @@ final class Issuer {
         return ledger.submit(command).thenCompose(outcome -> {
             final Response response = Response.of(outcome);
             if (!response.isDone()) {
-                return now(key.type() == Message.FINANCIAL_ADVICE ? logIfNotBooked("completion", key, response) : response);
+                return now(key.type() == CardMessage.FINANCIAL_ADVICE ? logIfNotBooked("completion", key, response) : response);
             }
             return outcome.reason() == Reason.EXISTS ? approveAgain(key) : now(Response.approved(key.id()));
         });
     }
 
-    private Command operation(final Message message, final MessageKey key) {
-        if (key.type() == Message.AUTHORISATION) {
+    private Command operation(final CardMessage message, final MessageKey key) {
+        if (key.type() == CardMessage.AUTHORISATION) {
             return Command.hold().code(settings.authorisationCode).timeoutS(settings.holdTimeoutS);
         }
-        if (key.type() == Message.FINANCIAL && !message.has(Message.ORIGINAL_DATA)) {
+        if (key.type() == CardMessage.FINANCIAL && !message.has(CardMessage.ORIGINAL_DATA)) {
             return Command.transfer().code(settings.purchaseCode);
         }
         final MessageKey authorisation = key.original(message);
-        if (authorisation.type() != Message.AUTHORISATION) {
-            throw new FieldException(Message.ORIGINAL_DATA, "type not 0100");
+        if (authorisation.type() != CardMessage.AUTHORISATION) {
+            throw new FieldException(CardMessage.ORIGINAL_DATA, "type not 0100");
         }
         return Command.capture(authorisation.id());
     }
@@ -105,10 +105,10 @@ final class Issuer {
         });
     }
 
-    private CompletableFuture<Response> reverse(final Message message, final MessageKey original) {
+    private CompletableFuture<Response> reverse(final CardMessage message, final MessageKey original) {
         final long amount = message.amount();
-        final long kept = message.has(Message.REPLACEMENT_AMOUNTS)
-            ? Long.parseLong(message.firstDigits(Message.REPLACEMENT_AMOUNTS, 12)) : 0;
+        final long kept = message.has(CardMessage.REPLACEMENT_AMOUNTS)
+            ? Long.parseLong(message.firstDigits(CardMessage.REPLACEMENT_AMOUNTS, 12)) : 0;
         final OptionalLong card = message.has(settings.cards.field()) ? settings.cards.find(message) : OptionalLong.empty();
         return ledger.submit(Transfer.read(original.id())).thenCompose(found -> {
             final boolean isOtherCard = card.isPresent() && card.getAsLong() != found.debitAccountId();

@@ -38,7 +38,7 @@ final class MessageCodec {
         for (int field = 2; field <= LAST_FIELD; field++) {
             fields.put(field, format(field, config.getString("fields." + field)));
         }
-        IsoSettings.require(fields.get(Message.RESPONSE_CODE).getLength() == 2, "fields.39: must be 2, as in ISO 8583:1987");
+        IsoSettings.require(fields.get(CardMessage.RESPONSE_CODE).getLength() == 2, "fields.39: must be 2, as in ISO 8583:1987");
         factory.setCharacterEncoding(CHARSET);
         factory.setUseBinaryBitmap(hasBinaryBitmap);
         for (int messageClass = 1; messageClass <= 8; messageClass++) {
@@ -51,7 +51,7 @@ final class MessageCodec {
     }
 
     /** Reads a request; null = the bytes are no request of this field map. */
-    Message decode(final byte[] bytes) {
+    CardMessage decode(final byte[] bytes) {
         final int bitmap = headerBytes + TYPE_BYTES;
         // j8583 would log a message of an unknown type, with its card data.
         if (bytes.length <= bitmap || !requestTypes.contains(new String(bytes, headerBytes, TYPE_BYTES, StandardCharsets.ISO_8859_1))) {
@@ -60,13 +60,13 @@ final class MessageCodec {
         try {
             final IsoMessage parsed = factory.parseMessage(bytes, headerBytes);
             parsed.setForceSecondaryBitmap(hasBinaryBitmap ? bytes[bitmap] < 0 : bytes[bitmap] >= '8');
-            return isExact(parsed, bytes) ? new Message(parsed) : null;
+            return isExact(parsed, bytes) ? new CardMessage(parsed) : null;
         } catch (final ParseException | UnsupportedEncodingException | RuntimeException e) {
             return null;
         }
     }
 
-    byte[] encode(final Message request, final Response response) {
+    byte[] encode(final CardMessage request, final Response response) {
         final IsoMessage out = new IsoMessage();
         out.setCharacterEncoding(CHARSET);
         out.setIsoHeader(request.parsed.getIsoHeader());
@@ -76,9 +76,9 @@ final class MessageCodec {
         for (final int field : ECHOED) {
             set(out, field, request.has(field) ? request.text(field) : null);
         }
-        set(out, Message.APPROVAL_CODE, response.approval());
-        set(out, Message.RESPONSE_CODE, response.code());
-        set(out, Message.ADDITIONAL_RESPONSE, response.detail());
+        set(out, CardMessage.APPROVAL_CODE, response.approval());
+        set(out, CardMessage.RESPONSE_CODE, response.code());
+        set(out, CardMessage.ADDITIONAL_RESPONSE, response.detail());
         return out.writeData();
     }
 

@@ -26,16 +26,17 @@ record MessageKey(int type, LocalDate date, String time, String trace, String se
     private static final int SKEW_DAYS = 2;
     private static final Pattern TERMINAL = Pattern.compile("[ -~]{1,16}");
 
-    static MessageKey of(final Message message, final boolean usesLocalTime, final LocalDate today) {
-        final String time = usesLocalTime ? message.digits(Message.LOCAL_DATE, 4) + message.digits(Message.LOCAL_TIME, 6)
-            : message.digits(Message.TRANSMISSION_TIME, 10);
-        final String terminal = message.text(Message.TERMINAL).strip();
+    static MessageKey of(final CardMessage message, final boolean usesLocalTime, final LocalDate today) {
+        final String time = usesLocalTime ? message.digits(CardMessage.LOCAL_DATE, 4) + message.digits(CardMessage.LOCAL_TIME, 6)
+            : message.digits(CardMessage.TRANSMISSION_TIME, 10);
+        final String terminal = message.text(CardMessage.TERMINAL).strip();
         if (!TERMINAL.matcher(terminal).matches()) {
-            throw new FieldException(Message.TERMINAL, "not ans..16");
+            throw new FieldException(CardMessage.TERMINAL, "not ans..16");
         }
-        final LocalDate date = lastDate(time, today.plusDays(WINDOW_DAYS), usesLocalTime ? Message.LOCAL_DATE : Message.TRANSMISSION_TIME);
-        return new MessageKey(message.type(), date, time, message.digits(Message.TRACE_NUMBER, 6),
-            Long.parseLong(message.digits(Message.ACQUIRER, 1, 11)) + "/" + terminal);
+        final LocalDate date = lastDate(time, today.plusDays(WINDOW_DAYS),
+            usesLocalTime ? CardMessage.LOCAL_DATE : CardMessage.TRANSMISSION_TIME);
+        return new MessageKey(message.type(), date, time, message.digits(CardMessage.TRACE_NUMBER, 6),
+            Long.parseLong(message.digits(CardMessage.ACQUIRER, 1, 11)) + "/" + terminal);
     }
 
     boolean isNear(final LocalDate today) {
@@ -43,14 +44,15 @@ record MessageKey(int type, LocalDate date, String time, String trace, String se
     }
 
     /** Key of the message that field 90 names by type, trace number and time. */
-    MessageKey original(final Message message) {
-        final String data = message.firstDigits(Message.ORIGINAL_DATA, 20);
-        final int originalType = Integer.parseInt(data.substring(0, 4), 16) & ~Message.REPEAT;
-        if (originalType != Message.AUTHORISATION && originalType != Message.FINANCIAL && originalType != Message.FINANCIAL_ADVICE) {
-            throw new FieldException(Message.ORIGINAL_DATA, "not a payment");
+    MessageKey original(final CardMessage message) {
+        final String data = message.firstDigits(CardMessage.ORIGINAL_DATA, 20);
+        final int originalType = Integer.parseInt(data.substring(0, 4), 16) & ~CardMessage.REPEAT;
+        if (originalType != CardMessage.AUTHORISATION && originalType != CardMessage.FINANCIAL
+            && originalType != CardMessage.FINANCIAL_ADVICE) {
+            throw new FieldException(CardMessage.ORIGINAL_DATA, "not a payment");
         }
         final String originalTime = data.substring(10);
-        return new MessageKey(originalType, lastDate(originalTime, date.plusDays(SKEW_DAYS), Message.ORIGINAL_DATA), originalTime,
+        return new MessageKey(originalType, lastDate(originalTime, date.plusDays(SKEW_DAYS), CardMessage.ORIGINAL_DATA), originalTime,
             data.substring(4, 10), sender);
     }
 

@@ -24,7 +24,7 @@ final class Metrics {
         UNKNOWN_OUTCOME, MALFORMED, OVERLOADED, REFUSED
     }
 
-    synchronized void onResponse(final Message request, final Response response) {
+    synchronized void onResponse(final CardMessage request, final Response response) {
         responses.merge("{type=\"0" + Integer.toHexString(request.type()) + "\",code=\"" + response.code() + "\"}", 1L, Long::sum);
     }
 

@@ -230,7 +230,7 @@ class IsoServerTest {
         for (int i = 0; i < Campaign.size(500, 2_000); i++) {
             final byte[] bytes = Step.ALL.get(i % Step.ALL.size()).request().substring(2).getBytes(StandardCharsets.ISO_8859_1);
             bytes[random.nextInt(bytes.length)] = (byte) (random.nextBoolean() ? '0' + random.nextInt(10) : random.nextInt());
-            final Message request = settings.codec.decode(bytes);
+            final CardMessage request = settings.codec.decode(bytes);
             try {
                 if (request != null) {
                     final Response response = issuer.decide(request).join();

@@ -35,7 +35,7 @@ final class Accounts {
         }
         if (found.contains(null)) {
             for (final Outcome opened : client.execute(missing)) {
-                if (Postings.answered(opened).status() != Outcome.Status.SUCCEEDED) {
+                if (WalletPostings.answered(opened).status() != Outcome.Status.SUCCEEDED) {
                     throw new IllegalStateException("the ledger cannot open the wallet " + wallet + ": " + opened.text());
                 }
             }

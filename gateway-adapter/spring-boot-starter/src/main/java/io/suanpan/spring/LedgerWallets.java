@@ -12,14 +12,14 @@ final class LedgerWallets implements WalletOperations {
     private static final int MAX_KIND = 0xFFFF;
 
     private final Accounts accounts;
-    private final Postings postings;
+    private final WalletPostings postings;
     /** Null if the application has no database. */
     private final Outbox outbox;
     private final Counters counters;
 
     LedgerWallets(final SuanpanClient client, final Outbox outbox, final Counters counters) {
         this.accounts = new Accounts(client);
-        this.postings = new Postings(client);
+        this.postings = new WalletPostings(client);
         this.outbox = outbox;
         this.counters = counters;
     }
@@ -130,7 +130,7 @@ final class LedgerWallets implements WalletOperations {
 
     private Receipt post(final Movement movement) {
         try {
-            final Postings.Attempt attempt = postings.post(movement);
+            final WalletPostings.Attempt attempt = postings.post(movement);
             return new Receipt(attempt.id, attempt.isMade, accounts.balance(movement.wallet));
         } finally {
             if (outbox != null) {

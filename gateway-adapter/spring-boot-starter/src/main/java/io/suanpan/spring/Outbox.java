@@ -40,7 +40,7 @@ final class Outbox implements AutoCloseable {
     final RowWriter rows;
     private final OutboxTable table;
     private final Accounts accounts;
-    private final Postings postings;
+    private final WalletPostings postings;
     private final Counters counters;
     private final LongSupplier clockMs;
     private final int reservationS;
@@ -59,7 +59,7 @@ final class Outbox implements AutoCloseable {
         final LongSupplier clockMs) {
         this.table = new OutboxTable(dataSource);
         this.accounts = new Accounts(client);
-        this.postings = new Postings(client);
+        this.postings = new WalletPostings(client);
         this.rows = new RowWriter(accounts, new JdbcTemplate(dataSource), table.background, properties.getRows());
         this.counters = counters;
         this.clockMs = clockMs;
@@ -125,7 +125,7 @@ final class Outbox implements AutoCloseable {
     private Receipt reserve(final Movement movement, final Row row) {
         final Receipt receipt;
         try {
-            final Postings.Attempt attempt = postings.reserve(movement, row.reservation, reservationS);
+            final WalletPostings.Attempt attempt = postings.reserve(movement, row.reservation, reservationS);
             final WalletBalance now = accounts.balance(movement.wallet);
             receipt = new Receipt(attempt.id, attempt.isMade, attempt.isMade ? now : movement.forecast(now));
         } catch (final OutcomeUnknownException e) {

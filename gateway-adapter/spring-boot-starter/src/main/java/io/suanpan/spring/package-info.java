@@ -1,7 +1,7 @@
 /**
  * Spring Boot starter: {@link io.suanpan.spring.WalletOperations} on top of the Java client.
  *
- * <p>A call becomes a {@code Movement}. {@code Postings} makes it once in the ledger. Inside a database transaction
+ * <p>A call becomes a {@code Movement}. {@code WalletPostings} makes it once in the ledger. Inside a database transaction
  * {@code Outbox} reserves the money first, and posts after the commit. All this runs on the caller's thread; one thread
  * of the outbox finishes interrupted work and runs the {@code RowWriter}.
  */

@@ -48,7 +48,7 @@ class WalletOperationsTest extends WalletFixture {
         assertEquals(DerivedIds.of("wallet pay", "A", 1), pay("A", 1).id());
         assertEquals("CREDIT=credit PAY=pay REFUND=refund FREEZE=freeze UNFREEZE=unfreeze TAKE_FROZEN=take_frozen",
             Stream.of(Movement.Kind.values()).map(kind -> kind + "=" + kind.text).collect(Collectors.joining(" ")));
-        new Postings(ledger.client()).post(Movement.decode("REFUND\tR\tA\t7\t2004\tCNY\n商店\t2002\t1"));
+        new WalletPostings(ledger.client()).post(Movement.decode("REFUND\tR\tA\t7\t2004\tCNY\n商店\t2002\t1"));
         assertMoney(100, 0);
     }
 

@@ -14,13 +14,13 @@ import java.util.concurrent.Semaphore;
 
 /** Connection of one switch. Netty's thread reads it; any thread responds, in the order in which the ledger answers. */
 @SuppressWarnings("FutureReturnValueIgnored") // the switch repeats or reverses a message whose response is lost
-final class Connection extends SimpleChannelInboundHandler<byte[]> {
+final class SwitchConnection extends SimpleChannelInboundHandler<byte[]> {
     private final IsoSettings settings;
     private final Issuer issuer;
     private final Metrics metrics;
     private final Semaphore room;
 
-    Connection(final IsoSettings settings, final Issuer issuer, final Metrics metrics, final Semaphore room) {
+    SwitchConnection(final IsoSettings settings, final Issuer issuer, final Metrics metrics, final Semaphore room) {
         this.settings = settings;
         this.issuer = issuer;
         this.metrics = metrics;
@@ -45,7 +45,7 @@ final class Connection extends SimpleChannelInboundHandler<byte[]> {
         if (!admit(channel, key) || bytes.length == 0) { // an empty message keeps the connection alive
             return;
         }
-        final Message request = settings.codec.decode(bytes);
+        final CardMessage request = settings.codec.decode(bytes);
         if (request == null) {
             metrics.onDrop(Drop.MALFORMED, channel, bytes.length + " bytes are no request; check header-bytes, bitmap and fields");
         } else if (!key.take(1)) {
@@ -86,7 +86,7 @@ final class Connection extends SimpleChannelInboundHandler<byte[]> {
         return refusal == null;
     }
 
-    private void respond(final Channel channel, final Message request, final Response response) {
+    private void respond(final Channel channel, final CardMessage request, final Response response) {
         final byte[] bytes = settings.codec.encode(request, response);
         metrics.onResponse(request, response);
         channel.writeAndFlush(bytes);

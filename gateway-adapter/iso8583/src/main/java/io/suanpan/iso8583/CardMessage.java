@@ -3,7 +3,7 @@ package io.suanpan.iso8583;
 import com.solab.iso8583.IsoMessage;
 
 /** Request of a switch. Its methods throw {@link FieldException} if a field is missing or has the wrong form. */
-final class Message {
+final class CardMessage {
     static final int AUTHORISATION = 0x0100;
     static final int FINANCIAL = 0x0200;
     static final int FINANCIAL_ADVICE = 0x0220;
@@ -32,7 +32,7 @@ final class Message {
 
     final IsoMessage parsed;
 
-    Message(final IsoMessage parsed) {
+    CardMessage(final IsoMessage parsed) {
         this.parsed = parsed;
     }
 

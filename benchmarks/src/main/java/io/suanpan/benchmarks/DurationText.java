@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine;
 
 /** Reads the time of an option, such as {@code 10ms} or {@code 5y}, as seconds. */
-final class TimeText implements CommandLine.ITypeConverter<Double> {
+final class DurationText implements CommandLine.ITypeConverter<Double> {
     private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?) ?(us|ms|s|h|d|y)");
     private static final Map<String, Double> SECONDS = Map.of("us", 1e-6, "ms", 1e-3, "s", 1.0, "h", 3_600.0, "d", 86_400.0,
         "y", 365.25 * 86_400);

@@ -3,8 +3,8 @@ package io.suanpan.backoffice.postings;
 import io.suanpan.engine.command.Operation;
 
 /** Changes of the pending and posted balances on both sides, by kind of posting. */
-public final class Movement {
-    private Movement() {}
+public final class BalanceChange {
+    private BalanceChange() {}
 
     /**
      * Whether a posting changes balances as its kind requires.

@@ -26,13 +26,13 @@ import java.util.UUID;
  * an attempt before it reports a decline: it burns the id with a command that must fail. After that no late request can
  * pay, whatever its legs are.
  */
-final class Postings {
+final class WalletPostings {
     private static final UUID NO_HOLD = DerivedIds.of("wallet seal", "no hold has this id", 1);
 
     private final SuanpanClient client;
     private final Accounts accounts;
 
-    Postings(final SuanpanClient client) {
+    WalletPostings(final SuanpanClient client) {
         this.client = client;
         this.accounts = new Accounts(client);
     }
@@ -103,7 +103,7 @@ final class Postings {
     void release(final Movement movement, final UUID reservation) {
         final Batch batch = new Batch();
         reversals(movement, reservation).forEach(batch::add);
-        client.execute(batch).forEach(Postings::answered);
+        client.execute(batch).forEach(WalletPostings::answered);
     }
 
     /** Finds the id of a payment that was made, or else seals its current attempt. */
