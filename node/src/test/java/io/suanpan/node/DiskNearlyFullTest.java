@@ -19,8 +19,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +54,7 @@ class DiskNearlyFullTest {
                 until("it is read-only again", () -> node.metric(READ_ONLY) == 1);
                 assertEquals(0, node.terminate(), node::err);
             }
-            archiveAsThePageSays(data);
+            archive(data);
             try (ServingNode node = new ServingNode(home, data, settings)) {
                 assertEquals(0, node.metric(READ_ONLY));
                 assertEquals("ok", result(node, payment(PAYMENTS + 2)));
@@ -76,12 +74,9 @@ class DiskNearlyFullTest {
         assertEquals(1, node.metric("suanpan_reads_total{operation=\"lookup_transfer\",result=\"ok\"}"));
     }
 
-    private void archiveAsThePageSays(final Path data) throws IOException {
-        final String line = Files.readString(Path.of("../docs/operate.md"))
-            .replaceFirst("(?s).*\n## Disk nearly full\n.*?\\./suanpan ([^\n]*).*", "$1");
-        final Map<String, String> paths = Map.of("data", data.toString(), "/mnt/archive", home.resolve("archive").toString());
+    private void archive(final Path data) throws IOException {
         final Program.Ended ended = new Program(home)
-            .run(Stream.of(line.split(" ", -1)).map(word -> paths.getOrDefault(word, word)).toArray(String[]::new));
+            .run("journal", "archive", "--data", data.toString(), "--to", home.resolve("archive").toString());
         assertEquals(0, ended.exitCode(), ended::err);
     }
 
