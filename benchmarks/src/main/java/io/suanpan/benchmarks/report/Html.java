@@ -15,7 +15,7 @@ final class Html {
         table { border-collapse: collapse; width: 100%; margin: .6rem 0; font-size: .9rem }
         th, td { text-align: left; vertical-align: top; padding: .35rem .6rem .35rem 0; border-bottom: 1px solid #dde1e6 }
         .rows { table-layout: fixed } .rows td:first-child, .plan td:nth-child(2) { font-weight: 600 }
-        .plan th:last-child { width: 50% } .plan th:nth-child(3) { width: 11% } .facts th:first-child { width: 25% }
+        .plan th:last-child { width: 46% } .plan th:nth-child(3) { width: 15% } .facts th:first-child { width: 25% }
         .plan td:nth-child(3) { font-style: italic } .plan td:last-child { color: #57606a }
         .plots { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(19.5rem, 100%), 1fr)); gap: 1rem; margin: 1rem 0 }
         .tiles { display: grid; grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr)); gap: .5rem }
