@@ -29,7 +29,7 @@ import javax.net.ssl.HttpsURLConnection;
 final class NodeProcess implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("(?:tcp port +|ready at https?://)([0-9.]+):([0-9]+)");
     /** Lines of the log that every run causes. */
-    private static final Pattern ROUTINE = Pattern.compile(" INFO |accounts_exhausted");
+    private static final Pattern ROUTINE = Pattern.compile(" INFO |suanpan grow");
     private static final Pattern SEQUENCE = Pattern.compile("\"sequence\":\"?([0-9]+)");
 
     private final RunCertificate tls; // null = the ports are not encrypted
