@@ -14,23 +14,26 @@ public final class Await {
     /** Seconds after which a test calls something hung, on any machine. */
     public static final long DEADLINE_S = Long.getLong("suanpan.deadline", 300);
 
-    private static final long BETWEEN_LOOKS_NS = 20_000;
+    private static final long SHORTEST_PAUSE_NS = 20_000;
+    private static final long LONGEST_PAUSE_NS = 20_000_000;
+    private static final int WAITED_PER_PAUSE = 16;
 
     private Await() {}
 
     /**
-     * Waits until something holds.
+     * Waits until something holds. The pauses grow with the wait, so that looking does not take the processor from the awaited work.
      *
      * @param what      for the failure's message
      * @param condition looked at again and again
      */
     public static void until(final String what, final BooleanSupplier condition) {
-        final long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
+        final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
+            final long waitedNs = System.nanoTime() - startNs;
+            if (waitedNs > TimeUnit.SECONDS.toNanos(DEADLINE_S)) {
                 throw new AssertionError("not within " + DEADLINE_S + " s: " + what + "\n" + stacks());
             }
-            LockSupport.parkNanos(BETWEEN_LOOKS_NS);
+            LockSupport.parkNanos(Math.min(SHORTEST_PAUSE_NS + waitedNs / WAITED_PER_PAUSE, LONGEST_PAUSE_NS));
         }
     }
 
