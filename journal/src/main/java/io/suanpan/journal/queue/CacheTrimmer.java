@@ -72,14 +72,14 @@ final class CacheTrimmer implements Runnable {
             written = room.appended() & -STEP_BYTES;
             dropped = written;
         }
-        final long appended = room.appended();
+        final long unmapped = room.unmapped();
         boolean worked = false;
-        while (!closed && appended - written >= STEP_BYTES) {
+        while (!closed && unmapped - written >= STEP_BYTES) {
             PageCache.startWriting(descriptor, written, STEP_BYTES);
             written += STEP_BYTES;
             worked = true;
         }
-        while (!closed && appended - dropped >= cachedBytes + STEP_BYTES) {
+        while (!closed && unmapped - dropped >= cachedBytes + STEP_BYTES) {
             PageCache.drop(descriptor, dropped, STEP_BYTES);
             dropped += STEP_BYTES;
             worked = true;

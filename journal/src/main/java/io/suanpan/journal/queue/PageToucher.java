@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * whatever the appender does meanwhile. It asks the kernel for large pages and for no read-ahead, so that a touch loads
  * at most two megabytes. With read-ahead, the kernel would zero eight megabytes at once, which keeps a core busy for 17
  * ms. Small pages would cost ten times as much to write out.
+ *
+ * <p>It also unmaps the pages that the appender has filled; their content stays in the page cache. Before the kernel writes a mapped
+ * page to disk, it interrupts all cores of the process, once for every 4 KiB.
  */
 final class PageToucher implements Runnable {
     static final String SPARE = "next.spare";
@@ -28,6 +31,7 @@ final class PageToucher implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PageToucher.class);
     private static final int PAGE_BYTES = 4096;
     private static final int PAGES_AT_ONCE = 256;
+    private static final int UNMAP_BYTES = 256 << 10;
     private static final long BUSY_PARK_NS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int ROUNDS_UNTIL_IDLE = 200;
@@ -41,6 +45,8 @@ final class PageToucher implements Runnable {
     private Target touching;
     private SingleChronicleQueueStore store;
     private MappedBytes bytes;
+    /** Second view of the same mapping. It keeps the block mapped whose pages are being unmapped. */
+    private MappedBytes filled;
     private long touched;
     private long advised;
 
@@ -100,6 +106,7 @@ final class PageToucher implements Runnable {
             worked = true;
         }
         worked |= touch(current.room());
+        unmapFilled(current.room());
         prepareSpare(current.room());
         return worked;
     }
@@ -107,6 +114,7 @@ final class PageToucher implements Runnable {
     private void acquire(final Target current) {
         store = queue.storeForCycle(current.cycle(), queue.epoch(), false, null);
         bytes = store.bytes();
+        filled = store.bytes();
         touched = pageUp(current.room().appended());
         advised = 0;
         touching = current;
@@ -136,6 +144,19 @@ final class PageToucher implements Runnable {
         }
     }
 
+    private void unmapFilled(final ReservedRoom room) {
+        final long end = room.appended() & -UNMAP_BYTES;
+        for (long start = room.unmapped() & -UNMAP_BYTES; start < end; start += UNMAP_BYTES) {
+            PosixAPI.posix().madvise(address(start), UNMAP_BYTES, MAdviseFlag.MADV_DONTNEED);
+            room.unmapped(start + UNMAP_BYTES);
+        }
+    }
+
+    /** Address of a step, found by its last byte, so that all of it is in the mapped block. */
+    private long address(final long start) {
+        return filled.addressForRead(start + UNMAP_BYTES - 1) - (UNMAP_BYTES - 1);
+    }
+
     private static long pageUp(final long position) {
         return position + PAGE_BYTES - 1 & -PAGE_BYTES;
     }
@@ -153,6 +174,7 @@ final class PageToucher implements Runnable {
     private void release() {
         if (bytes != null) {
             bytes.releaseLast();
+            filled.releaseLast();
             queue.closeStore(store);
             bytes = null;
         }

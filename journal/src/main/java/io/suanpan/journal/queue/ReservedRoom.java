@@ -22,6 +22,7 @@ final class ReservedRoom {
     private volatile long reserved;
     private volatile IOException failure;
     private volatile long appended;
+    private volatile long unmapped;
 
     /**
      * Room in a file.
@@ -39,6 +40,7 @@ final class ReservedRoom {
     /** Reserves the first blocks. Called by the opening or rolling thread, before the file is mapped. */
     void begin(final long from) throws IOException {
         appended = from;
+        unmapped = from;
         reserved = from;
         extend();
         if (failure != null) {
@@ -57,6 +59,15 @@ final class ReservedRoom {
 
     long appended() {
         return appended;
+    }
+
+    /** Background thread: tells how far it has unmapped the filled pages. */
+    void unmapped(final long position) {
+        unmapped = position;
+    }
+
+    long unmapped() {
+        return unmapped;
     }
 
     long reserved() {
