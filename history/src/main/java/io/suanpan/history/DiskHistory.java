@@ -73,7 +73,7 @@ public final class DiskHistory implements RecordHistory {
             return new RowStore(context);
         } catch (final DamagedHistoryException e) {
             final Path directory = context.directory();
-            final Path aside = directory.resolveSibling(directory.getFileName() + "-damaged-" + System.currentTimeMillis());
+            final Path aside = RebuiltHistory.aside(directory);
             try {
                 Files.move(directory, aside);
             } catch (final IOException failure) {

@@ -57,6 +57,29 @@ public final class RebuiltHistory implements AutoCloseable {
         }
     }
 
+    /**
+     * Puts the rebuilt history in the place of the old one, instead of {@link #finish}. The node must not run.
+     *
+     * @param context same settings as for {@link #begin}
+     */
+    public static void replace(final HistoryContext context) {
+        final Path history = context.directory();
+        try {
+            if (Files.exists(history)) {
+                Files.move(history, aside(history));
+            }
+            Files.move(place(history).resolve(UNFINISHED), history);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot replace " + history, e);
+        }
+        delete(place(history));
+    }
+
+    /** New name for a damaged history. */
+    static Path aside(final Path history) {
+        return history.resolveSibling(history.getFileName() + "-damaged-" + System.currentTimeMillis());
+    }
+
     static Path place(final Path history) {
         return history.resolveSibling(history.getFileName() + "-rebuilt");
     }

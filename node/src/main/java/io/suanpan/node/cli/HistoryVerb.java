@@ -28,8 +28,8 @@ public final class HistoryVerb implements Verb {
     /** {@code suanpan history rebuild}: rebuilds a damaged or deleted history. */
     @Command(name = "rebuild", description = "Rebuilds a damaged or deleted history from the journal and its archives.",
         footer = {"",
-            "The node may run meanwhile. It uses the new history as soon as it is finished. The rebuild needs as much memory as "
-                + "the node, and time for a replay of the whole journal."})
+            "A standalone node may run meanwhile. It uses the new history as soon as it is finished. A member of a cluster must be "
+                + "stopped. The rebuild needs as much memory as the node, and time for a replay of the whole journal."})
     static final class Rebuild implements Verb {
         @Spec
         private CommandSpec spec;

@@ -15,11 +15,16 @@ import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryView;
+import io.suanpan.journal.file.DirectoryInUseException;
+import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.replication.member.MemberParts;
+import java.nio.file.Files;
+import java.util.function.Consumer;
 
 /**
- * Rebuild of a history by replaying the journal from its first command. The node of the directory may run meanwhile; it
- * uses the result as soon as it is finished.
+ * Rebuild of a history by replaying the journal from its first command. A standalone node may run meanwhile; it uses the
+ * result as soon as it is finished. A member runs only with a whole history, because it must decide as the others do.
  */
 public final class HistoryRebuild {
     private final NodeSettings settings;
@@ -52,7 +57,19 @@ public final class HistoryRebuild {
      *
      * @throws OpeningException if it cannot be rebuilt; the old history stays as it was
      */
+    @SuppressWarnings("try") // the lock is only held
     public Result run() {
+        if (!Files.isDirectory(files.directory().resolve(MemberParts.CLUSTER))) {
+            return rebuild(RebuiltHistory::finish);
+        }
+        try (DirectoryLock lock = DirectoryLock.take(files.directory())) {
+            return rebuild(RebuiltHistory::replace);
+        } catch (final DirectoryInUseException e) {
+            throw new OpeningException(e.getMessage() + ". Stop this member first; the others continue without it", e);
+        }
+    }
+
+    private Result rebuild(final Consumer<HistoryContext> finish) {
         final LedgerContext context = settings.ledger(JournaledParameters.read(files));
         if (!context.remembersAll()) {
             throw new OpeningException(files.directory() + " has no history: it was created with history.enabled = false", null);
@@ -68,7 +85,7 @@ public final class HistoryRebuild {
             try (DiskHistory rebuilt = RebuiltHistory.begin(history)) {
                 result = replay(reader, new Ledger(context), rebuilt);
             }
-            RebuiltHistory.finish(history);
+            finish.accept(history);
             return result;
         } catch (final DamagedJournalException | ReplayException | HistoryException | StateException e) {
             throw new OpeningException(e.getMessage(), e);

@@ -27,7 +27,7 @@ public final class HistoryOpening {
                 throw new StateException(
                     "history: some of the records up to " + ledger.memoryAfter() + " are missing. Without them this node could "
                         + "make a payment twice, so it does not start. Copy the directory history-copy of a running member to the "
-                        + "directory history of this node, then start it again");
+                        + "directory history of this node, or run suanpan history rebuild. Then start it again");
             }
             ledger.history(history);
             return history;
