@@ -25,15 +25,19 @@ final class IdFilter {
     private final long[][] parts;
     /** First id of each part, together in memory, because every search reads them. */
     private final long[] firstIds;
+    private final long ids;
     private long added;
 
     IdFilter(final long ids) {
         parts = new long[(int) ((ids + PART_IDS - 1) / PART_IDS)][];
         firstIds = new long[HEADER * parts.length];
-        for (int i = 0; i < parts.length; i++) {
-            final int own = (int) Math.min(PART_IDS, ids - (long) i * PART_IDS);
-            parts[i] = words(own);
-        }
+        this.ids = ids;
+    }
+
+    /** Allocates a part when it is needed. All parts of a large filter at once would make the next collection long. */
+    private long[] begin(final int part) {
+        parts[part] = words(Math.min(PART_IDS, ids - (long) part * PART_IDS));
+        return parts[part];
     }
 
     /** Memory for a number of ids, behind the header. */
@@ -50,7 +54,7 @@ final class IdFilter {
     }
 
     void load(final int part, final ByteBuffer stored) {
-        stored.asLongBuffer().get(parts[part]);
+        stored.asLongBuffer().get(begin(part));
         System.arraycopy(parts[part], 0, firstIds, HEADER * part, HEADER);
     }
 
@@ -61,13 +65,13 @@ final class IdFilter {
     /** Adds the next id in the order of ids, with its hash. */
     void add(final long hi, final long lo, final long hash) {
         final int part = (int) (added / PART_IDS);
-        final long[] words = parts[part];
         if (added++ % PART_IDS == 0) {
+            final long[] words = begin(part);
             words[0] = hi;
             words[1] = lo;
             System.arraycopy(words, 0, firstIds, HEADER * part, HEADER);
         }
-        add(words, hash);
+        add(parts[part], hash);
     }
 
     static void add(final long[] words, final long hash) {

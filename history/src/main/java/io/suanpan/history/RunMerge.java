@@ -88,6 +88,7 @@ final class RunMerge implements AutoCloseable {
             final Source next = heap[0];
             writer.add(next.hi, next.lo, next.ordinal);
             if (!next.advance()) {
+                next.blocks.close(); // it holds the block after the last one, which is a large part of a filter
                 heap[0] = heap[--size];
             }
             sink(0);

@@ -1,10 +1,10 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Files that are not in the page cache of the operating system, so that a measurement reads them from the disk. */
@@ -12,17 +12,26 @@ final class ColdFiles {
     private ColdFiles() {}
 
     /** Removes all files of a directory from the page cache, if they are on disk. Linux only. */
-    static void make(final Path directory) throws InterruptedException {
+    static void make(final Path directory) {
+        if (!PageCache.isControllable()) {
+            throw new IllegalStateException("this system cannot remove files from its page cache");
+        }
         try (Stream<Path> files = Files.walk(directory)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                final int exitCode = new ProcessBuilder(List.of("dd", "if=" + file, "iflag=nocache", "count=0"))
-                    .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
-                if (exitCode != 0 && Files.exists(file)) {
-                    throw new IllegalStateException("dd cannot remove " + file + " from the page cache: exit code " + exitCode);
-                }
+                drop(file);
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void drop(final Path file) throws IOException {
+        try {
+            PageCache.drop(file);
+        } catch (final IOException e) {
+            if (Files.exists(file)) { // a merge can delete it meanwhile
+                throw e;
+            }
         }
     }
 }
