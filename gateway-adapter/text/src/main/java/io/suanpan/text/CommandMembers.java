@@ -3,11 +3,11 @@ package io.suanpan.text;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ReferenceIds;
-import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.Operation;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -124,7 +124,7 @@ final class CommandMembers {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             final String name = json.currentName();
             final Member member = Member.of(name);
-            current = shown(name);
+            current = member == null ? shown(name) : name;
             if (member == null) {
                 throw fault("unknown member");
             }
