@@ -177,7 +177,7 @@ public final class ResultBatch {
     public void copyRows(final int index, final MutableDirectBuffer target, final int offset) {
         final RowPage page = rows(index);
         for (int row = 0; row < page.count(); row++) {
-            target.putBytes(offset + row * RowMemory.ROW_BYTES, rows, page.offset(row), RowMemory.ROW_BYTES);
+            page.copy(row, target, offset + row * RowMemory.ROW_BYTES);
         }
     }
 
@@ -233,9 +233,9 @@ public final class ResultBatch {
         return first + own + olderRows;
     }
 
-    private int copyRows(final RowPage source, final int count, final ResultBatch copy, final int first) {
+    private static int copyRows(final RowPage source, final int count, final ResultBatch copy, final int first) {
         for (int row = 0; row < count; row++) {
-            copy.rows.putBytes((first + row) * RowMemory.ROW_BYTES, rows, source.offset(row), RowMemory.ROW_BYTES);
+            source.copy(row, copy.rows, (first + row) * RowMemory.ROW_BYTES);
         }
         return first + count;
     }

@@ -4,6 +4,7 @@ import io.suanpan.engine.sbe.BalanceRowDecoder;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.sbe.TrialBalanceRowDecoder;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Rows of one page read, as a flyweight. It is valid as long as the results that it came with. Not thread-safe. */
@@ -60,6 +61,17 @@ public final class RowPage {
     public TrialBalanceRowDecoder trialBalance(final int index) {
         return trialBalance.wrap(buffer, body(index),
             TrialBalanceRowDecoder.BLOCK_LENGTH, TrialBalanceRowDecoder.SCHEMA_VERSION);
+    }
+
+    /**
+     * Copies a row.
+     *
+     * @param index  index of the row, from 0
+     * @param target receives {@link RowMemory#ROW_BYTES} bytes
+     * @param start  their place in the target
+     */
+    public void copy(final int index, final MutableDirectBuffer target, final int start) {
+        target.putBytes(start, buffer, offset(index), RowMemory.ROW_BYTES);
     }
 
     private int body(final int index) {

@@ -19,6 +19,7 @@ import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.read.WholeStatements;
 import io.suanpan.replication.service.ReadAhead;
+import io.suanpan.replication.wire.EgressMessage;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -102,7 +103,7 @@ public final class MemberNode implements AutoCloseable {
         AeronSessions sessions = null;
         try {
             sessions = new AeronSessions(settings.sessions(context.members(), context.members().get(context.memberId()).host())
-                .aeronDirectory(member.aeronDirectory()).driverClock(member.driverClock()));
+                .aeronDirectory(member.aeronDirectory()).driverClock(member.driverClock()).egressStream(EgressMessage.MEMBER_STREAM));
             return new MemberNode(context, member, sessions, new ClusterClient(settings.client(), sessions));
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(sessions, member);

@@ -2,6 +2,7 @@ package io.suanpan.replication.client;
 
 import io.suanpan.engine.settings.Context;
 import io.suanpan.replication.driver.DriverClock;
+import io.suanpan.replication.wire.EgressMessage;
 
 /**
  * Settings of a client's Aeron sessions. Set them, then pass the context to {@link AeronSessions}; later changes have
@@ -12,6 +13,7 @@ public final class AeronSessionContext extends Context<AeronSessionContext> {
     private String ingressEndpoints;
     private String ingressChannel = "aeron:udp?term-length=16m|mtu=8k";
     private String egressChannel = "aeron:udp?endpoint=localhost:0|term-length=16m|mtu=8k";
+    private int egressStream = EgressMessage.CLIENT_STREAM;
     private String aeronDirectory;
     private DriverClock driverClock = DriverClock.MACHINE;
     private int windowBytes = 128 << 10;
@@ -73,6 +75,16 @@ public final class AeronSessionContext extends Context<AeronSessionContext> {
 
     public String egressChannel() {
         return egressChannel;
+    }
+
+    /** Sets the stream of the answers. Only members change it, to {@link EgressMessage#MEMBER_STREAM}. */
+    public AeronSessionContext egressStream(final int value) {
+        egressStream = value;
+        return this;
+    }
+
+    public int egressStream() {
+        return egressStream;
     }
 
     /**

@@ -7,11 +7,13 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.suanpan.engine.JvmFlags;
 import io.suanpan.replication.driver.DriverClock;
+import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.errors.AeronErrors;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -50,6 +52,7 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
         return MediaDriver.launchEmbedded(clock.driver()
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED)
+            .sharedIdleStrategy(new RestingIdleStrategy(new BackoffIdleStrategy()))
             .imageLivenessTimeoutNs(SILENCE_NS)
             .termBufferSparseFile(true)
             .initialWindowLength(context.windowBytes())
@@ -68,6 +71,7 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
             .ingressChannel(context.ingressChannel())
             .ingressEndpoints(nextEndpoints())
             .egressChannel(context.egressChannel())
+            .egressStreamId(context.egressStream())
             .isIngressExclusive(true)
             .messageTimeoutNs(CONNECT_TIMEOUT_NS)
             .errorHandler(ERRORS)

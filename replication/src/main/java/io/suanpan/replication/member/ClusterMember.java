@@ -57,7 +57,8 @@ public final class ClusterMember implements AutoCloseable {
     private LedgerServiceContext serviceContext() {
         final LedgerServiceContext settings = context.service().conclude();
         final ToIntFunction<Ledger> besides = settings.betweenMessages();
-        settings.betweenMessages(ledger -> besides.applyAsInt(ledger) + reads.poll(ledger));
+        settings.betweenMessages(ledger -> besides.applyAsInt(ledger) + reads.poll(ledger))
+            .oldRows((results, handler) -> reads.addOldRows(results, handler));
         return journal == null ? settings : settings.feed(journal);
     }
 

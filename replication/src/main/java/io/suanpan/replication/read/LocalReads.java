@@ -268,7 +268,7 @@ public final class LocalReads implements Submitter, AutoCloseable {
     }
 
     /** Adds the rows that only the history has to an answer of the leader, and delivers it on another thread. */
-    void addOldRows(final ResultBatch ofLeader, final ResultHandler handler) {
+    public void addOldRows(final ResultBatch ofLeader, final ResultHandler handler) {
         if (underWay.incrementAndGet() > capacity || closed) {
             underWay.decrementAndGet();
             handler.onUnknown(closed ? closed() : new IllegalStateException("this member has too many open reads"));

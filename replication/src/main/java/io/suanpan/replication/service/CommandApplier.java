@@ -7,10 +7,12 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Numbering;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.ring.PastStatements;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import io.suanpan.replication.wire.MessageRefusal;
@@ -46,7 +48,8 @@ public final class CommandApplier {
         EgressMessage.MAX_BYTES - EgressMessage.HEADER_BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
     private final ResultCounts counts = new ResultCounts();
-    private final RowAnswers rowAnswers;
+    private final RowAnswers rowAnswers = new RowAnswers();
+    private final ResultBatch withRows;
     private final OldRecords oldRecords;
     private int operations;
     private long timestamp;
@@ -63,7 +66,7 @@ public final class CommandApplier {
         this.ledger = ledger;
         this.applied = applied;
         this.progress = progress;
-        this.rowAnswers = new RowAnswers(ledger.rows());
+        this.withRows = new ResultBatch(ledger.rows());
         this.oldRecords = ledger.recalls() == null ? null : new OldRecords(ledger.recalls(), this::applyEntry);
     }
 
@@ -171,10 +174,18 @@ public final class CommandApplier {
         }
         progress.publish(ledger, logPosition);
         counts.add(resultWindow.wrap(results, count));
+        answer(count, caller);
+        ledger.rows().freeAll();
+    }
+
+    private void answer(final int count, final MessageSender caller) {
         final long firstSequence = ledger.sequence() - count + 1;
         if ((operations & PAGES) != 0) {
-            rowAnswers.answer(results, count, message.correlationId(), firstSequence, caller);
-            ledger.rows().freeAll();
+            withRows.frames().wrap(results, count);
+            if (PastStatements.areNeeded(withRows) && caller.completes(withRows, message.correlationId(), firstSequence)) {
+                return;
+            }
+            rowAnswers.answer(withRows, message.correlationId(), firstSequence, caller);
         }
         caller.onAnswer(answer, 0, EgressMessage.putFramesHeader(
             answer, 0, EgressMessage.RESULTS, message.correlationId(), count, firstSequence));

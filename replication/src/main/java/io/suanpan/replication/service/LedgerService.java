@@ -79,7 +79,7 @@ public final class LedgerService implements ClusteredService {
         this.context = context.conclude();
         this.feed = context.feed();
         this.betweenMessages = context.betweenMessages();
-        this.sessions = new SessionTable(egressHeader, context.answerQueueBytes());
+        this.sessions = new SessionTable(egressHeader, this.context);
     }
 
     /** Progress of the service; all values are 0 before the start. Any thread. */
@@ -163,7 +163,7 @@ public final class LedgerService implements ClusteredService {
                 onNotice(buffer, offset, length);
             } else {
                 applier.onMessage(
-                    buffer, offset, length, timeUnit.toNanos(timestamp), header.position(), answers == null ? node : answers);
+                    buffer, offset, length, timeUnit.toNanos(timestamp), header.position(), answers == null ? node : answers.sender());
             }
             if (answers != null) {
                 RestingIdleStrategy.wake();

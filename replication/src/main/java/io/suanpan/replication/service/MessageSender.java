@@ -1,5 +1,6 @@
 package io.suanpan.replication.service;
 
+import io.suanpan.engine.command.ResultBatch;
 import org.agrona.DirectBuffer;
 
 /** Sender of a log message: its permissions, and where to send the answer. */
@@ -15,4 +16,16 @@ public interface MessageSender {
      * @param length size of the answer in bytes
      */
     void onAnswer(DirectBuffer buffer, int offset, int length);
+
+    /**
+     * Offers results whose pages lack the rows that have left memory. Must not wait, and must not keep the results.
+     *
+     * @param results       all results of a message
+     * @param correlationId id of the message
+     * @param firstSequence sequence for the header of the answer
+     * @return true = this sender adds the rows and answers later; false = it wants the answer as it is
+     */
+    default boolean completes(final ResultBatch results, final long correlationId, final long firstSequence) {
+        return false;
+    }
 }

@@ -1,9 +1,8 @@
 package io.suanpan.replication.service;
 
-import io.suanpan.engine.command.ResultFrame;
-import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.RowPage;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
-import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.replication.wire.EgressMessage;
 import org.agrona.BufferUtil;
@@ -16,29 +15,21 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Owned by the thread that applies commands. Allocates nothing after construction.
  */
 final class RowAnswers {
-    private final RowMemory rows;
     private final UnsafeBuffer answer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(EgressMessage.MAX_BYTES, Long.BYTES));
-    private final PageResultDecoder page = new PageResultDecoder();
     private final PageResultEncoder pageEncoder = new PageResultEncoder();
     private long correlationId;
     private long firstSequence;
     private MessageSender caller;
     private int filled;
 
-    RowAnswers(final RowMemory rows) {
-        this.rows = rows;
-    }
-
-    void answer(
-        final UnsafeBuffer results, final int count, final long messageCorrelationId, final long sequence, final MessageSender to) {
+    void answer(final ResultBatch results, final long messageCorrelationId, final long sequence, final MessageSender to) {
         correlationId = messageCorrelationId;
         firstSequence = sequence;
         caller = to;
         long number = 0;
-        for (int i = 0; i < count; i++) {
-            final int frame = i * ResultFrame.BYTES;
-            if (ResultFrame.templateId(results, frame) == PageResultDecoder.TEMPLATE_ID) {
-                number += add(results, frame + MessageHeaderDecoder.ENCODED_LENGTH, number);
+        for (int i = 0; i < results.count(); i++) {
+            if (results.isPage(i)) {
+                number += add(results, i, number);
             }
         }
         if (filled > 0) {
@@ -47,19 +38,18 @@ final class RowAnswers {
         caller = null;
     }
 
-    private int add(final UnsafeBuffer results, final int body, final long number) {
-        page.wrap(results, body, PageResultDecoder.BLOCK_LENGTH, PageResultDecoder.SCHEMA_VERSION);
-        final long first = page.rowPosition();
-        final int count = page.rowCount();
-        for (int row = 0; row < count; row++) {
-            answer.putBytes(EgressMessage.bytesOfRows(filled), rows.buffer(), rows.offset(first + row), RowMemory.ROW_BYTES);
+    private int add(final ResultBatch results, final int index, final long number) {
+        final RowPage rows = results.rows(index);
+        for (int row = 0; row < rows.count(); row++) {
+            rows.copy(row, answer, EgressMessage.bytesOfRows(filled));
             filled++;
             if (filled == EgressMessage.MAX_ROWS) {
                 send();
             }
         }
-        pageEncoder.wrap(results, body).rowPosition(number);
-        return count;
+        pageEncoder.wrap(results.frames().buffer(), results.frames().offset(index) + MessageHeaderDecoder.ENCODED_LENGTH)
+            .rowPosition(number);
+        return rows.count();
     }
 
     private void send() {

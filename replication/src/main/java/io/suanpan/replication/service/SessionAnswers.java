@@ -6,6 +6,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.exceptions.AeronException;
 import io.suanpan.access.Keys;
+import io.suanpan.replication.wire.EgressMessage;
 import org.agrona.DirectBuffer;
 
 /**
@@ -23,16 +24,18 @@ final class SessionAnswers implements MessageSender {
     private final long principal;
     private final EgressHeader header;
     private final AnswerQueue queue;
+    private final HeldAnswers held;
     private Aeron aeron;
     private long registrationId = Aeron.NULL_VALUE;
     private Publication publication;
     private boolean lost;
 
-    SessionAnswers(final ClientSession session, final EgressHeader header, final int queueBytes) {
+    SessionAnswers(final ClientSession session, final EgressHeader header, final LedgerServiceContext context) {
         this.session = session;
         this.principal = Principal.decode(session.encodedPrincipal());
         this.header = header;
-        this.queue = new AnswerQueue(queueBytes);
+        this.queue = new AnswerQueue(context.answerQueueBytes());
+        this.held = new HeldAnswers(this, context.oldRows(), context.answerQueueBytes());
     }
 
     @Override
@@ -42,6 +45,21 @@ final class SessionAnswers implements MessageSender {
 
     ClientSession session() {
         return session;
+    }
+
+    /** Receiver of the answers to commands. It adds old rows to statements before it passes them to this object. */
+    MessageSender sender() {
+        return held;
+    }
+
+    /** Whether this member answers, and the client has no history of its own. */
+    boolean wantsOldRows() {
+        return aeron != null && !lost && session.responseStreamId() != EgressMessage.MEMBER_STREAM;
+    }
+
+    /** Gives the session up, because it will miss an answer. */
+    void lose() {
+        lost = true;
     }
 
     /** Sends answers from now on. They wait in the queue until the publication is open. */
@@ -64,6 +82,7 @@ final class SessionAnswers implements MessageSender {
         registrationId = Aeron.NULL_VALUE;
         aeron = null;
         queue.clear();
+        held.clear();
     }
 
     @Override
@@ -79,7 +98,7 @@ final class SessionAnswers implements MessageSender {
 
     /** Whether answers wait, or the publication is not open yet. */
     boolean isWaiting() {
-        return !lost && aeron != null && (publication == null || !queue.isEmpty());
+        return !lost && aeron != null && (publication == null || !queue.isEmpty() || !held.isEmpty());
     }
 
     /** Gives the session up if this member leads, and the session's key is no longer valid. */
@@ -100,6 +119,9 @@ final class SessionAnswers implements MessageSender {
         int work = 0;
         while (!lost && !queue.isEmpty() && send(queue.memory(), queue.offset(), queue.length())) {
             queue.remove();
+            work++;
+        }
+        while (!lost && queue.isEmpty() && held.sendNext()) {
             work++;
         }
         return work;

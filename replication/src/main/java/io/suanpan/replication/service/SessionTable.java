@@ -14,19 +14,19 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 final class SessionTable {
     private final EgressHeader header;
-    private final int queueBytes;
+    private final LedgerServiceContext context;
     private final Long2ObjectHashMap<SessionAnswers> byId = new Long2ObjectHashMap<>();
     private final List<SessionAnswers> waiting = new ArrayList<>();
     private final List<SessionAnswers> lost = new ArrayList<>();
     private Aeron aeron;
 
-    SessionTable(final EgressHeader header, final int queueBytes) {
+    SessionTable(final EgressHeader header, final LedgerServiceContext context) {
         this.header = header;
-        this.queueBytes = queueBytes;
+        this.context = context;
     }
 
     void open(final ClientSession session) {
-        final SessionAnswers answers = new SessionAnswers(session, header, queueBytes);
+        final SessionAnswers answers = new SessionAnswers(session, header, context);
         byId.put(session.id(), answers);
         if (aeron != null) {
             connect(answers);

@@ -40,6 +40,10 @@ public final class EgressMessage {
      * correlation id.
      */
     public static final int REFUSED = 3;
+    /** Aeron stream of the answers to a client. The leader adds old rows to its statements, and its later answers wait for that. */
+    public static final int CLIENT_STREAM = 102;
+    /** Aeron stream of the answers to a member. It adds old rows from its own history, so no answer waits for them. */
+    public static final int MEMBER_STREAM = 112;
     /** Bytes before the frames. */
     public static final int HEADER_BYTES = 40;
     /** Most result frames in one message. */
