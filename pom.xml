@@ -447,6 +447,9 @@
                             <suanpan.long>${test.long}</suanpan.long>
                             <suanpan.test-flags>${house}/config/jvm-tests.flags</suanpan.test-flags>
                         </systemPropertyVariables>
+                        <environmentVariables>
+                            <SUANPAN_CLUSTER_SLEEPS>${test.long}</SUANPAN_CLUSTER_SLEEPS>
+                        </environmentVariables>
                         <properties>
                             <!-- For what hangs. No test is judged by its time. -->
                             <configurationParameters>junit.jupiter.execution.timeout.default = 10 m</configurationParameters>

@@ -34,7 +34,7 @@ class FlippedBitTest {
     private static final int DOCUMENT_HEADER_BYTES = 84;
     private static final int PER_DOCUMENT = Campaign.size(1, 6);
     private static final int HEADER_BYTES = 197;
-    private static final int STEP = Campaign.size(60, 1);
+    private static final int STEP = Campaign.step(60, 12);
 
     @TempDir
     private Path directory;

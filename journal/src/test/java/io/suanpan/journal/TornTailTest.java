@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TornTailTest {
     private static final int WORD_BYTES = 4;
     private static final int LAST_COMMANDS = 1;
-    private static final int STEP = Campaign.size(11, 1);
+    private static final int STEP = Campaign.step(11, 3);
 
     @TempDir
     private Path directory;

@@ -1,6 +1,7 @@
 package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
@@ -126,7 +127,7 @@ class ClusterUpkeepTest {
     }
 
     private Program.Ended verb(final String verb) {
-        return new Program(home).run("cluster", verb, "--nodes", nodes());
+        return Program.ask("cluster", verb, "--nodes", nodes());
     }
 
     private String exec(final String script) {
@@ -199,9 +200,9 @@ class ClusterUpkeepTest {
         final Thread thread = new Thread(payer, "test-payer");
         thread.start();
         Await.until("the client pays", () -> payer.paid.get() > 100);
-        final Program.Ended refused = new Program(home).run("grow", "--accounts", "60000000", "--node", addresses().get(1));
+        final Program.Ended refused = Program.ask("grow", "--accounts", "60000000", "--node", addresses().get(1));
         assertTrue(refused.out().contains("\"reason\":\"memory: "), () -> refused.out() + refused.err());
-        final Program.Ended grown = new Program(home).run("grow", "--accounts", "5000000", "--wait", "600", "--node",
+        final Program.Ended grown = Program.ask("grow", "--accounts", "1000000", "--wait", "600", "--node",
             addresses().get(1));
         assertEquals(0, grown.exitCode(), () -> grown.out() + grown.err() + said());
         awaitSizes();
@@ -226,13 +227,13 @@ class ClusterUpkeepTest {
     private void awaitSizes() {
         for (final String node : addresses()) {
             Await.until("member " + node + " has large tables",
-                () -> "5000000".equals(get(URI.create(node + "/v1/sizes")).get("accounts")));
+                () -> "1000000".equals(get(URI.create(node + "/v1/sizes")).get("accounts")));
         }
     }
 
     /**
      * Payments leave the memory, and their log is purged. Then the leader is killed, and after that all members. One is made
-     * anew from a backup.
+     * anew from a backup, and one rebuilds its history.
      */
     @Test
     @Tag(Campaign.LONG)
@@ -248,7 +249,7 @@ class ClusterUpkeepTest {
         awaitStandby("History of the snapshot at ");
         assertEquals("exists", result("{\"op\":\"transfer\",\"id\":1,\"debit_account_id\":1,\"credit_account_id\":2,\"amount\":1,"
             + "\"ledger\":156,\"code\":1}"));
-        final Program.Ended status = new Program(home).run("cluster", "status", "--format", "json", "--nodes", nodes());
+        final Program.Ended status = Program.ask("cluster", "status", "--format", "json", "--nodes", nodes());
         final Map<String, String> report = FlatJson.of(status.out());
         for (int node = 0; node < MEMBERS; node++) {
             if ("leader".equals(report.get("nodes." + node + ".role"))) {
@@ -260,11 +261,34 @@ class ClusterUpkeepTest {
         kill();
 
         seed(MEMBERS - 1, backup);
+        IoUtil.delete(home.resolve("data/member-0/history").toFile(), false);
+        assertTrue(rebuild().out().startsWith("rebuilt: "));
         start();
+        assertTrue(rebuild().complaint().endsWith("Stop this member first; the others continue without it"));
         assertEquals("exists", result(refund(10_000_001, 1)));
         assertEquals("exceeds_original_amount", result(refund(10_000_002, 1)));
         assertEquals("ok", result(refund(10_000_003, 2)));
+        assertWholeStatement();
         Await.until("all have the same books", () -> verb("status").exitCode() == 0);
+    }
+
+    private Program.Ended rebuild() {
+        return new Program(home).run("history", "rebuild", "--data", home.resolve("data/member-0").toString(), "--config",
+            home.resolve("common.conf").toString());
+    }
+
+    /** A script sees the first payments, which only the history has. The lines after them get their own answers. */
+    private void assertWholeStatement() {
+        final List<String> lines = exec("""
+            {"op":"account_transfers","account_id":1,"limit":3}
+            {"op":"lookup_account","id":2}
+            """.repeat(100)).lines().toList();
+        assertEquals(200, lines.size());
+        for (int i = 0; i < lines.size(); i += 2) {
+            assertFalse(lines.get(i).contains("truncated_at"), lines.get(i));
+            assertEquals("3", FlatJson.of(lines.get(i)).get("transfers.2.id"), lines.get(i));
+            assertEquals("2", FlatJson.of(lines.get(i + 1)).get("id"));
+        }
     }
 
     /** Begins a standby that can get neither the purged log nor old records from it. */
@@ -302,7 +326,7 @@ class ClusterUpkeepTest {
         assertTrue(address.find(), () -> said(standbySaid));
         final URI status = URI.create(address.group(1) + "/v1/standby");
         Await.until("the standby has the members' books", () -> {
-            final Program.Ended members = new Program(home).run("cluster", "status", "--format", "json", "--nodes", nodes());
+            final Program.Ended members = Program.ask("cluster", "status", "--format", "json", "--nodes", nodes());
             final Map<String, String> report = FlatJson.of(members.out());
             final Map<String, String> copy = get(status);
             return report.entrySet().stream().anyMatch(
@@ -329,7 +353,7 @@ class ClusterUpkeepTest {
     }
 
     private void stepDownUnderLoad() throws Exception {
-        final Program.Ended status = new Program(home).run("cluster", "status", "--format", "json", "--nodes", nodes());
+        final Program.Ended status = Program.ask("cluster", "status", "--format", "json", "--nodes", nodes());
         final Map<String, String> report = FlatJson.of(status.out());
         final int follower = "leader".equals(report.get("nodes.0.role")) ? 1 : 0;
         final Payer payer = new Payer(URI.create(report.get("nodes." + follower + ".node") + "/v1/commands"), nextId + 1);

@@ -2,8 +2,11 @@ package io.suanpan.node;
 
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.node.cli.Terminal;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +47,14 @@ final class Program {
     /** Creates a run with a directory for its files. */
     Program(final Path scratch) {
         this.scratch = scratch;
+    }
+
+    /** Runs a subcommand in this process. It saves the start of a JVM where the subcommand only asks running nodes. */
+    static Ended ask(final String... args) {
+        final StringWriter out = new StringWriter();
+        final StringWriter err = new StringWriter();
+        final int exitCode = new SuanpanCommand(Terminal.NONE, new PrintWriter(out), new PrintWriter(err)).run(args);
+        return new Ended(exitCode, out.toString(), err.toString());
     }
 
     static ProcessBuilder process(final String... args) {

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
  * processes.
  */
 class StandbyDrillTest {
-    private static final int BASE_PORT = 26_600;
-    private static final int STANDBY_PORT = 26_640;
-    private static final int SITE_PORT = 26_660;
+    private static final int BASE_PORT = 26_900;
+    private static final int STANDBY_PORT = 26_940;
+    private static final int SITE_PORT = 26_960;
     private static final int BATCH = 10;
     private static final int SOME_BATCHES = 100;
     private static final Pattern MEMBER = Pattern.compile("member \\d   http://.*, pid (\\d+), settings");

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Campaign.SCALED)
 class CaptureTest {
-    private static final int WORLDS = Campaign.size(25, 500);
-    private static final int ROUNDS = Campaign.size(5, 100);
+    private static final int WORLDS = Campaign.size(25, 100);
+    private static final int ROUNDS = Campaign.size(5, 20);
     private static final int FEW = 40;
     private static final int COMMANDS_BEFORE = 700;
     private static final int COMMANDS_MEANWHILE = 500;

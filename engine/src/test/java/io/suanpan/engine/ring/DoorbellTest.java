@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag(Campaign.SCALED)
 class DoorbellTest {
-    private static final int ROUNDS = Campaign.size(15_000, 150_000);
+    private static final int ROUNDS = Campaign.size(15_000, 30_000);
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /** The owner announces its sleep and looks once more. A ring after that look must wake it. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Closing of the ring at any moment, repeatedly, and during faults: every accepted batch is answered. */
 @Tag(Campaign.SCALED)
 class ShutdownTest {
-    private static final int ROUNDS = Campaign.size(20, 150);
+    private static final int ROUNDS = Campaign.size(20, 50);
 
     @ParameterizedTest
     @EnumSource

@@ -34,4 +34,15 @@ public final class Campaign {
     public static int size(final int small, final int large) {
         return TIMES == 0 ? small : Math.multiplyExact(large, TIMES);
     }
+
+    /**
+     * Chooses the distance between the places that a test tries. Larger campaigns have smaller distances.
+     *
+     * @param wide   distance in the default test suite
+     * @param narrow distance in a campaign
+     * @return at least 1
+     */
+    public static int step(final int wide, final int narrow) {
+        return TIMES == 0 ? wide : Math.max(1, narrow / TIMES);
+    }
 }

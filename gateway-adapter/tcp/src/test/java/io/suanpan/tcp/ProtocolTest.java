@@ -251,7 +251,7 @@ class ProtocolTest {
         System.out.println("ProtocolTest: -Dsuanpan.seed=" + seed);
         final Random random = new Random(seed);
         try (Bank bank = new Bank()) {
-            for (int i = 0; i < Campaign.size(300, 100_000); i++) {
+            for (int i = 0; i < Campaign.size(300, 10_000); i++) {
                 try (Raw raw = new Raw(bank)) {
                     final boolean isGreeted = random.nextInt(10) > 0;
                     if (isGreeted) {

@@ -3,6 +3,7 @@ package io.suanpan.replication.driver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
  * Idle strategy of the threads through which a cluster's commands pass. While there are commands or reads, it behaves
@@ -11,10 +12,14 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Heartbeats and acknowledgements are work too, and never end. So the amount of work does not show whether a cluster
  * is idle. Commands and reads do, for all threads of the process at once. The first command after a rest finds each
  * thread on its way asleep, and takes some milliseconds longer.
+ *
+ * <p>With {@code SUANPAN_CLUSTER_SLEEPS=true} in the environment, a thread without work always sleeps for a millisecond or more.
+ * This is for tests that run several clusters on two cores, where polling would take most of the CPU time.
  */
 public final class RestingIdleStrategy implements IdleStrategy {
     private static final long REST_MS = 5;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(REST_MS);
+    private static final boolean SLEEPS = Boolean.parseBoolean(System.getenv("SUANPAN_CLUSTER_SLEEPS"));
     private static final long AWAKE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static volatile long wokenNs = System.nanoTime();
@@ -27,7 +32,7 @@ public final class RestingIdleStrategy implements IdleStrategy {
      * @param awake strategy while there are commands
      */
     public RestingIdleStrategy(final IdleStrategy awake) {
-        this.awake = awake;
+        this.awake = SLEEPS ? new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1)) : awake;
     }
 
     /** Wakes all threads of this process, because a command or a read has arrived. Any thread. */

@@ -22,7 +22,7 @@ final class ChaosClient implements AutoCloseable {
     static final int ACCOUNTS = 10;
     static final int LEDGER = 156;
 
-    private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(8);
     private static final long LONG_DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int MOST_COMMANDS = 8;

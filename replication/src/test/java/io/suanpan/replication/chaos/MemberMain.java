@@ -35,7 +35,7 @@ final class MemberMain {
     static final String LOG_VERSION = "SUANPAN_LOG_VERSION";
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberMain.class);
-    private static final long TELLING_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long TELLING_NS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final int ACCOUNTS = 100;
     private static final int TRANSFERS = 1_000_000;
 

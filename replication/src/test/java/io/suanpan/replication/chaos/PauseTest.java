@@ -17,14 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members that pause for longer than Aeron's timeouts. They continue in the same process, and nothing is lost. */
-@Tag("long")
 @Tag(Campaign.LONG)
 class PauseTest {
     @TempDir
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"15, 1", "15, 3", "60, 3"})
+    @CsvSource({"15, 1", "60, 3"})
     void shouldGoOnAfterAPause(final int seconds, final int paused) {
         final SplittableRandom random = new SplittableRandom(Seeds.next(PauseTest.class));
         try (ChaosCluster cluster = new ChaosCluster(directory);

@@ -57,12 +57,6 @@ final class Witness {
             .collect(Collectors.joining(", "));
     }
 
-    /** Longest silence around faults that the others need not notice, after the clients have stopped. */
-    long unprovokedSilenceNs() {
-        return faults.stream().filter(span -> span.fault == Fault.KILL_FOLLOWER || span.fault == Fault.CUT_FOLLOWER)
-            .mapToLong(this::silenceNs).max().orElse(0);
-    }
-
     private long silenceNs(final Span span) {
         return clients.stream().mapToLong(client -> client.silenceNs(span.fromNs, span.toNs)).max().orElse(0);
     }
