@@ -14,7 +14,7 @@
     <description>The engine on Aeron Cluster: clustered service, cluster client, failover, operator verbs.</description>
 
     <properties>
-        <test.forks>2</test.forks>
+        <test.default-forks>2</test.default-forks>
     </properties>
 
     <dependencies>

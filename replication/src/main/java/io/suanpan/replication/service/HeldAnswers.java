@@ -22,17 +22,26 @@ import org.slf4j.LoggerFactory;
 final class HeldAnswers implements MessageSender {
     private static final Logger LOG = LoggerFactory.getLogger(HeldAnswers.class);
 
-    private final SessionAnswers session;
+    private final Session session;
     private final BiConsumer<ResultBatch, ResultHandler> oldRows;
     private final int mostBytes;
     private final Queue<Held> held = new ArrayDeque<>();
     private RowAnswers rows;
     private long heldBytes;
 
+    /** Receiver of complete answers. */
+    interface Session extends MessageSender {
+        /** Whether this member answers, and the client has no history of its own. */
+        boolean wantsOldRows();
+
+        /** Gives the session up, because it will miss an answer. */
+        void lose();
+    }
+
     /** Answer that waits, and the attempt to send it. */
     private record Held(int bytes, BooleanSupplier send) {}
 
-    HeldAnswers(final SessionAnswers session, final BiConsumer<ResultBatch, ResultHandler> oldRows, final int mostBytes) {
+    HeldAnswers(final Session session, final BiConsumer<ResultBatch, ResultHandler> oldRows, final int mostBytes) {
         this.session = session;
         this.oldRows = oldRows;
         this.mostBytes = mostBytes;

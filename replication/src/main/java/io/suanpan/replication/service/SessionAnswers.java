@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>Owned by the service's thread.
  */
-final class SessionAnswers implements MessageSender {
+final class SessionAnswers implements HeldAnswers.Session {
     private final ClientSession session;
     private final long principal;
     private final EgressHeader header;
@@ -52,13 +52,13 @@ final class SessionAnswers implements MessageSender {
         return held;
     }
 
-    /** Whether this member answers, and the client has no history of its own. */
-    boolean wantsOldRows() {
+    @Override
+    public boolean wantsOldRows() {
         return aeron != null && !lost && session.responseStreamId() != EgressMessage.MEMBER_STREAM;
     }
 
-    /** Gives the session up, because it will miss an answer. */
-    void lose() {
+    @Override
+    public void lose() {
         lost = true;
     }
 
