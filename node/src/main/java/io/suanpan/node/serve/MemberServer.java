@@ -74,10 +74,10 @@ public final class MemberServer {
 
     /**
      * Time for which a member stays away after it stepped down. The others elect a leader meanwhile; if it came back
-     * earlier, it could be elected again.
+     * earlier, it could be elected again. A failover can take one and a half heartbeat timeouts and an election.
      */
     private long awayMs() {
         final Timeouts timeouts = settings.cluster().member().timeouts();
-        return TimeUnit.NANOSECONDS.toMillis(timeouts.heartbeatTimeoutNs() + timeouts.electionTimeoutNs());
+        return TimeUnit.NANOSECONDS.toMillis(2 * (timeouts.heartbeatTimeoutNs() + timeouts.electionTimeoutNs()));
     }
 }
