@@ -53,7 +53,8 @@
         <!-- Modules whose campaigns calculate for long set test.campaign-jit to 4, the optimising compiler. -->
         <test.jit>1</test.jit>
         <test.campaign-jit>1</test.campaign-jit>
-        <test.forks>1</test.forks>
+        <test.default-forks>1</test.default-forks>
+        <test.forks>${test.default-forks}</test.forks>
         <test.groups/>
         <test.excludedGroups>long</test.excludedGroups>
         <test.long>false</test.long>
@@ -743,6 +744,8 @@
                 <test.groups>long | scaled</test.groups>
                 <test.excludedGroups/>
                 <test.long>true</test.long>
+                <!-- Campaigns start processes of their own. More than two at a time only slow each other down. -->
+                <test.forks>1</test.forks>
                 <test.jit>${test.campaign-jit}</test.jit>
             </properties>
         </profile>

@@ -13,6 +13,10 @@
     <name>Suanpan :: benchmarks</name>
     <description>JMH micro-benchmarks and the load rig behind the verb bench.</description>
 
+    <properties>
+        <test.default-forks>2</test.default-forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.suanpan</groupId>

@@ -15,7 +15,7 @@
 
     <properties>
         <test.campaign-jit>4</test.campaign-jit>
-        <test.forks>2</test.forks>
+        <test.default-forks>2</test.default-forks>
         <sbe.schema>${project.basedir}/src/main/resources/io/suanpan/engine/suanpan-sbe.xml</sbe.schema>
         <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
     </properties>

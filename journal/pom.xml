@@ -14,7 +14,7 @@
     <description>The durable log on Chronicle Queue: append, group commit, replay, verify, retention.</description>
 
     <properties>
-        <test.forks>2</test.forks>
+        <test.default-forks>2</test.default-forks>
     </properties>
 
     <dependencies>

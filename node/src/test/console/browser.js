@@ -28,9 +28,10 @@ async function run(...steps) {
   page = await browser.newPage({ viewport: SIZES.desktop, locale: 'en-US', timezoneId: 'Asia/Shanghai' });
   page.setDefaultTimeout(DEADLINE_MS);
   watch();
+  const lost = new Promise((_, fail) => process.on('unhandledRejection', fail)); // of the load, for example
   try {
     for (const step of steps) {
-      await step(page);
+      await Promise.race([step(page), lost]);
       console.log(`ok ${step.name}, after ${Math.round(process.uptime())} s`);
     }
     assert.deepEqual(faults, []);

@@ -68,7 +68,12 @@ async function stepDown(page) {
 }
 
 async function failOver() {
-  const killed = await leader();
+  const killed = await until('another leader', async () => { // on a busy machine, the watched member can be elected again
+    const found = await leader();
+    if (found !== watched) return found;
+    await call(watched, '/v1/cluster/step-down', {}).catch(() => {});
+  });
+  await until('the watched member', () => call(watched, '/health/ready').catch(() => null));
   killed.child.kill('SIGKILL');
   await killed.ended;
   await leader();

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -152,12 +152,8 @@ class ClusterUpkeepTest {
         return script.toString();
     }
 
-    private long archived() {
-        try (Stream<Path> files = Files.walk(home.resolve("data"))) {
-            return files.filter(file -> file.getFileName().toString().endsWith("-0.rec")).count();
-        } catch (final IOException e) {
-            throw new IllegalStateException(e);
-        }
+    private long firstLogFiles() {
+        return IntStream.range(0, MEMBERS).filter(id -> Files.exists(home.resolve("data/member-" + id + "/archive/0-0.rec"))).count();
     }
 
     @Test
@@ -171,11 +167,11 @@ class ClusterUpkeepTest {
             early.complaint());
         final Program.Ended snapshot = verb("snapshot");
         assertTrue(snapshot.out().startsWith("snapshot taken in "), () -> snapshot.out() + snapshot.err());
-        final long before = archived();
+        assertEquals(MEMBERS, firstLogFiles());
         final Program.Ended purged = verb("purge");
         assertEquals("log files that the leader has deleted: 1\n" + String.join("\n", List.of("member 0: the log begins at 16,777,216",
             "member 1: the log begins at 16,777,216", "member 2: the log begins at 16,777,216")) + "\n", purged.out(), purged::err);
-        Await.until("the first file of each member is gone", () -> archived() == before - MEMBERS);
+        Await.until("the first file of each member is gone", () -> firstLogFiles() == 0);
         assertTrue(exec("{\"op\":\"transfer\",\"id\":" + nextId
             + ",\"debit_account_id\":1,\"credit_account_id\":2,\"amount\":1,\"ledger\":156,\"code\":1}\n").contains("\"result\":\"ok\""));
         kill();
