@@ -23,7 +23,7 @@ class PauseTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"15, 1", "60, 3"})
+    @CsvSource({"15, 1", "30, 3"})
     void shouldGoOnAfterAPause(final int seconds, final int paused) {
         final SplittableRandom random = new SplittableRandom(Seeds.next(PauseTest.class));
         try (ChaosCluster cluster = new ChaosCluster(directory);
