@@ -76,7 +76,6 @@
         <jackson.version>2.22.1</jackson.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jcstress.version>0.16</jcstress.version>
-        <jetty.version>12.1.14</jetty.version>
         <jmh.version>1.37</jmh.version>
         <jnr-ffi.version>2.2.15</jnr-ffi.version>
         <junit.version>5.14.4</junit.version>
@@ -263,9 +262,9 @@
                 <version>${jackson.version}</version>
             </dependency>
             <dependency>
-                <groupId>org.eclipse.jetty</groupId>
-                <artifactId>jetty-server</artifactId>
-                <version>${jetty.version}</version>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-codec-http</artifactId>
+                <version>${netty.version}</version>
             </dependency>
             <dependency>
                 <!-- Charts of the console. ConsoleFiles names the version too. -->

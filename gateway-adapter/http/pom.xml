@@ -11,7 +11,7 @@
 
     <artifactId>suanpan-http</artifactId>
     <name>Suanpan :: gateway-adapter :: http</name>
-    <description>The HTTP/JSON door on Jetty.</description>
+    <description>The HTTP/JSON server on Netty.</description>
 
     <dependencies>
         <dependency>
@@ -27,8 +27,8 @@
             <artifactId>suanpan-text</artifactId>
         </dependency>
         <dependency>
-            <groupId>org.eclipse.jetty</groupId>
-            <artifactId>jetty-server</artifactId>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-http</artifactId>
         </dependency>
         <dependency>
             <groupId>io.prometheus</groupId>

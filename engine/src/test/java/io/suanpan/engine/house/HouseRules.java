@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class HouseRules {
     /** Libraries that exactly one module may use. */
-    private static final List<String> GUARDED = List.of("net.openhft..", "io.aeron..", "org.eclipse.jetty..", "org.rocksdb..",
+    private static final List<String> GUARDED = List.of("net.openhft..", "io.aeron..", "org.rocksdb..",
         "io.netty..");
 
     private final String root;

@@ -1,19 +1,14 @@
 package io.suanpan.http;
 
-import java.nio.ByteBuffer;
+import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.util.thread.Invocable;
 
 /**
  * Collects the body of one request within the limits, without blocking a thread. Allocates memory for the received
  * bytes, not for the announced length.
  */
-final class BodyReader implements Runnable, Invocable {
+final class BodyReader {
     private final Exchange exchange;
     private final int limit;
     private final Consumer<BodyReader> whenWhole;
@@ -42,58 +37,18 @@ final class BodyReader implements Runnable, Invocable {
     }
 
     void start() {
-        final long announced = exchange.request().getHeaders().getLongField(HttpHeader.CONTENT_LENGTH);
+        final long announced = exchange.bodyBytes();
         if (announced > limit) {
             exchange.problem(Problem.bodyTooLarge(limit));
         } else {
             mostBytes = announced < 0 ? limit : (int) announced;
-            exchange.awaitBody();
-            run();
+            exchange.readBody(this);
         }
     }
 
-    /** Keeps the reader on the event loop when the body comes later than the head. */
-    @Override
-    public InvocationType getInvocationType() {
-        return InvocationType.NON_BLOCKING;
-    }
-
-    @Override
-    public void run() {
-        final Request request = exchange.request();
-        while (true) {
-            final Content.Chunk chunk = request.read();
-            if (chunk == null) {
-                request.demand(this);
-                return;
-            }
-            if (Content.Chunk.isFailure(chunk)) {
-                fail(chunk.getFailure());
-                return;
-            }
-            final boolean last = chunk.isLast();
-            final boolean taken = append(chunk.getByteBuffer());
-            chunk.release();
-            if (!taken) {
-                return;
-            }
-            if (last) {
-                whenWhole.accept(this);
-                return;
-            }
-        }
-    }
-
-    private void fail(final Throwable failure) {
-        if (failure instanceof TimeoutException) {
-            exchange.problem(Problem.bodyTooSlow());
-        } else {
-            exchange.fail(failure);
-        }
-    }
-
-    private boolean append(final ByteBuffer more) {
-        final int count = more.remaining();
+    /** Adds received bytes. False = the request was refused. */
+    boolean append(final ByteBuf more) {
+        final int count = more.readableBytes();
         if (count > mostBytes - length) {
             exchange.problem(Problem.bodyTooLarge(limit));
             return false;
@@ -101,9 +56,13 @@ final class BodyReader implements Runnable, Invocable {
         if (count > bytes.length - length && !reserve(Math.min(mostBytes, Math.max(2 * bytes.length, length + count)))) {
             return false;
         }
-        more.get(bytes, length, count);
+        more.readBytes(bytes, length, count);
         length += count;
         return true;
+    }
+
+    void onEnd() {
+        whenWhole.accept(this);
     }
 
     private boolean reserve(final int capacity) {

@@ -1,5 +1,7 @@
 package io.suanpan.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
@@ -9,16 +11,10 @@ import io.suanpan.engine.ring.Submitter;
 import io.suanpan.text.CommandParser;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.util.Fields;
 
 /** Converts requests into batches and submits them. Thread-safe. */
 final class Commands {
@@ -35,13 +31,11 @@ final class Commands {
     private final int bodyBytes;
     private final Supplier<RecordHistory> history;
     private final SequenceWait sequences;
-    private final Executor threads;
     private final HttpMetrics metrics;
     private final ConcurrentLinkedQueue<Workbench> idle = new ConcurrentLinkedQueue<>();
 
     Commands(final HttpContext context, final KeyCheck keys, final Submitter engine, final SuanpanStatus status,
-        final SequenceWait sequences,
-        final Executor threads, final HttpMetrics metrics) {
+        final SequenceWait sequences, final HttpMetrics metrics) {
         this.keys = keys;
         this.engine = engine;
         this.status = status;
@@ -49,13 +43,12 @@ final class Commands {
         this.bodyBytes = context.bodyBytes();
         this.history = context.history();
         this.sequences = sequences;
-        this.threads = threads;
         this.metrics = metrics;
     }
 
     /** Runs the batch in the body of a request. */
     void post(final Exchange exchange) {
-        final Problem problem = isJson(exchange.request().getHeaders()) ? obstacle(false) : Problem.unsupportedMediaType();
+        final Problem problem = isJson(exchange.headers()) ? obstacle(false) : Problem.unsupportedMediaType();
         if (problem != null) {
             exchange.problem(problem);
         } else {
@@ -69,15 +62,9 @@ final class Commands {
         }
         if (body.length() <= SHORT_BYTES) {
             run(exchange, body.bytes(), body.length(), false, engine);
-            return;
+        } else {
+            exchange.onWorker(() -> run(exchange, body.bytes(), body.length(), false, engine));
         }
-        threads.execute(() -> {
-            try {
-                run(exchange, body.bytes(), body.length(), false, engine);
-            } catch (final RuntimeException e) { // no other thread would answer
-                exchange.fail(e);
-            }
-        });
     }
 
     /** Executes the read that a path names. */
@@ -85,7 +72,7 @@ final class Commands {
         final Supplier<byte[]> line;
         final Freshness freshness;
         try {
-            final Fields query = Request.extractQueryParameters(exchange.request());
+            final Query query = Query.of(exchange);
             freshness = Freshness.of(query);
             line = path.isSearch() ? search(query, freshness) : constant(path.line(query));
         } catch (final TextFault fault) {
@@ -103,18 +90,14 @@ final class Commands {
     }
 
     private void read(final Exchange exchange, final Supplier<byte[]> line, final boolean isOfOne, final Submitter answering) {
-        try {
-            if (!isOfOne) {
-                exchange.appliedSequence(status.sequence()); // before the search, which may find nothing
-            }
-            final byte[] text = line.get();
-            if (text == null) {
-                exchange.problem(Problem.recallNeeded());
-            } else {
-                run(exchange, text, text.length, isOfOne, answering);
-            }
-        } catch (final RuntimeException e) { // no other thread would answer
-            exchange.fail(e);
+        if (!isOfOne) {
+            exchange.appliedSequence(status.sequence()); // before the search, which may find nothing
+        }
+        final byte[] text = line.get();
+        if (text == null) {
+            exchange.problem(Problem.recallNeeded());
+        } else {
+            run(exchange, text, text.length, isOfOne, answering);
         }
     }
 
@@ -126,7 +109,7 @@ final class Commands {
      * Prepares a search by reference. The history has the ids; the ledger then reads the transfers. The line is null if the
      * history has lost some of them.
      */
-    private Supplier<byte[]> search(final Fields query, final Freshness freshness) throws TextFault {
+    private Supplier<byte[]> search(final Query query, final Freshness freshness) throws TextFault {
         final String reference = ReadPath.reference(query);
         final RecordHistory past = history.get();
         if (past == null) {
@@ -167,14 +150,14 @@ final class Commands {
             if (refusal != null) {
                 exchange.problem(refusal);
             } else if (bench.batch.count() == 0) {
-                exchange.send(200, Exchange.JSON, ByteBuffer.wrap(EMPTY_ARRAY));
+                exchange.send(new HttpAnswer(200, EMPTY_ARRAY));
             } else if (exchange.takeRows(bench.batch.mostRows())) {
-                final PendingReply reply = new PendingReply(exchange, line, isRead, this::reference, threads, metrics);
+                final PendingReply reply = new PendingReply(exchange, line, isRead, this::reference, metrics);
                 if ((bench.batch.operations() & OF_OLD_PAYMENTS) == 0) {
                     submit(exchange, answering, bench.batch, reply);
                 } else {
                     isPassedOn = true;
-                    threads.execute(() -> submitAway(exchange, answering, bench, reply));
+                    exchange.onWorker(() -> submitAway(exchange, answering, bench, reply));
                 }
             }
         } catch (final TextFault fault) {
@@ -190,8 +173,6 @@ final class Commands {
     private void submitAway(final Exchange exchange, final Submitter answering, final Workbench bench, final PendingReply reply) {
         try {
             submit(exchange, answering, bench.batch, reply);
-        } catch (final RuntimeException e) { // no other thread would answer
-            exchange.fail(e);
         } finally {
             idle.add(bench);
         }
@@ -214,10 +195,13 @@ final class Commands {
         return bench == null ? new Workbench() : bench;
     }
 
-    static boolean isJson(final HttpFields headers) {
-        final String type = headers.get(HttpHeader.CONTENT_TYPE);
-        if (type == null || headers.contains(HttpHeader.CONTENT_ENCODING)) {
+    static boolean isJson(final HttpHeaders headers) {
+        final String type = headers.get(HttpHeaderNames.CONTENT_TYPE);
+        if (type == null || headers.contains(HttpHeaderNames.CONTENT_ENCODING)) {
             return false;
+        }
+        if (type.equals(Exchange.JSON)) {
+            return true;
         }
         final String plain = type.toLowerCase(Locale.ROOT).replace(" ", "").replace("\"", "");
         return plain.equals("application/json") || plain.equals("application/json;charset=utf-8");

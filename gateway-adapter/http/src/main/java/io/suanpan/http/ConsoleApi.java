@@ -3,7 +3,6 @@ package io.suanpan.http;
 import io.suanpan.access.AccessKey;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
-import java.nio.ByteBuffer;
 
 /** Files of the console, and the paths that it needs beside those for payments. Any client may use them. Thread-safe. */
 final class ConsoleApi {
@@ -24,10 +23,7 @@ final class ConsoleApi {
     }
 
     void read(final Exchange exchange, final String path) {
-        final HttpAnswer file = ConsoleFiles.find(path);
-        if (file != null) {
-            exchange.headers(ConsoleFiles.HEADERS);
-            exchange.send(file.status(), file.contentType(), ByteBuffer.wrap(file.body()));
+        if (ConsoleFiles.send(exchange)) {
             return;
         }
         try {
@@ -42,15 +38,15 @@ final class ConsoleApi {
     }
 
     private static void sendKey(final Exchange exchange) throws TextFault {
-        Query.of(exchange);
+        Query.of(exchange).only();
         final AccessKey key = exchange.key();
         exchange.send(new JsonBytes(KEY_BYTES).startObject().name("key").plain(key.number()).name("name").escaped(key.name())
             .name("role").text(key.role().text()).endObject());
     }
 
     private void sendTrends(final Exchange exchange) throws TextFault {
-        final Query query = Query.of(exchange, "step", "after_ms");
-        final JsonBytes json = trends.write(query.choice("step", "second", "minute").equals("minute"), query.number("after_ms"));
+        final Query query = Query.of(exchange).only("step", "after_ms");
+        final JsonBytes json = trends.write(query.choice("step", "second", "minute").equals("minute"), query.number("after_ms", 0, Long.MAX_VALUE, 0));
         if (exchange.take(json.length())) {
             exchange.send(json);
         }

@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.eclipse.jetty.http.HttpFields;
 
 /**
  * Files of the console, from the class path. They are the same on every node and contain no data, so they need no key, and
@@ -21,11 +20,10 @@ import org.eclipse.jetty.http.HttpFields;
  */
 final class ConsoleFiles {
     /** The page runs only its own scripts, connects only to its node, cannot turn text into HTML, and is in no frame. */
-    static final HttpFields HEADERS = HttpFields.build()
-        .put("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
-            + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'")
-        .put("X-Content-Type-Options", "nosniff").put("Referrer-Policy", "same-origin").put("Cross-Origin-Opener-Policy", "same-origin")
-        .asImmutable();
+    private static final Map<String, String> HEADERS = Map.of(
+        "Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+            + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'",
+        "X-Content-Type-Options", "nosniff", "Referrer-Policy", "same-origin", "Cross-Origin-Opener-Policy", "same-origin");
 
     private static final String FOLDER = "/console/";
     private static final Pattern PATH = Pattern.compile("/console(/|/[a-z]+\\.(js|css|svg))?");
@@ -41,7 +39,7 @@ final class ConsoleFiles {
 
     /** Whether a path has the form of a file of the console. */
     static boolean has(final String path) {
-        return path != null && PATH.matcher(path).matches();
+        return PATH.matcher(path).matches();
     }
 
     /** File at a path; null = there is none. */
@@ -53,6 +51,16 @@ final class ConsoleFiles {
             final byte[] body = name.equals("currencies.js") ? currencies() : read(LIBRARY.getOrDefault(name, "console/" + name));
             return body == null ? null : new HttpAnswer(200, TYPES.get(name.substring(name.indexOf('.') + 1)) + ";charset=utf-8", body);
         });
+    }
+
+    /** Answers with the file at the path of a request. False = there is none. */
+    static boolean send(final Exchange exchange) {
+        final HttpAnswer file = find(exchange.path());
+        if (file != null) {
+            HEADERS.forEach(exchange::header);
+            exchange.send(file);
+        }
+        return file != null;
     }
 
     private static byte[] read(final String resource) {

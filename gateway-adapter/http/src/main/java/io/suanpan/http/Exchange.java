@@ -1,60 +1,101 @@
 package io.suanpan.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
 import io.suanpan.access.AccessKey;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.text.JsonBytes;
+import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.eclipse.jetty.http.HttpField;
-import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.http.PreEncodedHttpField;
-import org.eclipse.jetty.io.Connection;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.Callback;
+import java.util.regex.Pattern;
 
 /**
  * One request and its response. Releases the request's share of the limits before the last bytes of the response leave.
- * So a client that has its answer no longer sees its request among those in progress.
+ * So a client that has its answer no longer sees its request among those in progress. One thread at a time uses it.
  */
 final class Exchange {
     static final String JSON = "application/json";
 
-    private static final String DURABILITY_HEADER = "X-Suanpan-Durability";
-    private static final HttpField NO_STORE = new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
-    private static final String SEQUENCE_HEADER = "X-Applied-Sequence";
-    private static final int PROBLEM_BYTES = 512;
     /** Bytes of each request that do not count against the limits, so that small requests are always accepted. */
-    private static final int OWN_BYTES = 4_096;
+    static final int OWN_BYTES = 4_096;
+
+    private static final int HEAD_BYTES = 256;
+    private static final int PROBLEM_BYTES = 512;
+
     /** A row as the ring has it, and as text. */
     private static final int BYTES_OF_A_ROW = RowMemory.ROW_BYTES + 592;
 
-    private final Request request;
-    private final Response response;
-    private final Callback callback;
+    private final HttpRequest request;
+    private final String target;
+    private final HttpConnection connection;
+    private final Listener listener;
     private final Admission admission;
-    private final SlowClients clients;
-    private final HttpMetrics metrics;
+    private final StringBuilder answerHeaders = new StringBuilder(HEAD_BYTES);
+
     private AccessKey key;
-    private boolean isReading;
+    private long appliedSequence = -1;
     private boolean hasEntered;
+    private boolean isAnswered;
     private long takenBytes;
     private long rowBytes;
 
-    Exchange(final Request request, final Response response, final Callback callback, final Admission admission, final SlowClients clients,
-        final HttpMetrics metrics) {
-        this.request = request;
-        this.response = response;
-        this.callback = callback;
-        this.admission = admission;
-        this.clients = clients;
-        this.metrics = metrics;
-        clients.awaitNode(connection());
+    /** Work on a request. */
+    interface Task {
+        void run() throws IOException;
     }
 
-    Request request() {
-        return request;
+    Exchange(final HttpRequest request, final HttpConnection connection, final Listener listener) {
+        this.request = request;
+        this.target = request.uri().startsWith("/") ? request.uri() : withoutHost(request);
+        this.connection = connection;
+        this.listener = listener;
+        this.admission = listener.admission;
+    }
+
+    /** A proxy may send a whole URL. If its host is not that of the header, it stays, and is refused as a path. */
+    private static String withoutHost(final HttpRequest request) {
+        return request.uri().replaceFirst("(?i)^https?://" + Pattern.quote(request.headers().get(HttpHeaderNames.HOST, "")) + "/", "/");
+    }
+
+    String method() {
+        return request.method().name();
+    }
+
+    /** Path and query, as the client wrote them. */
+    String target() {
+        return target;
+    }
+
+    String path() {
+        final int end = target.indexOf('?');
+        return end < 0 ? target : target.substring(0, end);
+    }
+
+    /** Text behind the question mark; null = there is no such mark. */
+    String query() {
+        final int mark = target.indexOf('?');
+        return mark < 0 ? null : target.substring(mark + 1);
+    }
+
+    HttpHeaders headers() {
+        return request.headers();
+    }
+
+    boolean isHttp10() {
+        return request.protocolVersion().equals(HttpVersion.HTTP_1_0);
+    }
+
+    /** Announced length of the body; negative = it comes in chunks. */
+    long bodyBytes() {
+        return headers().contains(HttpHeaderNames.TRANSFER_ENCODING) ? -1 : HttpUtil.getContentLength(request, 0L);
+    }
+
+    HttpConnection connection() {
+        return connection;
     }
 
     /** Key that came with the request; null = it needs none. */
@@ -66,15 +107,31 @@ final class Exchange {
         key = value;
     }
 
-    /** The client is to send a body. */
-    void awaitBody() {
-        isReading = true;
-        clients.awaitTransfer(connection());
+    /** Passes the body to a reader. Call it on the event loop, while it handles the head. */
+    void readBody(final BodyReader reader) {
+        connection.readBody(reader, HttpUtil.is100ContinueExpected(request));
+    }
+
+    /** Continues on the event loop of the connection. The task must be short, and must not wait. */
+    void onLoop(final Task task) {
+        connection.execute(() -> run(task));
+    }
+
+    /** Continues on a thread that may wait. */
+    void onWorker(final Task task) {
+        listener.workers.execute(() -> run(task));
+    }
+
+    private void run(final Task task) {
+        try {
+            task.run();
+        } catch (final IOException | RuntimeException e) { // no other thread would answer
+            fail(e);
+        }
     }
 
     /** Counts a complete request against the limits. Refuses it if a limit is reached. */
     boolean enter() {
-        clients.awaitNode(connection());
         hasEntered = admission.enter();
         if (!hasEntered) {
             refuse("there are already as many open requests as http.requests allows");
@@ -109,7 +166,7 @@ final class Exchange {
     }
 
     void promise(final String durability) {
-        response.getHeaders().put(DURABILITY_HEADER, durability);
+        header("X-Suanpan-Durability", durability);
     }
 
     /**
@@ -117,78 +174,67 @@ final class Exchange {
      * state.
      */
     void appliedSequence(final long sequence) {
-        response.getHeaders().put(SEQUENCE_HEADER, sequence);
+        appliedSequence = sequence;
+    }
+
+    /** Adds a header to the answer. The value must have no line break. */
+    void header(final String name, final String value) {
+        answerHeaders.append(name).append(": ").append(value).append("\r\n");
     }
 
     void problem(final Problem problem) {
-        if (problem.isOverload()) {
-            metrics.onOverload();
-        }
         if (problem.retryAfter() > 0) {
-            response.getHeaders().put(HttpHeader.RETRY_AFTER, Integer.toString(problem.retryAfter()));
+            header("Retry-After", Integer.toString(problem.retryAfter()));
         }
-        if (!isReading && hasBody()) { // Jetty closes the connection, and the client must not use it again
-            response.getHeaders().put(HttpHeader.CONNECTION, "close");
-        }
-        if (problem.status() == HttpStatus.UNAUTHORIZED_401) {
-            response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
+        if (problem.status() == HttpResponseStatus.UNAUTHORIZED.code()) {
+            header("WWW-Authenticate", "Bearer");
         }
         if (problem.allow() != null) {
-            response.getHeaders().put(HttpHeader.ALLOW, problem.allow());
+            header("Allow", problem.allow());
         }
         if (problem.leader() != null) {
-            response.getHeaders().put(HttpHeader.LOCATION, problem.leader() + request.getHttpURI().getPathQuery());
+            header("Location", problem.leader() + target);
         }
         if (problem.reached() >= 0) {
             appliedSequence(problem.reached());
         }
         final JsonBytes body = new JsonBytes(PROBLEM_BYTES);
         problem.write(body);
-        send(problem.status(), Problem.CONTENT_TYPE, ByteBuffer.wrap(body.bytes(), 0, body.length()));
+        answer(problem.status(), problem.isOverload(), Problem.CONTENT_TYPE, ByteBuffer.wrap(body.bytes(), 0, body.length()));
     }
 
-    private boolean hasBody() {
-        return request.getLength() > 0 || request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING);
-    }
-
-    void headers(final HttpFields fields) {
-        response.getHeaders().add(fields);
+    /** Answers that the node has failed, unless there is an answer already. */
+    void fail(final Throwable failure) {
+        problem(Problem.internalError(failure));
     }
 
     /** Answers with status 200 and one line of JSON. */
     void send(final JsonBytes json) {
         json.newLine();
-        send(HttpStatus.OK_200, JSON, ByteBuffer.wrap(json.bytes(), 0, json.length()));
+        answer(200, false, JSON, ByteBuffer.wrap(json.bytes(), 0, json.length()));
     }
 
-    void send(final int status, final String contentType, final ByteBuffer body) {
-        metrics.onResponse(status);
-        response.setStatus(status);
-        response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
-        response.getHeaders().put(HttpHeader.CONTENT_LENGTH, body.remaining());
-        response.getHeaders().put(NO_STORE);
-        clients.awaitTransfer(connection());
-        final int most = body.remaining() - OWN_BYTES;
-        if (most <= 0) {
-            finish(body);
+    void send(final HttpAnswer answer) {
+        answer(answer.status(), false, answer.contentType(), ByteBuffer.wrap(answer.body()));
+    }
+
+    private void answer(final int status, final boolean isOverload, final String contentType, final ByteBuffer body) {
+        if (isAnswered) { // the client would take a second answer for that of its next request
             return;
         }
-        final ByteBuffer rest = body.slice(body.position() + most, OWN_BYTES);
-        response.write(false, body.limit(body.position() + most), Callback.from(() -> finish(rest), this::fail));
+        isAnswered = true;
+        listener.handler().onResponse(status, isOverload);
+        if (appliedSequence >= 0) {
+            header("X-Applied-Sequence", Long.toString(appliedSequence));
+        }
+        final String head = "HTTP/1.1 " + status + ' ' + HttpResponseStatus.valueOf(status).reasonPhrase() + "\r\nDate: " + listener.date()
+            + "\r\nContent-Type: " + contentType + "\r\nContent-Length: " + body.remaining() + "\r\nCache-Control: no-store\r\n"
+            + answerHeaders;
+        connection.execute(() -> connection.answer(head, method().equals("HEAD") ? body.limit(0) : body));
     }
 
-    private void finish(final ByteBuffer rest) {
-        leave();
-        response.write(true, rest, Callback.from(() -> clients.awaitRequest(connection()), callback));
-    }
-
-    /** Ends the exchange without a response: the connection is closed, or Jetty sends the answer. */
-    void fail(final Throwable failure) {
-        leave();
-        callback.failed(failure);
-    }
-
-    private void leave() {
+    /** Releases the share of the limits. */
+    void leave() {
         admission.giveBack(beyondOwn(takenBytes));
         takenBytes = 0;
         if (hasEntered) {
@@ -198,12 +244,8 @@ final class Exchange {
     }
 
     private void refuse(final String what) {
-        clients.makeRoom();
+        listener.makeRoom();
         problem(Problem.overloaded(what));
-    }
-
-    private Connection connection() {
-        return request.getConnectionMetaData().getConnection();
     }
 
     private static long beyondOwn(final long bytes) {

@@ -3,7 +3,6 @@ package io.suanpan.http;
 import io.suanpan.text.Cursor;
 import io.suanpan.text.TextFault;
 import java.util.Set;
-import org.eclipse.jetty.util.Fields;
 
 /**
  * Freshness that a read requires.
@@ -22,20 +21,10 @@ record Freshness(long minSequence, boolean isLinearizable) {
     }
 
     /** Reads the freshness from a query. Defaults are 0 and {@code local}. A next page must not come from an older state. */
-    static Freshness of(final Fields query) throws TextFault {
-        final Fields.Field sequence = query.get(MIN_SEQUENCE);
-        final Fields.Field consistency = query.get(CONSISTENCY);
-        final Fields.Field next = query.get(NEXT);
-        final long ofPageBefore = next == null ? 0 : Cursor.sequence(ReadPath.single(next));
-        return new Freshness(Math.max(ofPageBefore, sequence == null ? 0 : ReadPath.number(sequence, 0, Long.MAX_VALUE)),
-            consistency != null && isLinearizable(ReadPath.single(consistency)));
-    }
-
-    private static boolean isLinearizable(final String value) throws TextFault {
-        return switch (value) {
-            case "local" -> false;
-            case "linearizable" -> true;
-            default -> throw new TextFault(-1, CONSISTENCY, "must be local or linearizable");
-        };
+    static Freshness of(final Query query) throws TextFault {
+        final String next = query.word(NEXT);
+        final long ofPageBefore = next == null ? 0 : Cursor.sequence(next);
+        return new Freshness(Math.max(ofPageBefore, query.number(MIN_SEQUENCE, 0, Long.MAX_VALUE, 0)),
+            !query.choice(CONSISTENCY, "local", "linearizable").equals("local"));
     }
 }

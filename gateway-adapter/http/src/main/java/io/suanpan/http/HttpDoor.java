@@ -5,13 +5,6 @@ import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Submitter;
 import java.io.IOException;
-import org.eclipse.jetty.http.UriCompliance;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.NetworkConnectionLimit;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.handler.GracefulHandler;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
  * HTTP server of a node. It accepts requests from its opening until it is closed. It does not own the engine, which
@@ -20,11 +13,8 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
  * <p>One thread must open and close it.
  */
 public final class HttpDoor implements AutoCloseable {
-    /** Time that an idle connection stays open after the shutdown has begun. */
-    private static final long SHUTDOWN_IDLE_MS = 100;
-
-    private final Server server;
-    private final ServerConnector connector;
+    private final Listener listener;
+    private final Router router;
     private final HttpMetrics metrics;
     private final Trends trends;
 
@@ -53,30 +43,15 @@ public final class HttpDoor implements AutoCloseable {
 
     private HttpDoor(final HttpContext settings, final Submitter engine, final SuanpanStatus status, final String durability) {
         final HttpContext context = settings.conclude();
-        final QueuedThreadPool threads = new QueuedThreadPool(context.threads(), context.threads());
-        threads.setName("suanpan-http");
-        threads.setReservedThreads(0);
-        server = new Server(threads);
-        connector = Listener.add(server, context, httpConfiguration(context));
-        connector.setIdleTimeout(context.idleTimeoutMs());
-        connector.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
-        server.addBean(new NetworkConnectionLimit(context.connections(), server));
-        final SlowClients clients = new SlowClients(context.connections(), context.idleTimeoutMs(), server.getScheduler());
-        connector.addBean(clients);
-        final Admission admission = new Admission(context.requests(), context.queuedBytes());
-        metrics = new HttpMetrics(context, status, durability, admission);
-        final SequenceWait sequences = new SequenceWait(status::sequence, context.sequenceTimeoutMs(), server.getScheduler(), threads);
+        listener = new Listener(context);
+        metrics = new HttpMetrics(context, status, durability, listener.admission);
+        final SequenceWait sequences = new SequenceWait(status::sequence, context.sequenceTimeoutMs(), listener.timer);
         final KeyCheck keys = new KeyCheck(context.keys(), new ActJournal(engine));
-        final Commands commands = new Commands(context, keys, engine, status, sequences, threads, metrics);
+        final Commands commands = new Commands(context, keys, engine, status, sequences, metrics);
         final Lists lists = new Lists(context.lists(), commands::reference, status, sequences);
         trends = new Trends(metrics::read);
         final ConsoleApi console = new ConsoleApi(new Summaries(context.lists(), status), trends);
-        server.setErrorHandler(new ProblemPages(clients, metrics));
-        final GracefulHandler graceful = new GracefulHandler(
-            new Router(keys, commands, lists, console, context, status, durability, admission, clients, metrics, threads));
-        graceful.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
-        server.setHandler(graceful);
-        server.setStopTimeout(context.stopTimeoutMs());
+        router = new Router(keys, commands, lists, console, context, status, durability, metrics);
     }
 
     /**
@@ -85,20 +60,8 @@ public final class HttpDoor implements AutoCloseable {
      * @throws IOException if the server cannot listen on the address
      */
     public void open() throws IOException {
-        start(server);
-        trends.start(server.getScheduler());
-    }
-
-    static void start(final Server server) throws IOException {
-        try {
-            server.start();
-        } catch (final IOException e) {
-            stop(server);
-            throw e;
-        } catch (final Exception e) {
-            stop(server);
-            throw new IOException("the HTTP server cannot start: " + e.getMessage(), e);
-        }
+        listener.open(router);
+        trends.start(listener.timer);
     }
 
     /** Number of requests that were refused as overloaded. */
@@ -108,7 +71,7 @@ public final class HttpDoor implements AutoCloseable {
 
     /** Port on which the server listens; negative = not open. */
     public int port() {
-        return connector.getLocalPort();
+        return listener.port();
     }
 
     /**
@@ -117,25 +80,6 @@ public final class HttpDoor implements AutoCloseable {
      */
     @Override
     public void close() {
-        stop(server);
-    }
-
-    static void stop(final Server server) {
-        try {
-            server.stop();
-        } catch (final Exception e) {
-            throw new IllegalStateException("the HTTP server cannot stop: " + e.getMessage(), e);
-        }
-    }
-
-    private static HttpConfiguration httpConfiguration(final HttpContext context) {
-        final HttpConfiguration configuration = new HttpConfiguration();
-        configuration.setSendServerVersion(false);
-        configuration.setRequestHeaderSize(context.headerBytes());
-        configuration.setIdleTimeout(context.idleTimeoutMs());
-        configuration.setPersistentConnectionsEnabled(true);
-        // The router refuses all of these paths and says what is wrong.
-        configuration.setUriCompliance(new UriCompliance("suanpan", UriCompliance.AMBIGUOUS_VIOLATIONS));
-        return configuration;
+        listener.close();
     }
 }

@@ -1,20 +1,16 @@
 package io.suanpan.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.ActJournal;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
-import io.suanpan.access.Tls;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
-import java.security.cert.X509Certificate;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.EndPoint;
-import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,24 +38,18 @@ final class KeyCheck {
         if (Router.OPEN.contains(path)) {
             return null;
         }
-        final Request request = exchange.request();
-        final String header = request.getHeaders().get(HttpHeader.AUTHORIZATION);
+        final String header = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);
         final boolean hasKey = header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
-        final AccessKey key = hasKey ? keys.find(header.substring(SCHEME.length()).strip()) : keys.find(certificate(request));
+        final AccessKey key = hasKey ? keys.find(header.substring(SCHEME.length()).strip())
+            : keys.find(exchange.connection().certificate());
         key.onRequest();
         exchange.key(key);
-        final Role role = path.equals(Router.COMMANDS) ? Role.READ : role(path, request.getMethod());
+        final Role role = path.equals(Router.COMMANDS) ? Role.READ : role(path, exchange.method());
         final Problem refusal = explain(key, keys.check(key, role.operations()), role.operations());
         if (refusal == null && role == Role.OPERATE && key.number() > 0) {
-            LOG.info("Key {} ({}) asks for {} {}", key.number(), key.name(), request.getMethod(), request.getHttpURI().getPathQuery());
+            LOG.info("Key {} ({}) asks for {} {}", key.number(), key.name(), exchange.method(), exchange.target());
         }
         return refusal;
-    }
-
-    /** Certificate of the client; null = it has shown none. */
-    private static X509Certificate certificate(final Request request) {
-        final EndPoint.SslSessionData tls = request.getConnectionMetaData().getConnection().getEndPoint().getSslSessionData();
-        return tls == null ? null : Tls.ofClient(tls.sslSession());
     }
 
     /** Role for a path. Commands and reads of the ledger are checked again when they are known. */

@@ -5,7 +5,6 @@ import io.suanpan.engine.ring.OperatorLists.Place;
 import io.suanpan.text.Cursor;
 import io.suanpan.text.TextFault;
 import java.util.Map;
-import org.eclipse.jetty.util.Fields;
 
 /**
  * Page of a list that a path and its parameters request.
@@ -36,25 +35,19 @@ record ListPath(String path, long accountId, int ledger, int code, int limit, Pl
     }
 
     /** Reads the parameters of a path. */
-    static ListPath of(final String path, final Fields query) throws TextFault {
-        for (final Fields.Field parameter : query) {
-            final String name = parameter.getName();
-            if (!NUMBERS.get(path).containsKey(name) && !name.equals(NEXT) && !Freshness.has(name)) {
-                throw new TextFault(-1, name, ReadPath.NO_PARAMETER);
-            }
-        }
-        if (path.equals(ACCOUNTS) && query.get(CODE) == null) {
+    static ListPath of(final String path, final Query query) throws TextFault {
+        query.only(name -> NUMBERS.get(path).containsKey(name) || name.equals(NEXT) || Freshness.has(name));
+        if (path.equals(ACCOUNTS) && query.text(CODE) == null) {
             throw new TextFault(-1, CODE, "is missing; this list needs it");
         }
         final ListPath first = new ListPath(path, number(path, query, ACCOUNT_ID, 0), (int) number(path, query, LEDGER, 0),
             (int) number(path, query, CODE, 0), (int) Math.min(OperatorLists.MOST_ROWS, number(path, query, LIMIT, Long.MAX_VALUE)),
             Place.START);
-        return query.get(NEXT) == null ? first : first.behind(ReadPath.single(query.get(NEXT)));
+        return query.text(NEXT) == null ? first : first.behind(query.word(NEXT));
     }
 
-    private static long number(final String path, final Fields query, final String name, final long absent) throws TextFault {
-        final Fields.Field parameter = query.get(name);
-        return parameter == null ? absent : ReadPath.number(parameter, 1, NUMBERS.get(path).get(name));
+    private static long number(final String path, final Query query, final String name, final long absent) throws TextFault {
+        return query.number(name, 1, NUMBERS.get(path).getOrDefault(name, 0L), absent);
     }
 
     private ListPath behind(final String next) throws TextFault {

@@ -1,71 +1,198 @@
 package io.suanpan.http;
 
-import io.suanpan.access.Keys;
-import io.suanpan.access.Refusal;
-import io.suanpan.access.Tls;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.DateFormatter;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import javax.net.ssl.SSLEngine;
-import org.eclipse.jetty.io.ssl.SslHandshakeListener;
-import org.eclipse.jetty.server.ConnectionFactory;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.SslConnectionFactory;
-import org.eclipse.jetty.util.ssl.SslContextFactory;
+import java.time.Instant;
+import java.util.Date;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
-/** Creates the connector of a server, encrypted if the settings have a certificate. Stateless. */
+/**
+ * Port of an HTTP server, with its threads and connections. Event loops do all short work, because waking another thread
+ * costs as much as a payment. Workers do what may wait. One thread must open and close it.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // periodic tasks end with the timer
 final class Listener {
-    private Listener() {}
+    private static final long LOOK_MS = 100;
 
-    static ServerConnector add(final Server server, final HttpContext context, final HttpConfiguration configuration) {
-        final HttpConnectionFactory http = new HttpConnectionFactory(configuration);
-        final ConnectionFactory[] protocols = context.tls() == null ? new ConnectionFactory[] {http}
-            : new ConnectionFactory[] {new SslConnectionFactory(new Engines(context.tls()), http.getProtocol()), http};
-        final ServerConnector connector = new EventLoop.Connector(server, server.getThreadPool(), loops(context), protocols);
-        connector.addBean(new Handshakes(context.keys()));
-        connector.setHost(context.host());
-        connector.setPort(context.port());
-        server.addConnector(connector);
-        return connector;
+    /** Time for each step of a client while it keeps others out, or while the server stops. */
+    private static final long HURRIED_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Time that an idle connection stays open while the server stops. */
+    private static final long LAST_REQUEST_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long STOP_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** Least and most bytes of one read. */
+    private static final int SHORT_READ = 1_024;
+    private static final int LONG_READ = 16_384;
+
+    /** Receiver of requests. */
+    interface Handler {
+        /** Called on an event loop with the head of a valid request. It must not wait. */
+        void handle(Exchange exchange);
+
+        /** Called for each answer, also for those to invalid requests. Any thread. */
+        default void onResponse(final int status, final boolean isOverload) {}
     }
 
-    /** Half of the cores are for the engine, and half of the threads for work that takes long. */
-    private static int loops(final HttpContext context) {
-        return Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), context.threads()) / 2);
+    final HttpContext context;
+    final Admission admission;
+
+    /** Both drop tasks that come after the server has stopped. */
+    final ExecutorService workers;
+    final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("suanpan-http-timer"),
+        new ThreadPoolExecutor.DiscardPolicy());
+
+    private final EventLoopGroup loops;
+    private final Set<HttpConnection> connections = ConcurrentHashMap.newKeySet();
+
+    private Handler handler;
+    private volatile Channel port;
+    private volatile String date = now();
+    private volatile boolean isRoomNeeded;
+    private volatile boolean isStopping;
+
+    Listener(final HttpContext context) {
+        this.context = context;
+        admission = new Admission(context.requests(), context.queuedBytes());
+        // Half of the cores are for the engine, and half of the threads for work that takes long.
+        final int loopCount = Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), context.threads()) / 2);
+        final int workerCount = context.threads() - loopCount;
+        loops = new MultiThreadIoEventLoopGroup(loopCount, new DefaultThreadFactory("suanpan-http"), NioIoHandler.newFactory());
+        workers = new ThreadPoolExecutor(workerCount, workerCount, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("suanpan-http-worker"), new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Gives each connection an engine with the newest certificate. */
-    private static final class Engines extends SslContextFactory.Server {
-        private final Tls tls;
-
-        Engines(final Tls tls) {
-            this.tls = tls;
-            setSslContext(tls.context());
+    /** Starts to accept requests. */
+    void open(final Handler receiver) throws IOException {
+        handler = receiver;
+        final ChannelFuture bound = new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class).handler(new ConnectionLimit())
+            .option(ChannelOption.RECVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
+            .childOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(SHORT_READ, SHORT_READ, LONG_READ))
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .childHandler(new ChannelInitializer<SocketChannel>() {
+                @Override
+                protected void initChannel(final SocketChannel channel) {
+                    final HttpConnection connection = new HttpConnection(Listener.this, channel);
+                    connections.add(connection);
+                    channel.closeFuture().addListener(closed -> connections.remove(connection));
+                    connection.open();
+                }
+            })
+            .bind(new InetSocketAddress(context.host(), context.port())).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            close();
+            throw new IOException("cannot listen at " + context.host() + ':' + context.port(), bound.cause());
         }
+        port = bound.channel();
+        timer.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+    }
 
-        @Override
-        public SSLEngine newSSLEngine() {
-            return tls.engine();
+    /** Number of the port; negative = not open. */
+    int port() {
+        return port == null || isStopping ? -1 : ((InetSocketAddress) port.localAddress()).getPort();
+    }
+
+    Handler handler() {
+        return handler;
+    }
+
+    /** Value of the header {@code Date}. */
+    String date() {
+        return date;
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    /** Ends slow connections soon, because a request was refused for lack of room. */
+    void makeRoom() {
+        isRoomNeeded = true;
+    }
+
+    /** Accepts no new requests, waits for the answers to those in progress, and ends connections and threads. */
+    void close() {
+        isStopping = true;
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(context.stopTimeoutMs());
+        if (port != null && port.isOpen()) {
+            port.close().awaitUninterruptibly();
         }
+        await(() -> connections.isEmpty() && admission.requests() == 0, deadlineNs);
+        timer.shutdown(); // without interrupts: they would close the files that a thread reads
+        workers.shutdown();
+        await(() -> timer.isTerminated() && workers.isTerminated(), deadlineNs);
+        loops.shutdownGracefully(0, context.stopTimeoutMs(), TimeUnit.MILLISECONDS).awaitUninterruptibly();
+    }
 
-        @Override
-        public SSLEngine newSSLEngine(final InetSocketAddress address) {
-            return tls.engine();
+    private void await(final BooleanSupplier isDone, final long deadlineNs) {
+        while (!isDone.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
+            endSlow(LAST_REQUEST_NS, HURRIED_NS);
+            LockSupport.parkNanos(STOP_LOOK_NS);
         }
     }
 
-    /** Counts clients with which the node cannot agree, for example because they know only old versions of TLS. */
-    private static final class Handshakes implements SslHandshakeListener {
-        private final Keys keys;
+    private void look() {
+        date = now();
+        final long longestNs = TimeUnit.MILLISECONDS.toNanos(context.idleTimeoutMs());
+        final boolean isFull = connections.size() >= context.connections();
+        final long transferNs = isFull || isRoomNeeded ? Math.min(HURRIED_NS, longestNs) : longestNs;
+        isRoomNeeded = false;
+        endSlow(isFull ? transferNs : longestNs, transferNs);
+    }
 
-        Handshakes(final Keys keys) {
-            this.keys = keys;
-        }
+    private void endSlow(final long headNs, final long transferNs) {
+        final long nowNs = System.nanoTime();
+        connections.forEach(connection -> connection.endIfSlow(nowNs, headNs, transferNs));
+    }
+
+    private static String now() {
+        return DateFormatter.format(Date.from(Instant.now()));
+    }
+
+    /** Lets further connections wait in the operating system while the limit is reached. The port's event loop only. */
+    private final class ConnectionLimit extends ChannelInboundHandlerAdapter {
+        private int open;
 
         @Override
-        public void handshakeFailed(final Event event, final Throwable failure) {
-            keys.onRefusal(Refusal.TLS_FAILED);
+        public void channelRead(final ChannelHandlerContext acceptor, final Object accepted) {
+            count(acceptor, 1);
+            ((Channel) accepted).closeFuture().addListener(closed -> {
+                if (!isStopping) {
+                    acceptor.executor().execute(() -> count(acceptor, -1));
+                }
+            });
+            acceptor.fireChannelRead(accepted);
+        }
+
+        private void count(final ChannelHandlerContext acceptor, final int change) {
+            open += change;
+            acceptor.channel().config().setAutoRead(open < context.connections());
         }
     }
 }

@@ -15,8 +15,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.util.Fields;
 
 /**
  * Lists for operators. A search goes through a whole table, so it has a thread of its own, and few run at the same time.
@@ -53,7 +51,7 @@ final class Lists {
     /** Answers a request for a page. */
     void read(final Exchange exchange, final String path) {
         try {
-            final Fields query = Request.extractQueryParameters(exchange.request());
+            final Query query = Query.of(exchange);
             final Freshness freshness = Freshness.of(query);
             final ListPath page = ListPath.of(path, query);
             if (freshness.isLinearizable()) {

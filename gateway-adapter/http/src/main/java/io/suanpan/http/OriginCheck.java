@@ -1,9 +1,11 @@
 package io.suanpan.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
 import java.util.Set;
 import java.util.TreeSet;
-import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.http.HttpHeader;
+import java.util.regex.Pattern;
 
 /**
  * Check of the headers in which a browser tells what it asks for, and for whom. Without it, any web page could send
@@ -14,7 +16,8 @@ import org.eclipse.jetty.http.HttpHeader;
  * send no {@code Origin}; those with HTTP/1.0 may send no {@code Host}.
  */
 final class OriginCheck {
-    private static final String FETCH_SITE = "Sec-Fetch-Site";
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]*");
+    private static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
     /** Values of {@link #FETCH_SITE} for this node's own pages, and for an address that a person has entered. */
     private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
 
@@ -29,22 +32,22 @@ final class OriginCheck {
     }
 
     /** Returns why a request is refused; null = it is not. */
-    Problem refusal(final HttpFields headers) {
+    Problem refusal(final HttpHeaders headers) {
         final Problem refusal = hostRefusal(headers);
         if (refusal != null) {
             return refusal;
         }
-        final String origin = headers.get(HttpHeader.ORIGIN);
+        final String origin = headers.get(HttpHeaderNames.ORIGIN);
         if (origin == null) {
             final String site = headers.get(FETCH_SITE);
             return site == null || OWN_SITE.contains(site) ? null : Problem.foreignPage();
         }
-        return origins.contains(origin) || origin.endsWith("://" + headers.get(HttpHeader.HOST)) ? null : Problem.foreignOrigin(origin);
+        return origins.contains(origin) || origin.endsWith("://" + headers.get(HttpHeaderNames.HOST)) ? null : Problem.foreignOrigin(origin);
     }
 
     /** As {@link #refusal}, for a file to which any site may link. */
-    Problem hostRefusal(final HttpFields headers) {
-        final String host = headers.get(HttpHeader.HOST);
+    Problem hostRefusal(final HttpHeaders headers) {
+        final String host = headers.get(HttpHeaderNames.HOST);
         return host == null || isOwn(host) ? null : Problem.unknownHost(host);
     }
 
@@ -52,6 +55,6 @@ final class OriginCheck {
     private boolean isOwn(final String host) {
         final int colon = host.indexOf(':');
         final String name = colon < 0 ? host : host.substring(0, colon);
-        return host.startsWith("[") || name.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9')) || names.contains(name);
+        return host.startsWith("[") || IP_ADDRESS.matcher(name).matches() || names.contains(name);
     }
 }

@@ -7,20 +7,13 @@ import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.ResultFormatter;
 import io.suanpan.text.TextLine;
-import java.nio.ByteBuffer;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reply to a request whose commands are in the ring. The egress thread copies the results and passes the reply on. The
- * event loop of the connection writes short replies; one of the server's threads writes those that are long or need the
- * disk.
+ * event loop of the connection writes short replies; a worker writes those that are long or need the disk.
  */
-final class PendingReply implements ResultHandler, Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(PendingReply.class);
+final class PendingReply implements ResultHandler {
     private static final int BYTES_OF_A_RESULT = 480;
     /** Most results of a short reply. Writing them takes about 50 µs. */
     private static final int SHORT_RESULTS = 100;
@@ -29,7 +22,6 @@ final class PendingReply implements ResultHandler, Runnable {
     private final TextLine line;
     private final boolean isRead;
     private final LongFunction<String> references;
-    private final Executor threads;
     private final HttpMetrics metrics;
     private final long submittedNs = System.nanoTime();
     private long answeredNs;
@@ -44,25 +36,30 @@ final class PendingReply implements ResultHandler, Runnable {
      * @param references finds the reference of a transfer by its timestamp
      */
     PendingReply(final Exchange exchange, final TextLine line, final boolean isRead, final LongFunction<String> references,
-        final Executor threads, final HttpMetrics metrics) {
+        final HttpMetrics metrics) {
         this.exchange = exchange;
         this.line = line;
         this.references = references;
         this.isRead = isRead;
-        this.threads = threads;
         this.metrics = metrics;
     }
 
     @Override
     public void onResults(final ResultBatch batch) {
         results = batch.copy();
-        passOn(isShort() ? EventLoop.of(exchange.request()) : threads);
+        answeredNs = System.nanoTime();
+        if (isShort()) {
+            exchange.onLoop(this::answer);
+        } else {
+            exchange.onWorker(this::answer);
+        }
     }
 
     @Override
     public void onUnknown(final Throwable cause) {
         unknown = cause;
-        passOn(threads);
+        answeredNs = System.nanoTime();
+        exchange.onWorker(this::answer);
     }
 
     /** Transfers can have a reference, which is on disk. */
@@ -72,15 +69,6 @@ final class PendingReply implements ResultHandler, Runnable {
             isShort = results.templateId(i) != TransferResultDecoder.TEMPLATE_ID && !results.isPage(i);
         }
         return isShort;
-    }
-
-    @Override
-    public void run() {
-        try {
-            answer();
-        } catch (final RuntimeException e) {
-            exchange.fail(e); // no other thread would answer
-        }
     }
 
     private void answer() {
@@ -111,16 +99,6 @@ final class PendingReply implements ResultHandler, Runnable {
         exchange.releaseSpareRows(rows);
         final JsonBytes body = new JsonBytes((count + rows) * BYTES_OF_A_RESULT);
         ResultFormatter.write(line, results, references, body);
-        body.newLine();
-        exchange.send(200, Exchange.JSON, ByteBuffer.wrap(body.bytes(), 0, body.length()));
-    }
-
-    private void passOn(final Executor writer) {
-        answeredNs = System.nanoTime();
-        try {
-            writer.execute(this);
-        } catch (final RejectedExecutionException e) {
-            LOG.debug("An answer came after the HTTP server had stopped", e);
-        }
+        exchange.send(body);
     }
 }

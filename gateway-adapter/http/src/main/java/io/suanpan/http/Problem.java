@@ -3,7 +3,6 @@ package io.suanpan.http;
 import io.suanpan.access.Refusal;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
-import org.eclipse.jetty.http.HttpStatus;
 
 /**
  * Problem that a request met, in the form of RFC 9457.
@@ -182,15 +181,14 @@ record Problem(
         return new Problem(500, "internal_error", "The node failed to answer", Incident.describe(cause), Applied.UNKNOWN, null, 0, null);
     }
 
-    /** A refusal of Jetty's own, before any of our code has seen the request. */
-    static Problem ofStatus(final int status) {
-        final String detail = switch (status) {
-            case 400 -> "the request line, the query or a header is not valid HTTP/1.1";
-            case 414, 431 -> "request line and headers together are longer than http.header-bytes";
-            case 503 -> "the node is shutting down";
-            default -> HttpStatus.getMessage(status);
-        };
-        return new Problem(status, "http_" + status, "The request was refused", detail, Applied.NO, null, 0, null);
+    static Problem invalidHttp() {
+        return new Problem(400, "http_400", "The request was refused", "the request line, a header or a chunk is not valid HTTP/1.1",
+            Applied.NO, null, 0, null);
+    }
+
+    static Problem headTooLarge() {
+        return new Problem(431, "http_431", "The request was refused", "request line and headers together are longer than http.header-bytes",
+            Applied.NO, null, 0, null);
     }
 
     void write(final JsonBytes out) {

@@ -1,46 +1,112 @@
 package io.suanpan.http;
 
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.suanpan.text.TextFault;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.util.Fields;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/**
- * Parameters of a request, all of which its path knows.
- *
- * @param fields the parameters
- */
-record Query(Fields fields) {
-    /** Reads the parameters, and refuses all that have none of these names. */
-    static Query of(final Exchange exchange, final String... names) throws TextFault {
-        final Fields fields = Request.extractQueryParameters(exchange.request());
-        for (final String name : fields.getNames()) {
-            if (!List.of(names).contains(name)) {
-                throw new TextFault(-1, name, ReadPath.NO_PARAMETER);
+/** Parameters of a request, each with one value. Immutable. */
+final class Query {
+    /** Rule for unknown parameters. Ignoring one could return something else than the client asked for. */
+    static final String NO_PARAMETER = "is not a parameter of this path";
+
+    private static final int LONGEST_VALUE = 64;
+
+    private final Map<String, String> values = new LinkedHashMap<>();
+
+    private Query() {}
+
+    /** Reads the parameters of a request. */
+    static Query of(final Exchange exchange) throws TextFault {
+        final Query query = new Query();
+        try {
+            final QueryStringDecoder bytes = QueryStringDecoder.builder().charset(StandardCharsets.ISO_8859_1).semicolonIsNormalChar(true)
+                .build(exchange.target());
+            for (final Map.Entry<String, List<String>> parameter : bytes.parameters().entrySet()) {
+                if (parameter.getValue().size() > 1) {
+                    throw new TextFault(-1, utf8(parameter.getKey()), "appears twice");
+                }
+                query.values.put(utf8(parameter.getKey()), utf8(parameter.getValue().get(0)));
+            }
+        } catch (final IllegalArgumentException | CharacterCodingException e) {
+            throw new TextFault(-1, "query", "must be percent-encoded UTF-8");
+        }
+        return query;
+    }
+
+    /** Decodes strictly. Netty would replace invalid bytes, and a search would then be for another reference. */
+    private static String utf8(final String bytes) throws CharacterCodingException {
+        return StandardCharsets.UTF_8.newDecoder().decode(StandardCharsets.ISO_8859_1.encode(bytes)).toString();
+    }
+
+    /** Refuses all parameters that have none of these names. */
+    Query only(final String... names) throws TextFault {
+        return only(List.of(names)::contains);
+    }
+
+    /** Refuses all parameters that the path does not know. */
+    Query only(final Predicate<String> isKnown) throws TextFault {
+        for (final String name : names()) {
+            if (!isKnown.test(name)) {
+                throw new TextFault(-1, name, NO_PARAMETER);
             }
         }
-        return new Query(fields);
+        return this;
     }
 
-    /** Required number from 1. */
-    long id(final String name) throws TextFault {
-        if (fields.get(name) == null) {
-            throw new TextFault(-1, name, "is missing");
+    Set<String> names() {
+        return values.keySet();
+    }
+
+    /** Value of any length; null = there is none. */
+    String text(final String name) {
+        return values.get(name);
+    }
+
+    /** Short value; null = there is none. */
+    String word(final String name) throws TextFault {
+        if (values.getOrDefault(name, "").length() > LONGEST_VALUE) {
+            throw new TextFault(-1, name, "is too long");
         }
-        return ReadPath.number(fields.get(name), 1, Long.MAX_VALUE);
-    }
-
-    /** Number from 0, which is the default. */
-    long number(final String name) throws TextFault {
-        return fields.get(name) == null ? 0 : ReadPath.number(fields.get(name), 0, Long.MAX_VALUE);
+        return text(name);
     }
 
     /** One of some words; the first is the default. */
     String choice(final String name, final String... words) throws TextFault {
-        final String word = fields.get(name) == null ? words[0] : ReadPath.single(fields.get(name));
+        final String word = values.getOrDefault(name, words[0]);
         if (!List.of(words).contains(word)) {
             throw new TextFault(-1, name, "must be " + String.join(" or ", words));
         }
         return word;
+    }
+
+    /** Required integer from 1. */
+    long id(final String name) throws TextFault {
+        if (text(name) == null) {
+            throw new TextFault(-1, name, "is missing");
+        }
+        return number(name, 1, Long.MAX_VALUE, 0);
+    }
+
+    /** Integer within limits, or the default. */
+    long number(final String name, final long least, final long most, final long absent) throws TextFault {
+        final String value = word(name);
+        if (value == null) {
+            return absent;
+        }
+        try {
+            final long number = value.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.parseLong(value) : -1;
+            if (number >= least && number <= most) {
+                return number;
+            }
+        } catch (final NumberFormatException e) {
+            // No number, or too large a number: see the exception below.
+        }
+        throw new TextFault(-1, name, "must be an integer from " + least + " to " + most);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.eclipse.jetty.util.Fields;
 
 /**
  * Read that a path under {@code /v1} requests.
@@ -18,9 +17,6 @@ import org.eclipse.jetty.util.Fields;
  * @param id        account or transfer id as written in the path; null = the read has none. A search for transfers has none
  */
 record ReadPath(Operation operation, String id) {
-    /** Rule for unknown parameters. Ignoring one could return something else than the client asked for. */
-    static final String NO_PARAMETER = "is not a parameter of this path";
-
     private static final String ACCOUNTS = "/v1/accounts/";
     private static final String TRANSFERS = "/v1/transfers/";
     private static final String TRIAL_BALANCE = "/v1/trial-balance";
@@ -30,7 +26,6 @@ record ReadPath(Operation operation, String id) {
     private static final Set<String> PAGE_PARAMETERS = Set.of("from", "to", "limit", "reversed", "debits", "credits", "next");
     private static final Set<String> BOOK_PARAMETERS = Set.of("book_date");
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,18}");
-    private static final int LONGEST_VALUE = 64;
     private static final int LINE_BYTES = 256;
 
     /** Finds the read of a path; null = the path has none. */
@@ -68,17 +63,8 @@ record ReadPath(Operation operation, String id) {
     }
 
     /** The reference that is searched. */
-    static String reference(final Fields query) throws TextFault {
-        String reference = null;
-        for (final Fields.Field parameter : query) {
-            if (parameter.getName().equals(REFERENCE) && parameter.getValues().size() == 1) {
-                reference = parameter.getValue();
-            } else if (parameter.getName().equals(REFERENCE)) {
-                throw new TextFault(-1, REFERENCE, "appears twice");
-            } else if (!Freshness.has(parameter.getName())) {
-                throw new TextFault(-1, parameter.getName(), NO_PARAMETER);
-            }
-        }
+    static String reference(final Query query) throws TextFault {
+        final String reference = query.only(name -> name.equals(REFERENCE) || Freshness.has(name)).text(REFERENCE);
         if (reference == null || !ReferenceFrames.isValid(reference)) {
             throw new TextFault(-1, REFERENCE, reference == null ? "is missing" : ReferenceFrames.RULE);
         }
@@ -96,7 +82,7 @@ record ReadPath(Operation operation, String id) {
     }
 
     /** The read as a line of the text form. Its parser checks the values. */
-    byte[] line(final Fields query) throws TextFault {
+    byte[] line(final Query query) throws TextFault {
         final JsonBytes line = new JsonBytes(LINE_BYTES);
         line.startObject().name("op").text(operation.text());
         if (id != null) {
@@ -110,46 +96,17 @@ record ReadPath(Operation operation, String id) {
                 line.text(id);
             }
         }
-        for (final Fields.Field parameter : query) {
-            if (!Freshness.has(parameter.getName())) {
-                write(parameter, line);
+        query.only(name -> parameters().contains(name) || Freshness.has(name));
+        for (final String name : query.names()) {
+            if (!Freshness.has(name)) {
+                write(query.word(name), line.name(name));
             }
         }
         line.endObject();
         return Arrays.copyOf(line.bytes(), line.length());
     }
 
-    /** The one value of a parameter. */
-    static String single(final Fields.Field parameter) throws TextFault {
-        if (parameter.getValues().size() > 1) {
-            throw new TextFault(-1, parameter.getName(), "appears twice");
-        }
-        if (parameter.getValue().length() > LONGEST_VALUE) {
-            throw new TextFault(-1, parameter.getName(), "is too long");
-        }
-        return parameter.getValue();
-    }
-
-    /** The one value of a parameter that is an integer. */
-    static long number(final Fields.Field parameter, final long least, final long most) throws TextFault {
-        final String value = single(parameter);
-        try {
-            final long number = value.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.parseLong(value) : -1;
-            if (number >= least && number <= most) {
-                return number;
-            }
-        } catch (final NumberFormatException e) {
-            // No number, or too large a number: see the exception below.
-        }
-        throw new TextFault(-1, parameter.getName(), "must be an integer from " + least + " to " + most);
-    }
-
-    private void write(final Fields.Field parameter, final JsonBytes line) throws TextFault {
-        if (!parameters().contains(parameter.getName())) {
-            throw new TextFault(-1, parameter.getName(), NO_PARAMETER);
-        }
-        final String value = single(parameter);
-        line.name(parameter.getName());
+    private static void write(final String value, final JsonBytes line) {
         if (value.equals("true") || value.equals("false")) {
             line.literal(value);
         } else {

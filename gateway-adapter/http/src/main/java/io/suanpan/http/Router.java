@@ -1,5 +1,7 @@
 package io.suanpan.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.text.JsonBytes;
@@ -7,24 +9,16 @@ import io.suanpan.text.TextFault;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
-import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.server.Handler;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.Callback;
 
 /**
  * Table of paths and methods. Each path has one spelling. Commands stay on the event loop of their connection; all other
- * requests may have to wait for a disk or the ledger, so they move to a thread of their own.
+ * requests may have to wait for a disk or the ledger, so they move to a worker.
  */
-final class Router extends Handler.Abstract.NonBlocking {
+final class Router implements Listener.Handler {
     static final String COMMANDS = "/v1/commands";
     private static final String LIVE = "/health/live";
     private static final String READY = "/health/ready";
@@ -48,15 +42,11 @@ final class Router extends Handler.Abstract.NonBlocking {
     private final ClusterStanding standing;
     private final SuanpanStatus status;
     private final String durability;
-    private final Admission admission;
-    private final SlowClients clients;
     private final HttpMetrics metrics;
-    private final Executor threads;
 
     Router(
         final KeyCheck keys, final Commands commands, final Lists lists, final ConsoleApi console, final HttpContext context,
-        final SuanpanStatus status, final String durability, final Admission admission, final SlowClients clients,
-        final HttpMetrics metrics, final Executor threads) {
+        final SuanpanStatus status, final String durability, final HttpMetrics metrics) {
         this.origins = new OriginCheck(context);
         this.keys = keys;
         this.commands = commands;
@@ -66,10 +56,7 @@ final class Router extends Handler.Abstract.NonBlocking {
         this.standing = context.standing();
         this.status = status;
         this.durability = durability;
-        this.admission = admission;
-        this.clients = clients;
         this.metrics = metrics;
-        this.threads = threads;
     }
 
     private static byte[] description() {
@@ -81,37 +68,35 @@ final class Router extends Handler.Abstract.NonBlocking {
     }
 
     @Override
-    public boolean handle(final Request request, final Response response, final Callback callback) {
-        final Exchange exchange = new Exchange(request, response, callback, admission, clients, metrics);
-        final String path = request.getHttpURI().getPath();
+    public void handle(final Exchange exchange) {
+        final String path = exchange.path();
         final boolean isCommand = COMMANDS.equals(path);
         final boolean isFile = !isCommand && ConsoleFiles.has(path);
-        Problem refusal = isFile ? origins.hostRefusal(request.getHeaders()) : origins.refusal(request.getHeaders());
+        Problem refusal = isFile ? origins.hostRefusal(exchange.headers()) : origins.refusal(exchange.headers());
         if (refusal == null && !isFile) {
             refusal = isCommand || isPlain(path) ? keys.refusal(exchange, path) : Problem.badPath();
         }
         if (refusal == null && isCommand) {
             exchange.promise(durability);
-            post(exchange, request.getMethod());
+            post(exchange, exchange.method());
         } else if (refusal == null) {
-            threads.execute(() -> route(exchange, path, request.getMethod()));
+            exchange.onWorker(() -> answer(exchange, path, exchange.method()));
         } else {
             exchange.problem(refusal);
         }
-        return true;
+    }
+
+    @Override
+    public void onResponse(final int code, final boolean isOverload) {
+        metrics.onResponse(code);
+        if (isOverload) {
+            metrics.onOverload();
+        }
     }
 
     /** Whether a path has only bytes with a single spelling. */
     private static boolean isPlain(final String path) {
-        return path != null && PLAIN_PATH.matcher(path).matches() && !path.contains("//") && !path.contains("/.");
-    }
-
-    private void route(final Exchange exchange, final String path, final String method) {
-        try {
-            answer(exchange, path, method);
-        } catch (final IOException | RuntimeException e) { // no other thread would answer
-            exchange.fail(e);
-        }
+        return PLAIN_PATH.matcher(path).matches() && !path.contains("//") && !path.contains("/.");
     }
 
     private void answer(final Exchange exchange, final String path, final String method) throws IOException {
@@ -138,11 +123,11 @@ final class Router extends Handler.Abstract.NonBlocking {
     }
 
     private void post(final Exchange exchange, final String method) {
-        final String query = exchange.request().getHttpURI().getQuery();
+        final String query = exchange.query();
         if (!method.equals("POST")) {
             exchange.problem(Problem.methodNotAllowed(method, "POST"));
         } else if (query != null) {
-            exchange.problem(Problem.badInput(new TextFault(-1, query.split("[=&]", 2)[0], ReadPath.NO_PARAMETER)));
+            exchange.problem(Problem.badInput(new TextFault(-1, query.split("[=&]", 2)[0], Query.NO_PARAMETER)));
         } else {
             commands.post(exchange);
         }
@@ -150,20 +135,20 @@ final class Router extends Handler.Abstract.NonBlocking {
 
     /** A POST to a resource may have no body. If it has a type, it must be that of JSON, which no HTML form can send. */
     private void answer(final Exchange exchange, final HttpResource resource, final String method) {
-        final HttpFields headers = exchange.request().getHeaders();
-        if (method.equals("POST") && headers.contains(HttpHeader.CONTENT_TYPE) && !Commands.isJson(headers)) {
+        final HttpHeaders headers = exchange.headers();
+        if (method.equals("POST") && headers.contains(HttpHeaderNames.CONTENT_TYPE) && !Commands.isJson(headers)) {
             exchange.problem(Problem.unsupportedMediaType());
             return;
         }
         switch (method) {
-            case "GET", "HEAD" -> resource.lookLater().thenAccept(answer -> send(exchange, answer)).exceptionally(failure -> {
+            case "GET", "HEAD" -> resource.lookLater().thenAccept(exchange::send).exceptionally(failure -> {
                 exchange.fail(failure instanceof CompletionException ? failure.getCause() : failure);
                 return null;
             });
             case "POST" -> {
-                final String query = exchange.request().getHttpURI().getQuery();
+                final String query = exchange.query();
                 keys.journal(resource.actOf(query), exchange.key());
-                resource.act(query, answer -> send(exchange, answer));
+                resource.act(query, exchange::send);
             }
             default -> exchange.problem(Problem.methodNotAllowed(method, READ_METHODS + ", POST"));
         }
@@ -182,13 +167,9 @@ final class Router extends Handler.Abstract.NonBlocking {
             if (answer == null) {
                 exchange.problem(Problem.notFound(NOTHING));
             } else if (exchange.take(answer.body().length)) {
-                send(exchange, answer);
+                exchange.send(answer);
             }
         }
-    }
-
-    private static void send(final Exchange exchange, final HttpAnswer answer) {
-        exchange.send(answer.status(), answer.contentType(), ByteBuffer.wrap(answer.body()));
     }
 
     private void get(final Exchange exchange, final String path) throws IOException {
@@ -196,8 +177,8 @@ final class Router extends Handler.Abstract.NonBlocking {
             case LIVE -> sendHealth(exchange, "live", false);
             case READY -> sendReady(exchange);
             case LEADER -> sendLeader(exchange);
-            case DESCRIPTION -> exchange.send(200, Exchange.JSON, ByteBuffer.wrap(description));
-            default -> exchange.send(200, HttpMetrics.CONTENT_TYPE, ByteBuffer.wrap(metrics.scrape()));
+            case DESCRIPTION -> exchange.send(new HttpAnswer(200, description));
+            default -> exchange.send(new HttpAnswer(200, HttpMetrics.CONTENT_TYPE, metrics.scrape()));
         }
     }
 
@@ -242,7 +223,6 @@ final class Router extends Handler.Abstract.NonBlocking {
         if (amongOthers) {
             standing.write(body);
         }
-        body.endObject().newLine();
-        exchange.send(200, Exchange.JSON, ByteBuffer.wrap(body.bytes(), 0, body.length()));
+        exchange.send(body.endObject());
     }
 }

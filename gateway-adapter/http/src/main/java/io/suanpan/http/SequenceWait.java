@@ -2,35 +2,29 @@ package io.suanpan.http;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.eclipse.jetty.util.thread.Scheduler;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Requests that wait until the node has applied a sequence. They block no thread: while there are any, one check per
  * millisecond serves them all. Thread-safe.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // a check has no result
 final class SequenceWait {
-    private static final Logger LOG = LoggerFactory.getLogger(SequenceWait.class);
     private static final long LOOK_MS = 1;
 
     private final LongSupplier applied;
     private final long timeoutNs;
-    private final Scheduler scheduler;
-    private final Executor threads;
+    private final ScheduledExecutorService scheduler;
     private final List<Waiter> waiting = new ArrayList<>();
 
     private record Waiter(long sequence, long sinceNs, Exchange exchange, Runnable whenReached) {}
 
-    SequenceWait(final LongSupplier applied, final long timeoutMs, final Scheduler scheduler, final Executor threads) {
+    SequenceWait(final LongSupplier applied, final long timeoutMs, final ScheduledExecutorService scheduler) {
         this.applied = applied;
         this.timeoutNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         this.scheduler = scheduler;
-        this.threads = threads;
     }
 
     /** Continues when the sequence was applied. Refuses the request if that takes too long. */
@@ -60,17 +54,11 @@ final class SequenceWait {
         over.forEach(waiter -> goOn(waiter, reached));
     }
 
-    private void goOn(final Waiter waiter, final long reached) {
-        try {
-            threads.execute(() -> {
-                if (waiter.sequence <= reached) {
-                    waiter.whenReached.run();
-                } else {
-                    waiter.exchange.problem(Problem.notReached(waiter.sequence, reached));
-                }
-            });
-        } catch (final RejectedExecutionException e) {
-            LOG.debug("A read continued after the HTTP server had stopped", e);
+    private static void goOn(final Waiter waiter, final long reached) {
+        if (waiter.sequence <= reached) {
+            waiter.exchange.onWorker(waiter.whenReached::run);
+        } else {
+            waiter.exchange.problem(Problem.notReached(waiter.sequence, reached));
         }
     }
 }

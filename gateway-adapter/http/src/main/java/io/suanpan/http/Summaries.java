@@ -51,10 +51,10 @@ final class Summaries {
 
     void read(final Exchange exchange, final String path) throws TextFault {
         if (path.equals(LIMITS)) {
-            final long accountId = Query.of(exchange, ACCOUNT_ID).id(ACCOUNT_ID);
+            final long accountId = Query.of(exchange).only(ACCOUNT_ID).id(ACCOUNT_ID);
             start(exchange, lists -> sendLimits(exchange, lists.read(ledger -> DailyLimits.of(ledger, accountId))));
         } else {
-            Query.of(exchange);
+            Query.of(exchange).only();
             start(exchange, lists -> exchange.send(path.equals(LEDGERS) ? ledgers(lists) : hotAccounts(lists)));
         }
     }

@@ -4,10 +4,10 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.suanpan.text.JsonBytes;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
  * Recent past of some metrics, in memory: each second of 10 minutes, and each minute of 24 hours. So a console also shows
@@ -36,9 +36,11 @@ final class Trends {
     }
 
     /** Takes a sample now, and then each second until the scheduler stops. */
-    void start(final Scheduler scheduler) {
-        sample(originMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        scheduler.schedule(() -> start(scheduler), 1, TimeUnit.SECONDS);
+    @SuppressWarnings("FutureReturnValueIgnored") // a sample has no result
+    void start(final ScheduledExecutorService scheduler) {
+        final Runnable sampling = () -> sample(originMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        sampling.run();
+        scheduler.scheduleWithFixedDelay(sampling, 1, 1, TimeUnit.SECONDS);
     }
 
     synchronized void sample(final long nowMs) {

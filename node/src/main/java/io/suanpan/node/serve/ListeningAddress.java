@@ -78,7 +78,7 @@ final class ListeningAddress {
         return (http.host().contains(":") ? "[" + http.host() + "]" : http.host()) + ":" + port;
     }
 
-    /** Finds the operating system's exception, which Jetty wraps. */
+    /** Finds the operating system's exception, which the server wraps. */
     private static IOException reason(final IOException failure) {
         return failure.getCause() instanceof IOException reason ? reason : failure;
     }
