@@ -1,10 +1,7 @@
 package io.suanpan.journal.file;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.mapper.FunctionMapper;
 import net.openhft.posix.PosixAPI;
@@ -23,11 +20,6 @@ public final class PageCache {
     private static final int WAIT_BEFORE_WRITE_AND_AFTER = 1 | 2 | 4;
     private static final int START_WRITING = 2;
     private static final int DONT_NEED = 4;
-    /** One large page: the kernel writes no less. */
-    private static final int STEP_BYTES = 2 << 20;
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    /** A step that takes less has written nothing, or has delayed nobody. */
-    private static final long NOTICEABLE_NS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final Calls CALLS = load();
 
     /** System calls. */
@@ -106,27 +98,6 @@ public final class PageCache {
      */
     public static void startWriting(final int descriptor, final long offset, final long bytes) {
         CALLS.syncFileRange(descriptor, offset, bytes, START_WRITING);
-    }
-
-    /**
-     * Writes the dirty pages of a file in small steps, and leaves the disk to others between them. A force after it has little to do.
-     *
-     * @throws IOException if the file cannot be opened
-     */
-    public static void writeInSteps(final Path file) throws IOException {
-        if (!isControllable()) {
-            return;
-        }
-        final long bytes = Files.size(file);
-        final int descriptor = open(file);
-        for (long offset = 0; offset < bytes; offset += STEP_BYTES) {
-            final long startNs = System.nanoTime();
-            CALLS.syncFileRange(descriptor, offset, STEP_BYTES, WAIT_BEFORE_WRITE_AND_AFTER);
-            if (System.nanoTime() - startNs > NOTICEABLE_NS) {
-                LockSupport.parkNanos(PAUSE_NS);
-            }
-        }
-        close(descriptor);
     }
 
     /**

@@ -17,9 +17,11 @@ import org.slf4j.LoggerFactory;
  */
 final class CacheTrimmer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheTrimmer.class);
-    private static final long STEP_BYTES = 2L << 20;
+
+    /** Small, so that a step keeps neither a core nor the disk for long. */
+    private static final long STEP_BYTES = 256 << 10;
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int NOT_OPEN = -1;
 
     private final long cachedBytes;

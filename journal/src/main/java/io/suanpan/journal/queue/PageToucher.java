@@ -18,9 +18,8 @@ import org.slf4j.LoggerFactory;
  * It reserves disk blocks, maps the next block, touches its pages, and prepares the next file.
  *
  * <p>It touches a page with a compare-and-set from 0 to 0 through the appender's own mapping. This changes nothing,
- * whatever the appender does meanwhile. It asks the kernel for large pages and for no read-ahead, so that a touch loads
- * at most two megabytes. With read-ahead, the kernel would zero eight megabytes at once, which keeps a core busy for 17
- * ms. Small pages would cost ten times as much to write out.
+ * whatever the appender does meanwhile. It asks the kernel for no read-ahead, so that a touch loads one small page.
+ * Zeroing a large page keeps a core busy for up to 5 ms, and a whole read-ahead for 17 ms.
  *
  * <p>It also unmaps the pages that the appender has filled; their content stays in the page cache. Before the kernel writes a mapped
  * page to disk, it interrupts all cores of the process, once for every 4 KiB.
@@ -32,9 +31,11 @@ final class PageToucher implements Runnable {
     private static final int PAGE_BYTES = 4096;
     private static final int PAGES_AT_ONCE = 256;
     private static final int UNMAP_BYTES = 256 << 10;
-    private static final long BUSY_PARK_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long BUSY_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final int ROUNDS_UNTIL_IDLE = 200;
+
+    /** Pages in one round from which on short pauses are needed, so that no round keeps a core for long. */
+    private static final int BUSY_PAGES = 4;
 
     private final SingleChronicleQueue queue;
     private final QueueSettings settings;
@@ -84,31 +85,30 @@ final class PageToucher implements Runnable {
 
     @Override
     public void run() {
-        int idleRounds = 0;
         while (!closed) {
+            int pages = 0;
             try {
-                idleRounds = work() ? 0 : idleRounds + 1;
+                pages = work();
             } catch (final IOException | RuntimeException e) {
                 LOG.warn("Cannot prepare memory ahead of the journal. The journal continues without it", e);
-                idleRounds = ROUNDS_UNTIL_IDLE;
             }
-            LockSupport.parkNanos(idleRounds < ROUNDS_UNTIL_IDLE ? BUSY_PARK_NS : IDLE_PARK_NS);
+            LockSupport.parkNanos(pages >= BUSY_PAGES ? BUSY_PARK_NS : IDLE_PARK_NS);
         }
         release();
     }
 
-    private boolean work() throws IOException {
+    /** Returns the number of touched pages. */
+    private int work() throws IOException {
         final Target current = target;
-        boolean worked = current.room().extend();
+        current.room().extend();
         if (!current.equals(touching)) {
             release();
             acquire(current);
-            worked = true;
         }
-        worked |= touch(current.room());
+        final int pages = touch(current.room());
         unmapFilled(current.room());
         prepareSpare(current.room());
-        return worked;
+        return pages;
     }
 
     private void acquire(final Target current) {
@@ -120,25 +120,23 @@ final class PageToucher implements Runnable {
         touching = current;
     }
 
-    private boolean touch(final ReservedRoom room) {
+    private int touch(final ReservedRoom room) {
         touched = Math.max(touched, pageUp(room.appended()));
         final long goal = Math.min(room.appended() + settings.touchBytes(), room.reserved() - PAGE_BYTES);
-        boolean worked = false;
-        for (int page = 0; page < PAGES_AT_ONCE && touched < goal; page++) {
+        int pages = 0;
+        for (; pages < PAGES_AT_ONCE && touched < goal; pages++) {
             advise();
             bytes.compareAndSwapInt(touched, 0, 0);
             touched += PAGE_BYTES;
-            worked = true;
         }
-        return worked;
+        return pages;
     }
 
-    /** Asks the kernel to load a block in large pages, one at a time. The first touch has mapped the block. */
+    /** Asks the kernel to load a block one page at a time. The first touch has mapped the block. */
     private void advise() {
         if (touched >= advised) {
             final long start = touched - touched % settings.blockBytes();
             final long address = bytes.addressForRead(touched) - (touched - start);
-            PosixAPI.posix().madvise(address, settings.blockBytes(), MAdviseFlag.MADV_HUGEPAGE);
             PosixAPI.posix().madvise(address, settings.blockBytes(), MAdviseFlag.MADV_RANDOM);
             advised = start + settings.blockBytes();
         }

@@ -2,7 +2,6 @@ package io.suanpan.journal.queue;
 
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.Disk;
-import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -168,11 +167,6 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
             file = next;
             channel = FileChannel.open(next, StandardOpenOption.READ, StandardOpenOption.WRITE);
             CycleFiles.forceDirectory(directory);
-        }
-        try {
-            PageCache.writeInSteps(file); // after the channel was opened, so that its force reports every error of these writes
-        } catch (final IOException e) {
-            // The force does not need the file's name, and writes everything itself.
         }
         disk.force(file, channel);
         forcedBytes = bytes;

@@ -95,22 +95,22 @@ final class ReservedRoom {
         }
     }
 
-    /** Background thread: reserves one more block when less than one is left. True = did something. */
-    boolean extend() {
+    /** Background thread: reserves one more block when less than one is left. */
+    void extend() {
         final long from = reserved;
         if (from >= limit || from - appended >= blockBytes) {
-            return false;
+            return;
         }
         for (long bytes = Math.min(blockBytes, limit - from);; bytes /= 2) {
             try {
                 DiskBlocks.reserve(file, from, bytes);
                 failure = null;
                 reserved = from + bytes;
-                return true;
+                return;
             } catch (final IOException e) {
                 if (bytes / 2 < SMALLEST_STEP) {
                     failure = e;
-                    return false;
+                    return;
                 }
             }
         }
