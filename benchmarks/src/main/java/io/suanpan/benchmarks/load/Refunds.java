@@ -6,25 +6,30 @@ import io.suanpan.engine.command.Operation;
 /** Refunds of random payments of the past, each for all that is left. For one driver. */
 public final class Refunds implements Workload {
     private final SampledTransfers past;
-    private final int samples;
     private final Frames refunds;
     private final Ids ids;
     private final SplitMix random;
+
+    private int samples;
 
     /**
      * Prepares refunds.
      *
      * @param past    payments
-     * @param samples number of remembered payments that may be refunded, the oldest ones
      * @param kind    kind of the refunds' own ids
      * @param seed    seed of the run and its phase
      */
-    public Refunds(final SampledTransfers past, final int samples, final IdKind kind, final long seed) {
+    public Refunds(final SampledTransfers past, final IdKind kind, final long seed) {
         this.past = past;
-        this.samples = samples;
         this.ids = new Ids(kind, seed, Short.MAX_VALUE);
         this.refunds = new Frames(Operation.REFUND, ids);
         this.random = new SplitMix(seed);
+    }
+
+    /** Refunds only so many of the remembered payments from now on, the oldest ones. Call it while no driver runs. */
+    public Refunds among(final int oldest) {
+        samples = oldest;
+        return this;
     }
 
     @Override

@@ -1,7 +1,11 @@
 package io.suanpan.benchmarks.measure;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
@@ -19,7 +23,12 @@ public final class LatencyLog {
     private final Histogram total = new Histogram(1, LARGEST_NS, DIGITS);
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
     private final HistogramLogWriter writer = new HistogramLogWriter(text);
+    private final ByteBuffer encoded = ByteBuffer.allocate(total.getNeededByteBufferCapacity());
+    private final List<Interval> unwritten = new ArrayList<>();
     private Histogram interval;
+
+    /** Interval that is not compressed yet. Compressing it takes a core for milliseconds, which would show in the next one. */
+    private record Interval(long startMs, long endMs, ByteBuffer counts) {}
 
     /**
      * Creates an empty log.
@@ -63,12 +72,13 @@ public final class LatencyLog {
         interval = recorder.getIntervalHistogram(interval);
     }
 
-    /** Ends an interval: adds its values to the log and the total. The result is valid until the next call. */
-    public Histogram endInterval() {
+    /** Ends an interval: adds its values to the log and the total. */
+    public void endInterval() {
         interval = recorder.getIntervalHistogram(interval);
-        writer.outputIntervalHistogram(interval);
         total.add(interval);
-        return interval;
+        final int bytes = interval.encodeIntoByteBuffer(encoded.clear());
+        unwritten.add(new Interval(interval.getStartTimeStamp(), interval.getEndTimeStamp(),
+            ByteBuffer.wrap(Arrays.copyOf(encoded.array(), bytes))));
     }
 
     /** Total of all that is in the log; do not change it. */
@@ -78,6 +88,13 @@ public final class LatencyLog {
 
     /** Content of a {@code .hlog} file: HdrHistogram's own text form, with compressed histograms. */
     public String hlog() {
+        for (final Interval each : unwritten) {
+            final Histogram latencies = Histogram.decodeFromByteBuffer(each.counts, LARGEST_NS);
+            latencies.setStartTimeStamp(each.startMs);
+            latencies.setEndTimeStamp(each.endMs);
+            writer.outputIntervalHistogram(latencies);
+        }
+        unwritten.clear();
         return text.toString(StandardCharsets.UTF_8);
     }
 }

@@ -69,9 +69,9 @@ public final class BenchRun {
             phases.openAccounts();
             phases.fillTables();
             System.gc();
-            phases.warmUp();
             final Surveyor surveyor = new Surveyor(settings, progress);
             final Yardsticks before = settings.yardsticks() ? surveyor.survey() : null;
+            phases.warmUp(pauses); // after the yardsticks, whose code makes the compiler begin again
             if (settings.search() == null) {
                 phases.measure(pauses, stages, settings.shape(), settings.seconds()).addTo(report);
             } else {

@@ -6,6 +6,7 @@ import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Refunds;
 import io.suanpan.benchmarks.load.SampledTransfers;
 import io.suanpan.benchmarks.load.Transfers;
+import io.suanpan.benchmarks.load.Workload;
 import io.suanpan.benchmarks.measure.GcPauses;
 import io.suanpan.benchmarks.measure.LatencyLog;
 import io.suanpan.benchmarks.measure.Tally;
@@ -29,6 +30,9 @@ import org.HdrHistogram.Histogram;
 public final class PastRun {
     /** Refunds a second. */
     private static final int REFUNDS = 200;
+
+    /** The same in the warm-up. All are of one payment, so that the caches stay cold. */
+    private static final int WARMUP_REFUNDS = 2_000;
     private static final int REFUNDS_IN_FLIGHT = 256;
     private static final int MOST_SAMPLES = 100_000;
     private static final int PAGES = 5_000;
@@ -75,16 +79,20 @@ public final class PastRun {
                 payments, distance);
             phases.pay(past, payments);
             final long paidNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-            phases.warmUp();
+            final int old = (int) ((payments - 2L * settings.retained()) / distance);
+            final Refunds workload = new Refunds(past, settings.ids(), settings.seed());
+            final Tally first = new Tally(new LatencyLog("warm-up"));
+            final Load early = refunds(target, workload.among(1), WARMUP_REFUNDS, first);
+            early.start();
+            phases.warmUp(pauses);
+            early.stop();
+            audit.addLoad("refunding", early, first);
             report.put("history_bytes_per_payment", (double) RunHistory.bytes(settings.historyDirectory()) / payments);
             ColdFiles.make(settings.historyDirectory());
             report.latencies("alone", phases.measure(pauses).latencies());
             ColdFiles.make(settings.historyDirectory());
-            final int old = (int) ((payments - 2L * settings.retained()) / distance);
             final Tally tally = new Tally(new LatencyLog("refunds"));
-            final Load refunds = new Load(
-                new LoadShape(1, 1, REFUNDS_IN_FLIGHT, 1, REFUNDS, settings.shape().idle(), settings.shape().patience()),
-                target, driver -> new Refunds(past, old, settings.ids(), settings.seed()), tally);
+            final Load refunds = refunds(target, workload.among(old), REFUNDS, tally);
             refunds.start();
             final MeasuredPeriod beside = phases.measure(pauses);
             refunds.stop();
@@ -97,6 +105,11 @@ public final class PastRun {
             readPages(engine, paidNs);
         }
         return report;
+    }
+
+    private Load refunds(final Target target, final Workload workload, final int rate, final Tally tally) {
+        return new Load(new LoadShape(1, 1, REFUNDS_IN_FLIGHT, 1, rate, settings.shape().idle(), settings.shape().patience()),
+            target, driver -> workload, tally);
     }
 
     /** Reads pages of the hot account's statement, from random times and in both directions. */

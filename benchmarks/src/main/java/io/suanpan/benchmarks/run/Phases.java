@@ -26,7 +26,7 @@ final class Phases {
     private static final int BULK_BATCH = 1_024;
     private static final int BULK_IN_FLIGHT = 8;
     private static final double STEP_SECONDS = 0.5;
-    private static final double LEAST_WARMUP_SECONDS = 3;
+    private static final double REHEARSAL_SECONDS = 3;
     private static final long TICK_MS = 50;
 
     private final RunSettings settings;
@@ -84,17 +84,21 @@ final class Phases {
         audit.addLoad("filling the tables", load, tally);
     }
 
-    void warmUp() throws InterruptedException {
+    /** Warms up. It begins with a short measurement, so that the code that measures is compiled before it counts. */
+    void warmUp(final GcPauses pauses) throws InterruptedException {
         if (settings.warmupSeconds() == 0) {
             return;
         }
         final LatencyLog latencies = new LatencyLog("warm-up");
         final Tally tally = new Tally(latencies);
-        final Load load = new Load(settings.search() == null ? settings.shape() : at(0, settings.seconds()), target.clients(),
-            workloads::get, tally);
+        final LoadShape shape = settings.search() == null ? settings.shape() : at(0, settings.seconds());
+        final Load load = new Load(shape, target.clients(), workloads::get, tally);
         final SteadyState state = new SteadyState();
         final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         final Stopwatch whole = new Stopwatch();
+        if (settings.warmupSeconds() > REHEARSAL_SECONDS) {
+            measure("warming up", pauses, noStages(), shape, REHEARSAL_SECONDS);
+        }
         load.start();
         // The compiler of another process is not visible, and can be far from done while the throughput is steady.
         while (isGoing(load) && whole.seconds() < settings.warmupSeconds() && !(steady && settings.via() == null)) {
@@ -105,10 +109,11 @@ final class Phases {
                 final double done = whole.seconds() / settings.warmupSeconds();
                 progress.onProgress("warming up", done, rate(tally.answered() - before, step.seconds()));
             });
+            latencies.endInterval();
             final double compilingMs = compiler.getTotalCompilationTime() - compiledMs;
             state.add((tally.answered() - before) / step.seconds(),
                 compilingMs / (step.seconds() * TimeUnit.SECONDS.toMillis(1)));
-            steady = whole.seconds() >= LEAST_WARMUP_SECONDS && state.isReached();
+            steady = state.isReached();
         }
         warmupSeconds = whole.seconds();
         load.stop();
@@ -134,11 +139,16 @@ final class Phases {
 
     /** Measures one period, without the stages. */
     MeasuredPeriod measure(final GcPauses pauses) throws InterruptedException {
-        return measure(pauses, new StageMeter(new NoLog(), 0, System::nanoTime), settings.shape(), settings.seconds());
+        return measure(pauses, noStages(), settings.shape(), settings.seconds());
     }
 
     MeasuredPeriod measure(final GcPauses pauses, final StageMeter stages, final LoadShape shape, final double duration)
         throws InterruptedException {
+        return measure("measuring", pauses, stages, shape, duration);
+    }
+
+    private MeasuredPeriod measure(final String phase, final GcPauses pauses, final StageMeter stages, final LoadShape shape,
+        final double duration) throws InterruptedException {
         final LatencyLog latencies = new LatencyLog(settings.scenario() + ", " + settings.promise());
         final Tally tally = new Tally(latencies);
         final Load load = new Load(shape, target.clients(), workloads::get, tally);
@@ -152,7 +162,7 @@ final class Phases {
         final Stopwatch watch = new Stopwatch();
         for (int second = 1; isGoing(load) && watch.seconds() < duration; second++) {
             await(load, watch, Math.min(second, duration),
-                () -> progress.onProgress("measuring", watch.seconds() / duration, rate(tally.answered(), watch.seconds())));
+                () -> progress.onProgress(phase, watch.seconds() / duration, rate(tally.answered(), watch.seconds())));
             latencies.endInterval();
         }
         while (shape.isClosed() && tally.answered() == 0 && isGoing(load) && watch.seconds() < shape.patience()) {
@@ -166,7 +176,7 @@ final class Phases {
         final long[] gc = {pauses.count(), pauses.totalMs(), pauses.maxMs()};
         load.stop();
         latencies.endInterval();
-        audit.addLoad("measuring", load, tally);
+        audit.addLoad(phase, load, tally);
         return new MeasuredPeriod(shape, use.shares().isEmpty() ? target.stages() : use, seconds, counts.answered(), counts.accepted(),
             counts.postings(), latencies.total(), latencies.hlog(), effort, gc[0], gc[1], gc[2], load.overloads(), load.backlog());
     }
@@ -191,6 +201,10 @@ final class Phases {
         return steady;
     }
 
+    private static StageMeter noStages() {
+        return new StageMeter(new NoLog(), 0, System::nanoTime);
+    }
+
     private LoadShape bulk() {
         return new LoadShape(1, 1, BULK_IN_FLIGHT, BULK_BATCH, 0, settings.shape().idle(), settings.shape().patience());
     }
@@ -204,8 +218,8 @@ final class Phases {
         while (isGoing(load) && watch.seconds() < until) {
             final double leftMs = (until - watch.seconds()) * TimeUnit.SECONDS.toMillis(1);
             Thread.sleep(Math.max(0, Math.min(TICK_MS, (long) leftMs)));
-            tick.run();
         }
+        tick.run();
     }
 
     private static String rate(final long commands, final double seconds) {

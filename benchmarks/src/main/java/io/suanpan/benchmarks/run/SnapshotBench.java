@@ -9,8 +9,8 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.state.StateTable;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.SnapshotLoader;
-import io.suanpan.snapshot.SnapshotOutcome.Kind;
 import io.suanpan.snapshot.SnapshotOutcome;
+import io.suanpan.snapshot.SnapshotOutcome.Kind;
 import io.suanpan.snapshot.Snapshotter;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -120,7 +120,7 @@ public final class SnapshotBench {
             phases.openAccounts();
             phases.fillTables();
             System.gc();
-            phases.warmUp();
+            phases.warmUp(pauses);
             for (int round = 0; round < ROUNDS; round++) {
                 without = sum(without, phases.measure(pauses));
                 final Thread taker = new Thread(() -> takeUntilInterrupted(snapshotter), "bench-snapshots");

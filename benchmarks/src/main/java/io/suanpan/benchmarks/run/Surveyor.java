@@ -19,7 +19,7 @@ final class Surveyor {
     private static final double FORCE_SECONDS = 3;
     private static final double HICCUP_SECONDS = 5;
     private static final double PIPELINE_SECONDS = 5;
-    private static final long PIPELINE_WARMUP_MS = 1_000;
+    private static final int PIPELINE_WARMUP_SECONDS = 3;
 
     private final RunSettings settings;
     private final Progress progress;
@@ -60,8 +60,10 @@ final class Surveyor {
                 shape.idle(), shape.patience(), shape.traffic());
             final Load load = new Load(alone, pipeline, driver -> settings.scenario().workload(settings, ~settings.seed(), driver), tally);
             load.start();
-            Thread.sleep(PIPELINE_WARMUP_MS);
-            latencies.forget();
+            for (int second = 0; second < PIPELINE_WARMUP_SECONDS; second++) {
+                TimeUnit.SECONDS.sleep(1);
+                latencies.forget(); // its first call makes the compiler begin again
+            }
             Thread.sleep((long) (PIPELINE_SECONDS * TimeUnit.SECONDS.toMillis(1)));
             load.stop();
         }

@@ -18,6 +18,7 @@ record SuiteRun(String name, List<String> options) {
     static final String LARGE = "memory-10x-accounts";
     static final String PROCESS = "process";
     static final String PROCESS_OPEN = "process-open-loop";
+    static final String PROCESS_PACED = "process-open-loop-entry-interval";
     static final String DISK = "disk";
     static final String DISK_DOUBLE11 = "disk-double11";
     static final String DISK_OPEN = "disk-open-loop";
@@ -155,6 +156,8 @@ record SuiteRun(String name, List<String> options) {
             new SuiteRun(PROCESS, List.of("--accounts", some, "--durability", "process")),
             new SuiteRun(PROCESS_OPEN, List.of("--accounts", some, "--durability", "process",
                 "--rate", Integer.toString(PEAK), "--yardsticks")),
+            new SuiteRun(PROCESS_PACED, List.of("--accounts", some, "--durability", "process",
+                "--rate", Integer.toString(PEAK), "--entry-interval", "0.02ms", "--yardsticks")),
             new SuiteRun(DISK, List.of("--accounts", some, "--durability", "disk")),
             new SuiteRun(DISK_OPEN, List.of("--accounts", some, "--rate", Integer.toString(ACQUIRER))),
             new SuiteRun(DISK_PACED, List.of("--accounts", some, "--rate", Integer.toString(ACQUIRER), "--entry-interval", "1ms")),

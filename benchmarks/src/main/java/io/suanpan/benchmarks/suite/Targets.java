@@ -113,8 +113,12 @@ public final class Targets {
     private void judgeOpenLoop() {
         latency("disk, open loop at 100,000/s", SuiteRun.DISK_OPEN, OFFERED_SHARE * SuiteRun.ACQUIRER, DISK_P99_US);
         latency("the same with an entry interval of 1 ms", SuiteRun.DISK_PACED, OFFERED_SHARE * SuiteRun.ACQUIRER, DISK_P99_US);
-        final String run = SuiteRun.PROCESS_OPEN;
-        judge("process, open loop at 583,000/s",
+        tail("process, open loop at 583,000/s", SuiteRun.PROCESS_OPEN);
+        tail("the same with an entry interval of 0.02 ms", SuiteRun.PROCESS_PACED);
+    }
+
+    private void tail(final String what, final String run) {
+        judge(what,
             "achieved = offered; p99 < 1 ms, p99.9 < 5 ms, or twice the machine's own where that is larger", List.of(run), () -> {
                 final Report report = reports.get(run);
                 final double p99 = report.number("p99_us");
