@@ -14,10 +14,11 @@ import java.util.stream.Stream;
  * its catalog in one write.
  *
  * @param lost      last ordinal of lost rows, which are all up to it; 0 = nothing is lost
+ * @param deleted   rows that were deleted for their age
  * @param stretches stretches of rows, in the order of their ordinals
  * @param runs      runs of ids, in the order of their ordinals, without a gap
  */
-record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
+record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> runs) {
     static final Catalog EMPTY = beginningAfter(0);
 
     /**
@@ -26,14 +27,28 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
      */
     record Stretch(long number, long after) {}
 
+    /** All rows up to an ordinal, and a time that is later than all of them. */
+    record Deleted(long last, long beforeMs) {
+        static final Deleted NONE = new Deleted(0, 0);
+
+        Deleted cutAfter(final long ordinal) {
+            return ordinal == 0 ? NONE : new Deleted(Math.min(last, ordinal), beforeMs);
+        }
+    }
+
     /** Catalog of a history that has lost all rows up to an ordinal. */
     static Catalog beginningAfter(final long ordinal) {
-        return new Catalog(ordinal, List.of(), List.of());
+        return new Catalog(ordinal, Deleted.NONE, List.of(), List.of());
     }
 
     /** Last ordinal; 0 = none. */
     long last() {
-        return runs.isEmpty() ? lost : runs.get(runs.size() - 1).last();
+        return runs.isEmpty() ? Math.max(lost, deleted.last) : runs.get(runs.size() - 1).last();
+    }
+
+    /** Ordinal before the first row. */
+    long after() {
+        return runs.isEmpty() ? last() : runs.get(0).after();
     }
 
     /** Number of the stretch that has an ordinal. */
@@ -52,7 +67,8 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
 
     /** Catalog without the rows after an ordinal. */
     Catalog cutAfter(final long ordinal) {
-        return new Catalog(Math.min(lost, ordinal), stretches.stream().filter(stretch -> stretch.after < ordinal).toList(),
+        return new Catalog(Math.min(lost, ordinal), deleted.cutAfter(ordinal),
+            stretches.stream().filter(stretch -> stretch.after < ordinal).toList(),
             runs.stream().filter(run -> run.after() < ordinal).map(run -> run.cutAfter(ordinal)).toList());
     }
 
@@ -73,7 +89,9 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
      */
     Catalog forget(final long ordinal) {
         final long first = stretchOf(ordinal + 1);
-        return new Catalog(0, stretches.stream().filter(stretch -> stretch.number >= first).toList(),
+        final long newestMs = runs.stream().filter(run -> run.last() <= ordinal).mapToLong(Run::atMs).max().orElse(0);
+        return new Catalog(0, new Deleted(ordinal, Math.max(deleted.beforeMs, newestMs + 1)),
+            stretches.stream().filter(stretch -> stretch.number >= first).toList(),
             runs.stream().filter(run -> run.last() > ordinal).toList());
     }
 
@@ -85,7 +103,7 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
         }
         final List<Run> more = new ArrayList<>(runs);
         more.add(run);
-        return new Catalog(lost, longer, more);
+        return new Catalog(lost, deleted, longer, more);
     }
 
     /** Catalog with one run instead of those from which it was merged. */
@@ -94,7 +112,7 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
         fewer.removeIf(run -> run.after() >= merged.after() && run.last() <= merged.last());
         final int place = (int) fewer.stream().filter(run -> run.last() <= merged.after()).count();
         fewer.add(place, merged);
-        return new Catalog(lost, stretches, fewer);
+        return new Catalog(lost, deleted, stretches, fewer);
     }
 
     /** Catalog with filters of the newest runs only, as many as fit into the memory. */
@@ -109,7 +127,7 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
                 fitting.set(i, run.with(null, null));
             }
         }
-        return new Catalog(lost, stretches, fitting);
+        return new Catalog(lost, deleted, stretches, fitting);
     }
 
     /** Memory that the filters take. */
@@ -119,10 +137,11 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
     }
 
     byte[] store() {
-        final byte[] bytes = new byte[(3 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
+        final byte[] bytes = new byte[(5 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
         final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(lost).put(stretches.size()).put(runs.size());
         stretches.forEach(stretch -> buffer.put(stretch.number).put(stretch.after));
         runs.forEach(run -> run.store(buffer));
+        buffer.put(deleted.last).put(deleted.beforeMs);
         return bytes;
     }
 
@@ -131,7 +150,9 @@ record Catalog(long lost, List<Stretch> stretches, List<Run> runs) {
         final long lost = stored.get();
         final long stretchCount = stored.get();
         final long runCount = stored.get();
-        return new Catalog(lost, Stream.generate(() -> new Stretch(stored.get(), stored.get())).limit(stretchCount).toList(),
-            Stream.generate(() -> Run.load(stored)).limit(runCount).toList());
+        final List<Stretch> stretches = Stream.generate(() -> new Stretch(stored.get(), stored.get())).limit(stretchCount).toList();
+        final List<Run> runs = Stream.generate(() -> Run.load(stored)).limit(runCount).toList();
+        final Deleted deleted = stored.hasRemaining() ? new Deleted(stored.get(), stored.get()) : Deleted.NONE; // older builds end here
+        return new Catalog(lost, deleted, stretches, runs);
     }
 }

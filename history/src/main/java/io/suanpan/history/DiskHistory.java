@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -171,7 +172,7 @@ public final class DiskHistory implements RecordHistory {
         if (store.read(ordinal, row)) {
             return true;
         }
-        final RowStore older = rebuilt.rows(store.lost());
+        final RowStore older = rebuiltRows();
         return older != null && older.read(ordinal, row);
     }
 
@@ -180,10 +181,11 @@ public final class DiskHistory implements RecordHistory {
         if (fault != null) {
             throw fault;
         }
-        final RowStore older = store.lost() == 0 ? null : rebuilt.rows(store.lost());
-        if (store.hasChanged(row[RecordTable.TIMESTAMP]) || (older != null && older.hasChanged(row[RecordTable.TIMESTAMP]))) {
+        final RowStore older = rebuiltRows();
+        final long timestamp = row[RecordTable.TIMESTAMP];
+        if (NoteSearch.hasChanged(store, timestamp) || (older != null && NoteSearch.hasChanged(older, timestamp))) {
             final long[] newest = new long[ROW];
-            if (find(row[ID_LO], row[ID_HI], newest) > 0) {
+            if (find(row[ID_LO], row[ID_HI], newest) > 0 && newest[RecordTable.TIMESTAMP] == timestamp) {
                 System.arraycopy(newest, 0, row, 0, RecordTable.ROW);
             }
         }
@@ -194,9 +196,24 @@ public final class DiskHistory implements RecordHistory {
         if (fault != null) {
             throw fault;
         }
-        final RowStore older = store.lost() == 0 ? null : rebuilt.rows(store.lost());
-        final long place = older == null ? 0 : older.after(account, side, timestamp);
-        return place > 0 ? place : store.after(account, side, timestamp);
+        final RowStore older = rebuiltRows();
+        final long place = older == null ? 0 : NoteSearch.after(older, account, side, timestamp);
+        return place > 0 ? place : NoteSearch.after(store, account, side, timestamp);
+    }
+
+    /** Rebuilt rows; null = none are lost, or they were not rebuilt. */
+    private RowStore rebuiltRows() {
+        return store.lost() == 0 ? null : rebuilt.rows(store.lost());
+    }
+
+    @Override
+    public void deleteBefore(final long timeNs) {
+        store.deleteBefore(TimeUnit.NANOSECONDS.toMillis(timeNs));
+    }
+
+    @Override
+    public long keptSinceNs() {
+        return TimeUnit.MILLISECONDS.toNanos(store.deleted().beforeMs());
     }
 
     @Override

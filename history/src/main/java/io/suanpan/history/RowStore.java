@@ -1,6 +1,5 @@
 package io.suanpan.history;
 
-import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -36,6 +35,7 @@ final class RowStore implements AutoCloseable {
     private final ByteBuffer block = ByteBuffer.allocateDirect(Math.max(Columns.mostBytes(BLOCK, ROW), RunWriter.BLOCK_BYTES))
         .order(ByteOrder.LITTLE_ENDIAN);
     private volatile Catalog catalog = Catalog.EMPTY;
+    private volatile long deleteBeforeMs;
     private volatile NumberedBlock lastRead;
     /** Last used number; 0 = none. */
     private long numbers;
@@ -79,7 +79,7 @@ final class RowStore implements AutoCloseable {
                 runs[i] = runs[i].with(filterOf(runs[i]), null);
             }
         }
-        return new Catalog(stored.lost(), stored.stretches(), Arrays.asList(runs));
+        return new Catalog(stored.lost(), stored.deleted(), stored.stretches(), Arrays.asList(runs));
     }
 
     /** Filter of a run; null = there is no memory for it, so each search reads the run. */
@@ -108,6 +108,15 @@ final class RowStore implements AutoCloseable {
     /** Last ordinal of rows that may be lost or damaged; 0 = none. */
     long lost() {
         return Math.max(catalog.lost(), damaged.get());
+    }
+
+    Catalog.Deleted deleted() {
+        return catalog.deleted();
+    }
+
+    /** Lets the writer delete older rows after its next segment. Without effect if the store has an age limit of its own. */
+    void deleteBefore(final long ms) {
+        deleteBeforeMs = ms;
     }
 
     /** Reads the memory that a search for an id needs first. Returns what is in it. */
@@ -179,55 +188,22 @@ final class RowStore implements AutoCloseable {
         return 0;
     }
 
-    /** Reads the row of an ordinal. Returns false if it is lost or damaged. */
+    /** Reads the row of an ordinal. Returns false if it is lost, damaged or deleted. */
     boolean read(final long ordinal, final long[] row) {
         final Catalog now = catalog;
-        if (ordinal <= now.lost()) {
+        if (ordinal <= now.after()) {
             return false;
         }
         try {
             read(now, ordinal, row);
             return true;
         } catch (final DamagedHistoryException e) {
-            if (ordinal > catalog.lost()) {
+            if (ordinal > catalog.after()) {
                 damaged.accumulateAndGet(ordinal, Math::max);
                 damageListener.accept(e.getMessage());
             }
             return false;
         }
-    }
-
-    /** Whether a record with a timestamp was appended again. If the notes are damaged, it may have been. */
-    boolean hasChanged(final long timestamp) {
-        try {
-            return files.note(Notes.CHANGED, timestamp) != null;
-        } catch (final DamagedHistoryException e) {
-            damageListener.accept(e.getMessage());
-            return true;
-        }
-    }
-
-    /** Ordinal of a posting after a time, with few other postings of the account between; 0 = none is known. */
-    long after(final int account, final int side, final long timestamp) {
-        try {
-            return after(Notes.chain(account, side), account, side, timestamp);
-        } catch (final DamagedHistoryException e) {
-            damageListener.accept(e.getMessage());
-            return 0; // the search then begins at the youngest posting
-        }
-    }
-
-    private long after(final long chain, final int account, final int side, final long timestamp) {
-        final long[] row = new long[ROW];
-        long[] note = timestamp == Long.MAX_VALUE ? null : files.noteAfter(chain, timestamp);
-        while (note != null) {
-            if (note[1] <= last() && read(note[1], row) && row[RecordTable.TIMESTAMP] == note[0]
-                && RecordTable.isPosting(row, account, side)) {
-                return note[1];
-            }
-            note = files.noteAfter(chain, note[0]);
-        }
-        return 0;
     }
 
     /** Block with an ordinal. Readers of statements often need the same one again. */
@@ -302,7 +278,7 @@ final class RowStore implements AutoCloseable {
             segment = null;
             rows.writeIds(run);
             files.add(List.of(rows.finish(), run.finish()));
-            replace(catalog.with(run.run(after, after + ids.size(), clockMs.getAsLong()), stretch), notes);
+            replace(catalog.with(run.run(after, after + ids.size(), Math.max(clockMs.getAsLong(), rows.newestMs())), stretch), notes);
         }
         forgetOld();
         try {
@@ -336,7 +312,7 @@ final class RowStore implements AutoCloseable {
     /** Deletes the oldest files if all their rows are too old. */
     private void forgetOld() throws RocksDBException {
         final Catalog before = catalog;
-        final long old = keepForMs == 0 || merge != null ? 0 : before.lastBefore(clockMs.getAsLong() - keepForMs);
+        final long old = merge != null ? 0 : before.lastBefore(keepForMs == 0 ? deleteBeforeMs : clockMs.getAsLong() - keepForMs);
         if (old > 0) {
             replace(before.forget(old), null);
             final Set<Long> used = catalog.numbers();

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param entries number of entries in the blocks, including those that no longer count
  * @param middle  high half of the id in the middle; it rises from run to run if ids contain their time
- * @param atMs    time at which the newest row was written, milliseconds since 1970
+ * @param atMs    time at which the newest row was written, or made if that is later; milliseconds since 1970
  * @param filter  filter of the ids; null = there was no memory for it
  * @param common  filter of the ids of this run and others; null = they are in none
  */

@@ -1,7 +1,9 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -18,6 +20,8 @@ final class SegmentWriter implements AutoCloseable {
     private final long after;
     private final IdOrder ids;
     private final Notes notes;
+
+    private long newestNs;
 
     /**
      * Begins a segment.
@@ -42,12 +46,18 @@ final class SegmentWriter implements AutoCloseable {
             final int count = Math.min(BLOCK, portion.rows - i);
             Columns.pack(portion.words, i * ROW, count, ROW, block);
             file.put(stretch, 0, 0, portion.after + i + count, block);
+            newestNs = RecordTable.insertionTime(portion.words, (i + count - 1) * ROW);
             for (int row = i; row < i + count; row++) {
                 final int at = row * ROW;
                 ids.add(portion.words[at + RecordHistory.ID_HI], portion.words[at + RecordHistory.ID_LO]);
                 notes.add(portion.words, at, portion.after + 1 + row);
             }
         }
+    }
+
+    /** The ledger's time of the last row, in milliseconds since 1970. */
+    long newestMs() {
+        return TimeUnit.NANOSECONDS.toMillis(newestNs);
     }
 
     /** Ordinal before the first row. */

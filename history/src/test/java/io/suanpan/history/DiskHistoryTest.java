@@ -2,6 +2,7 @@ package io.suanpan.history;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,6 +216,7 @@ class DiskHistoryTest {
             }
             history.force();
             assertEquals(0, find(history, 1, 1), "it is forgotten, not lost");
+            assertFalse(history.read(1, new long[RecordHistory.ROW]), "a statement ends here");
             assertEquals(0, history.lost());
             for (int i = rows + 1; i <= 2 * rows; i++) {
                 assertEquals(i, find(history, i, i));
@@ -224,6 +227,31 @@ class DiskHistoryTest {
             assertEquals(2 * rows, history.durable());
             assertEquals(0, find(history, 1, 1));
             assertEquals(2 * rows, find(history, 2 * rows, 2 * rows));
+        }
+    }
+
+    @Test
+    void shouldDeleteByTheLedgersTimeIfTheClockIsBehind() {
+        final HistoryContext context = context().clockMs(() -> 1);
+        final int rows = 20 * SEGMENT_ROWS;
+        final long sinceNs = TimeUnit.SECONDS.toNanos(rows + 1);
+        try (DiskHistory history = new DiskHistory(context)) {
+            for (int i = 1; i <= 2 * rows; i++) {
+                append(history, i, i, TimeUnit.SECONDS.toNanos(i));
+                history.deleteBefore(i > rows ? sinceNs : 0);
+            }
+        }
+        try (DiskHistory history = new DiskHistory(context)) {
+            assertTrue(history.keptSinceNs() > 0 && history.keptSinceNs() <= sinceNs, () -> "since " + history.keptSinceNs());
+            for (int i = 1; i <= 2 * rows; i++) {
+                final long madeNs = TimeUnit.SECONDS.toNanos(i);
+                assertEquals(madeNs < history.keptSinceNs() ? 0 : i, find(history, i, madeNs));
+            }
+            history.continueAfter(1);
+            assertEquals(1, history.written(), "a start from a snapshot whose rows are all deleted");
+            append(history, 2, 2, 2);
+            history.force();
+            assertEquals(2, find(history, 2, 2));
         }
     }
 

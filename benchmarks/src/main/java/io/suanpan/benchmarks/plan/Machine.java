@@ -140,7 +140,7 @@ final class Machine {
             .add("history a day", bytes(dailyTransfers * HISTORY_BYTES), CALCULATED,
                 number(dailyTransfers) + " transfers × " + HISTORY_BYTES + " bytes, with UUIDv7 ids and without references")
             .add("history", bytes(historyBytes()), EXTRAPOLATED, "History a day × " + Math.round(wish.rememberDays())
-                + " days (--remember, so far only for standalone nodes). After that time, a repeated payment is paid again")
+                + " days (--remember). After that time, a repeated payment is paid again")
             .add("disk of a machine", bytes(diskBytes()), EXTRAPOLATED, "(History + " + LOCAL_JOURNAL_DAYS + " days of journal + "
                 + SNAPSHOTS + " snapshots of at most " + bytes(tableBytes) + (wish.isCluster() ? " + " + bytes(logBytes()) + " of log" : "")
                 + ") × " + RESERVE)

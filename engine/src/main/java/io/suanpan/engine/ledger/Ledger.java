@@ -159,11 +159,12 @@ public final class Ledger {
         return books.records.inserted() - books.records.size();
     }
 
-    /**
-     * Search for old records on the ledger's thread, for members of a cluster. After {@link #history}.
-     *
-     * @return null = this ledger has no history
-     */
+    /** Time of the oldest rows of the history that a member can need from now on; 0 = it can need all. */
+    public long historySinceNs() {
+        return books.retention.historySinceNs();
+    }
+
+    /** Search for old records on the ledger's thread, for members; null = there is no history. Call {@link #history} first. */
     public Recalls recalls() {
         if (remembersAll && history == null) {
             throw new IllegalStateException("history: is missing; the ledger cannot know old records without it");

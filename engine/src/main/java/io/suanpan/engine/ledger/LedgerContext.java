@@ -24,6 +24,9 @@ public final class LedgerContext extends Context<LedgerContext> {
     /** Most pairs of ledger and code, because a trial balance is one page. */
     public static final int MAX_GROUPS = RowMemory.MAX_PAGE;
 
+    /** Name of {@link #keepForS} among the parameters. It is missing there if there is no limit. */
+    public static final String KEEP_FOR = "keep_for_s";
+
     private int accounts = 1_000_000;
     private int transfers = 4_000_000;
     private int holds = 1_000_000;
@@ -32,6 +35,7 @@ public final class LedgerContext extends Context<LedgerContext> {
     private int velocities = 100_000;
     private int pageRows = 1 << 15;
     private long retentionS;
+    private long keepForS;
     private IdTime idTime = IdTime.NONE;
     private long toleratedDivergence;
     private boolean remembersAll;
@@ -150,10 +154,7 @@ public final class LedgerContext extends Context<LedgerContext> {
      * @param value seconds; 0 = only {@link #transfers()} limits them
      */
     public LedgerContext retentionS(final long value) {
-        if (value < 0 || value > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("retention_s: must be 0 to " + Integer.MAX_VALUE + ", is " + value);
-        }
-        retentionS = value;
+        retentionS = seconds("retention_s", value);
         return this;
     }
 
@@ -209,6 +210,9 @@ public final class LedgerContext extends Context<LedgerContext> {
         parameters.put("retention_s", Long.toString(retentionS));
         parameters.put("id_time", idTime.name().toLowerCase(Locale.ROOT));
         parameters.put("remembers_all", Boolean.toString(remembersAll));
+        if (keepForS > 0) {
+            parameters.put(KEEP_FOR, Long.toString(keepForS));
+        }
         return parameters;
     }
 
@@ -229,6 +233,7 @@ public final class LedgerContext extends Context<LedgerContext> {
             .closings(Integer.parseInt(all.get("closings")))
             .velocities(Integer.parseInt(all.get("velocities")))
             .retentionS(Long.parseLong(all.get("retention_s")))
+            .keepForS(Long.parseLong(all.getOrDefault(KEEP_FOR, "0")))
             .idTime(IdTime.valueOf(all.get("id_time").toUpperCase(Locale.ROOT)))
             .remembersAll(Boolean.parseBoolean(all.get("remembers_all")));
     }
@@ -249,6 +254,21 @@ public final class LedgerContext extends Context<LedgerContext> {
     }
 
     /**
+     * Sets the age at which the members of a cluster forget a record of their histories. Each of them reads its own history,
+     * so all must forget at the same command. A standalone node does not need this.
+     *
+     * @param value seconds; 0 = no limit
+     */
+    public LedgerContext keepForS(final long value) {
+        keepForS = seconds(KEEP_FOR, value);
+        return this;
+    }
+
+    public long keepForS() {
+        return keepForS;
+    }
+
+    /**
      * Number of the newest records that the ledger has in memory. With a history these are at least 262,144.
      *
      * @return records
@@ -265,12 +285,20 @@ public final class LedgerContext extends Context<LedgerContext> {
 
     /** These settings as they are now; later changes of this context have no effect on the ledger. */
     public BookSizes sizes() {
-        return new BookSizes(accounts, recordsInMemory(), holds, groups, closings(), velocities, retentionS, idTime, remembersAll);
+        return new BookSizes(accounts, recordsInMemory(), holds, groups, closings(), velocities, remembersAll ? keepForS : retentionS,
+            idTime, remembersAll);
     }
 
     private static int checked(final String name, final int value) {
         if (value < 1 || value > MAX_RECORDS) {
             throw new IllegalArgumentException(name + ": must be 1 to " + MAX_RECORDS + ", is " + value);
+        }
+        return value;
+    }
+
+    private static long seconds(final String name, final long value) {
+        if (value < 0 || value > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(name + ": must be 0 to " + Integer.MAX_VALUE + ", is " + value);
         }
         return value;
     }

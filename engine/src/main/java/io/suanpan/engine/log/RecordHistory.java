@@ -58,7 +58,7 @@ public interface RecordHistory extends AutoCloseable {
      *
      * @param ordinal from 1 to {@link #written()}
      * @param row     receives {@value #ROW} words
-     * @return false = the row is lost
+     * @return false = the row is lost, or was deleted for its age
      */
     boolean read(long ordinal, long[] row);
 
@@ -111,6 +111,18 @@ public interface RecordHistory extends AutoCloseable {
      * @param ordinal last ordinal that is lost, with all before it
      */
     void beginAfter(long ordinal);
+
+    /**
+     * Allows the history to delete old rows. It may do so much later. Any thread.
+     *
+     * @param timeNs time of the oldest rows that a start from any snapshot in use can need
+     */
+    default void deleteBefore(final long timeNs) {}
+
+    /** Time since which no row was deleted for its age; 0 = none was. Any thread. */
+    default long keptSinceNs() {
+        return 0;
+    }
 
     /** References of the records. */
     ReferenceLog references();

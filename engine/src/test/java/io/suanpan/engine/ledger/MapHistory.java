@@ -20,6 +20,7 @@ public final class MapHistory implements RecordHistory {
     private long written;
     private long lost;
     private long found;
+    private long keptSinceNs;
     private boolean hasLost;
 
     /** Lets a ledger have only a few records in memory, and all others in its history. */
@@ -69,7 +70,7 @@ public final class MapHistory implements RecordHistory {
         if (ordinal > lost) {
             System.arraycopy(rows.get((int) (ordinal - lost - 1)), 0, row, 0, ROW);
         }
-        return ordinal > lost;
+        return ordinal > lost && RecordTable.insertionTime(row, 0) >= keptSinceNs;
     }
 
     @Override
@@ -93,10 +94,20 @@ public final class MapHistory implements RecordHistory {
             if (all.get(i) <= written) {
                 System.arraycopy(rows.get((int) (all.get(i) - lost - 1)), 0, row, 0, ROW);
                 found++;
-                return all.get(i);
+                return RecordTable.insertionTime(row, 0) < keptSinceNs ? 0 : all.get(i);
             }
         }
         return lost == 0 && !hasLost ? 0 : LOST;
+    }
+
+    @Override
+    public synchronized void deleteBefore(final long timeNs) {
+        keptSinceNs = Math.max(keptSinceNs, timeNs);
+    }
+
+    @Override
+    public synchronized long keptSinceNs() {
+        return keptSinceNs;
     }
 
     private long last() {

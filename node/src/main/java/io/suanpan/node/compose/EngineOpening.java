@@ -240,9 +240,10 @@ public final class EngineOpening {
         }
     }
 
-    /** Settings of the history in a data directory. */
+    /** Settings of the history in a data directory. In a cluster, the ledger tells it what to delete. */
     static HistoryContext history(final NodeSettings settings, final LedgerContext ledger, final Path data) {
-        return HeapNeed.fit(settings.history(), ledger, Runtime.getRuntime().maxMemory()).directory(data.resolve("history"));
+        final HistoryContext history = ledger.keepForS() == 0 ? settings.history() : settings.history().keepForMs(0);
+        return HeapNeed.fit(history, ledger, Runtime.getRuntime().maxMemory()).directory(data.resolve("history"));
     }
 
     private DiskHistory history(final LedgerContext ledger, final ChronicleCommandLog log) {

@@ -16,7 +16,6 @@ import io.suanpan.replication.client.AeronSessions;
 import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
-import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.read.WholeStatements;
 import io.suanpan.replication.service.ReadAhead;
 import io.suanpan.replication.wire.EgressMessage;
@@ -65,7 +64,7 @@ public final class MemberNode implements AutoCloseable {
     public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault) {
         requireOwnKey(keys);
         try {
-            final LedgerContext ledger = settings.ledger(JournaledParameters.read(directory));
+            final LedgerContext ledger = settings.clusterLedger(JournaledParameters.read(directory));
             HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
@@ -90,12 +89,7 @@ public final class MemberNode implements AutoCloseable {
 
     /** Opener of the history in a directory; null = the ledger has none. */
     static Supplier<RecordHistory> history(final NodeSettings settings, final LedgerContext ledger, final Path directory) {
-        if (settings.history().keepForMs() > 0) {
-            throw new OpeningException("history.keep-for is only for standalone nodes: all members must remember the same payments", null);
-        }
-        return !ledger.remembersAll() ? null
-            : () -> new DiskHistory(HeapNeed.fit(settings.history(), ledger, Runtime.getRuntime().maxMemory())
-                .directory(directory.resolve(MemberParts.HISTORY)));
+        return !ledger.remembersAll() ? null : () -> new DiskHistory(EngineOpening.history(settings, ledger, directory));
     }
 
     static MemberNode join(final ClusterMemberContext context, final ClusterSettings settings) {

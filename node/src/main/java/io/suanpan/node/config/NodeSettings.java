@@ -42,6 +42,7 @@ public final class NodeSettings {
 
     private static final int BESIDE_HTTP = -1;
     private static final int TCP_DISTANCE = 10;
+    private static final String KEEP_FOR = "history.keep-for";
     private static final String SIZE = "ledger.";
 
     private final Config given;
@@ -116,7 +117,16 @@ public final class NodeSettings {
         for (final LedgerTable table : LedgerTable.values()) {
             others = journaled.containsKey(table.text()) ? others.withoutPath(SIZE + table.text()) : others;
         }
-        return ledger(others, journaled);
+        return ledger(others, journaled).keepForS(Long.parseLong(journaled.getOrDefault(LedgerContext.KEEP_FOR, "0")));
+    }
+
+    /** As {@link #ledger}, for a member or a standby. Their ledgers decide when the history forgets. */
+    public LedgerContext clusterLedger(final SortedMap<String, String> journaled) {
+        final LedgerContext ledger = ledger(journaled);
+        if (given.hasPath(KEEP_FOR)) {
+            reader().time(KEEP_FOR, TimeUnit.SECONDS, ledger::keepForS);
+        }
+        return ledger;
     }
 
     /**
@@ -192,7 +202,7 @@ public final class NodeSettings {
         final HistoryContext history = new HistoryContext();
         reader().bytes("history.filter-bytes", history::filterBytes);
         reader().bytes("history.cache-bytes", history::cacheBytes);
-        reader().time("history.keep-for", TimeUnit.MILLISECONDS, history::keepForMs);
+        reader().time(KEEP_FOR, TimeUnit.MILLISECONDS, history::keepForMs);
         return history;
     }
 

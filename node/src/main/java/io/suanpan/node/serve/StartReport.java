@@ -79,6 +79,9 @@ final class StartReport {
             line("ids", String.format(Locale.ROOT, "the node remembers all ids: the newest %,d in memory, all others on disk%s",
                 transfers, ledger.retentionS() == 0 && ledger.idTime() == IdTime.NONE ? ""
                     : ". ledger.retention and ledger.id-time have no effect"));
+            if (ledger.keepForS() > 0) {
+                line("", "it forgets those on disk after " + text(ledger.keepForS()) + ". A retry after that PAYS AGAIN");
+            }
             return;
         }
         final long lastsS = transfers / EXAMPLE_RATE;

@@ -31,7 +31,7 @@ final class HeldAnswers implements MessageSender {
 
     /** Receiver of complete answers. */
     interface Session extends MessageSender {
-        /** Whether this member answers, and the client has no history of its own. */
+        /** True for a direct client of the leader. A member adds old rows itself, and a follower sends no answers. */
         boolean wantsOldRows();
 
         /** Gives the session up, because it will miss an answer. */

@@ -23,7 +23,8 @@ public final class HistoryOpening {
         }
         final RecordHistory history = opener.get();
         try {
-            if (history.lost() > 0 || history.durable() < ledger.memoryAfter()) {
+            if (history.lost() > 0 || history.durable() < ledger.memoryAfter()
+                || (ledger.sequence() > 0 && history.keptSinceNs() > ledger.historySinceNs())) {
                 throw new StateException(
                     "history: some of the records up to " + ledger.memoryAfter() + " are missing. Without them this node could "
                         + "make a payment twice, so it does not start. Copy the directory history-copy of a running member to the "

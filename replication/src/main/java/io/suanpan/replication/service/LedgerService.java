@@ -50,6 +50,7 @@ public final class LedgerService implements ClusteredService {
     private Cluster cluster;
     private Ledger ledger;
     private volatile RecordHistory history;
+    private HistoryExpiry expiry;
     private CommandApplier applier;
     private TimeUnit timeUnit;
     private volatile ResultCounts results = new ResultCounts();
@@ -131,6 +132,7 @@ public final class LedgerService implements ClusteredService {
                 : context.snapshots().read(context.ledger(), snapshotImage, startedCluster.idleStrategy());
             startedFrom = ledger.sequence();
             history = HistoryOpening.open(context.history(), ledger);
+            expiry = history == null ? null : new HistoryExpiry(history, ledger, cluster.logPosition());
             feed.start(ledger.sequence(), ledger.digest());
             applier = new CommandApplier(ledger, feed, progress);
             results = applier.counts();
@@ -251,6 +253,7 @@ public final class LedgerService implements ClusteredService {
         }
         if (history != null) {
             copyHistory();
+            expiry.onSnapshot(cluster.logPosition());
         }
     }
 

@@ -9,6 +9,7 @@ import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.read.LocalReads;
 import io.suanpan.replication.recording.RecordedLog;
+import io.suanpan.replication.service.HistoryExpiry;
 import io.suanpan.replication.service.LedgerReplica;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -26,6 +27,7 @@ import org.agrona.concurrent.IdleStrategy;
 public final class Standby implements AutoCloseable {
     private static final LedgerProgress.Reading NOTHING = LedgerProgress.Reading.of(0, 0, 0);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long EXPIRY_LOOK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final StandbyContext context;
     private final LogBackup backup;
@@ -69,7 +71,7 @@ public final class Standby implements AutoCloseable {
             }
             if (first != null) {
                 begun = first;
-                follow(archive, log, idle);
+                follow(archive, log, start, idle);
             }
         } catch (final AgentTerminationException e) {
             ended = true; // was interrupted before the journal was ready
@@ -79,17 +81,31 @@ public final class Standby implements AutoCloseable {
         }
     }
 
-    private void follow(final AeronArchive archive, final RecordedLog log, final IdleStrategy idle) {
+    private void follow(final AeronArchive archive, final RecordedLog log, final StandbyStart start, final IdleStrategy idle) {
         final LedgerReplica replica = begun.replica();
         appliedPosition = begun.position();
+        final HistoryExpiry expiry = begun.history() == null || context.ledger().keepForS() == 0 ? null
+            : new HistoryExpiry(begun.history(), replica.ledger(), appliedPosition);
+        long lookedNs = System.nanoTime();
         try (LogTail tail = new LogTail(archive, log, begun.position(), new LogReader(replica))) {
             while (!closing) {
                 final int fragments = tail.poll();
                 appliedPosition = tail.position();
+                if (expiry != null && System.nanoTime() - lookedNs > EXPIRY_LOOK_NS) {
+                    lookedNs = System.nanoTime();
+                    expire(expiry, start.snapshotUpTo(appliedPosition), idle);
+                }
                 idle.idle(fragments + reads.poll(replica.ledger()));
             }
         } finally {
             begun.feed().close();
+        }
+    }
+
+    private void expire(final HistoryExpiry expiry, final long snapshotPosition, final IdleStrategy idle) {
+        if (expiry.gainsBy(snapshotPosition)) {
+            begun.feed().force(idle); // a start uses only snapshots that the journal reaches
+            expiry.onSnapshot(appliedPosition);
         }
     }
 

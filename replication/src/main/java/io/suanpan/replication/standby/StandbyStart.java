@@ -89,6 +89,11 @@ final class StandbyStart {
         return last;
     }
 
+    /** Position of the newest snapshot at or before a position of the log; 0 = there is none. */
+    long snapshotUpTo(final long position) {
+        return snapshots().stream().mapToLong(snapshot -> snapshot.logPosition).filter(at -> at <= position).findFirst().orElse(0);
+    }
+
     /** Snapshots of the ledger, newest first. */
     private List<RecordingLog.Entry> snapshots() {
         try (RecordingLog recordingLog = new RecordingLog(clusterDirectory, false)) {

@@ -52,6 +52,7 @@ final class ClusterRig implements AutoCloseable {
     /** By member. They survive its restart, like those on disk. */
     private final Map<Integer, MapHistory> histories = new ConcurrentHashMap<>();
     private boolean remembersAll;
+    private long keepForS;
     private SnapshotStream snapshots = new StateStream(Compression.LZ4);
     private Supplier<UpkeepContext> upkeep = UpkeepContext::new;
     private IntFunction<NetworkContext> network = id -> new NetworkContext();
@@ -103,6 +104,11 @@ final class ClusterRig implements AutoCloseable {
     /** Members have a history, and few transfers in memory. */
     ClusterRig withHistory() {
         remembersAll = true;
+        return this;
+    }
+
+    ClusterRig keepForS(final long value) {
+        keepForS = value;
         return this;
     }
 
@@ -170,7 +176,7 @@ final class ClusterRig implements AutoCloseable {
     private LedgerContext ledger(final int id) {
         final LedgerContext ledger = new LedgerContext().accounts(ACCOUNTS).transfers(id == oddMember ? 1 : TRANSFERS).holds(ACCOUNTS);
         if (remembersAll) {
-            MapHistory.configure(ledger, 1);
+            MapHistory.configure(ledger.keepForS(keepForS), 1);
         }
         return ledger;
     }

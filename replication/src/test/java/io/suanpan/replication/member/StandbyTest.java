@@ -160,6 +160,28 @@ class StandbyTest {
         }
     }
 
+    @Test
+    void shouldDeleteOnlyRowsThatNoRestartNeeds() {
+        final MapHistory history = new MapHistory();
+        try (ClusterRig rig = new ClusterRig(directory, 1).withHistory().keepForS(1).startAll()) {
+            final LedgerContext ledger = rig.context(0).service().ledger();
+            try (PlainClient client = new PlainClient(rig.addresses()); Standby standby = standby(rig, "standby", ledger, () -> history)) {
+                client.ask(List.of(open(1), open(2), transfer(1)));
+                rig.takeSnapshot();
+                assertEquals(0, rig.history(0).keptSinceNs(), "the first snapshot may still fail");
+                for (long id = 2; history.keptSinceNs() == 0; id++) {
+                    client.ask(List.of(transfer(id)));
+                    rig.takeSnapshot();
+                    awaitEqual(standby, rig.awaitEqual(id));
+                }
+                assertTrue(rig.history(0).keptSinceNs() > 0);
+            }
+            try (Standby standby = standby(rig, "standby", ledger, () -> history)) {
+                awaitEqual(standby, rig.awaitEqual(1));
+            }
+        }
+    }
+
     private static Page oldestPage(final Standby standby) {
         final CompletableFuture<Page> page = new CompletableFuture<>();
         final CommandBatch read = new CommandBatch(1);

@@ -36,6 +36,9 @@ class OldRecordsTest {
     /** More than the ring of records has rows. */
     private static final int MANY = 9 * IngressMessage.MAX_COMMANDS;
 
+    /** Each message takes a second. */
+    private static final int KEEP_FOR_S = 100;
+
     private final Member one = new Member();
     private final Member other = new Member();
     private long messages;
@@ -57,7 +60,7 @@ class OldRecordsTest {
         }
 
         static LedgerContext context() {
-            final LedgerContext context = new LedgerContext().accounts(10).holds(10);
+            final LedgerContext context = new LedgerContext().accounts(10).holds(10).keepForS(KEEP_FOR_S);
             MapHistory.configure(context, 100);
             return context;
         }
@@ -117,6 +120,30 @@ class OldRecordsTest {
             codes(send(
                 List.of(List.of(refund(8, 7, 3)), List.of(refund(11, 7, 3)), List.of(refund(12, 7, 2)), List.of(transfer(2_000_000))))));
         assertEquals(one.ledger.digest(), other.ledger.digest());
+    }
+
+    @Test
+    void shouldForgetAtTheSameCommandWhetherTheFilesAreDeletedOrNot() {
+        send(List.of(List.of(open(1), open(2))));
+        send(List.of(List.of(transfer(6))));
+        send(List.of(List.of(transfer(7))));
+        final long paidS = messages;
+        payOthers(1_000_000);
+        messages = paidS + KEEP_FOR_S - 1;
+        final Id128 uuidV7 = new Id128(1L << 16 | 7 << 12, Long.MIN_VALUE); // needs no recall, which would take a nanosecond
+        send(List.of(List.of(transfer(1).toBuilder().id(uuidV7).build())));
+        other.history.deleteBefore(other.ledger.historySinceNs());
+        assertEquals(ResultCode.NOT_FOUND, read(6).code());
+        assertEquals(List.of(ResultCode.EXISTS, ResultCode.ORIGINAL_NOT_FOUND, ResultCode.OK),
+            codes(send(List.of(List.of(transfer(7), refund(8, 6, 1), transfer(6))))), "7 is exactly as old as the limit");
+        assertEquals(one.ledger.digest(), other.ledger.digest());
+    }
+
+    @Test
+    void shouldNotStartFromASnapshotThatNeedsDeletedRows() {
+        send(List.of(List.of(open(1), open(2), transfer(7))));
+        one.history.deleteBefore(one.ledger.historySinceNs() + 1);
+        assertThrows(StateException.class, () -> HistoryOpening.open(() -> one.history, one.ledger));
     }
 
     /** The journal needs no history: an audit or an export reads it alone. */

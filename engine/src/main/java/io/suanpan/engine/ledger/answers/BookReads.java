@@ -95,7 +95,8 @@ public final class BookReads {
      */
     public void past(final long[] row, final int account, final UnsafeBuffer rows, final int offset) {
         final int record = books.recordBooks.find(row[RecordTable.ID_LO], row[RecordTable.ID_HI]);
-        if (record == IdIndex.NONE) {
+        // After an id was forgotten, another payment can have it.
+        if (record == IdIndex.NONE || books.records.words[books.records.at(record) + RecordTable.TIMESTAMP] != row[RecordTable.TIMESTAMP]) {
             System.arraycopy(row, 0, past.words, past.at(0), RecordTable.ROW);
             writer.row(rows, offset, past, 0);
         } else {

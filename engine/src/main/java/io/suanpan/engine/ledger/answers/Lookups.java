@@ -57,7 +57,7 @@ public final class Lookups {
         if (ordinal == RecordHistory.LOST) {
             throw new StateException("history: it has lost records up to " + history.lost() + ", and this may be one of them");
         }
-        if (ordinal == 0) {
+        if (ordinal == 0 || !books.retention.counts(row)) {
             read(commands, command, results, result);
             return;
         }

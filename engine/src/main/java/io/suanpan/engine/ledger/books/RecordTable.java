@@ -194,8 +194,12 @@ public final class RecordTable {
 
     /** Time at which the record was inserted after which there are a number of younger ones; 0 = there is none. */
     public long insertionTime(final int younger) {
-        final int at = at(rowOf(inserted - Math.max(younger, 0)));
-        return younger < 0 ? 0 : words[at + ((words[at + KIND] & AGAIN_BIT) == 0 ? TIMESTAMP : LINKS)];
+        return younger < 0 ? 0 : insertionTime(words, at(rowOf(inserted - younger)));
+    }
+
+    /** Time at which a row, here or in a history, was inserted. */
+    public static long insertionTime(final long[] words, final int at) {
+        return words[at + (isAgain(words, at) ? LINKS : TIMESTAMP)];
     }
 
     /** Time at which the youngest record was inserted; 0 = there is none. */
@@ -320,14 +324,7 @@ public final class RecordTable {
         return (words[at + KIND] & AGAIN_BIT) != 0;
     }
 
-    /**
-     * Whether a row of a history is in an account's statement, on one side.
-     *
-     * @param row     words of the record
-     * @param account ordinal of the account
-     * @param side    {@link Postings#DEBIT} or {@link Postings#CREDIT}
-     * @return false also for a record that was inserted again
-     */
+    /** Whether a row of a history is in the statement of an account's ordinal, as {@link Postings#DEBIT} or {@link Postings#CREDIT}. */
     public static boolean isPosting(final long[] row, final int account, final int side) {
         return (int) (row[ACCOUNTS] >>> (side * Integer.SIZE)) == account && !isAgain(row, 0);
     }

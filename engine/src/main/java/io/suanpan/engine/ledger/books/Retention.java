@@ -30,6 +30,7 @@ public final class Retention {
     private int near;
     private final boolean remembersAll;
     private final long ageNs;
+    private final long historyAgeNs;
     private final boolean idsHaveTime;
     private final PastIdTimes past;
     private long horizon = NONE;
@@ -41,6 +42,7 @@ public final class Retention {
         this.near = sizes.transfers();
         this.remembersAll = sizes.remembersAll();
         this.ageNs = remembersAll ? 0 : sizes.retentionS() * NS_A_SECOND;
+        this.historyAgeNs = remembersAll ? sizes.retentionS() * NS_A_SECOND : 0;
         this.idsHaveTime = sizes.idTime() == IdTime.UUIDV7 && !remembersAll;
         this.past = new PastIdTimes(near);
     }
@@ -52,9 +54,19 @@ public final class Retention {
         past.enlarge(near);
     }
 
-    /** Newest time in the ids that the ledger has forgotten; 0 = none. Part of the digest. */
+    /** Time up to which the ledger has forgotten ids; 0 = none. Part of the digest. */
     long forgottenUpTo() {
-        return remembersAll ? 0 : Math.max(0, horizon);
+        return remembersAll ? historySinceNs() : Math.max(0, horizon);
+    }
+
+    /** Time of the oldest rows of the history that still count; 0 = all count. Only a new record makes it later. */
+    public long historySinceNs() {
+        return historyAgeNs == 0 ? 0 : Math.max(0, records.youngestInsertion() - historyAgeNs);
+    }
+
+    /** Whether a row of the history still counts. Its file can stay longer. */
+    public boolean counts(final long[] row) {
+        return RecordTable.insertionTime(row, 0) >= historySinceNs();
     }
 
     /** Newest own time of all ids that the ring has forgotten; negative while there is none. */

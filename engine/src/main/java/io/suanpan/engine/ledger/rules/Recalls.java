@@ -113,7 +113,7 @@ public final class Recalls {
             if (ordinal == RecordHistory.LOST) {
                 throw new StateException("history: it has lost records up to " + history.lost() + ", and a command may need one of them");
             }
-            return ordinal != 0;
+            return ordinal != 0 && books.retention.counts(row);
         }
         final RecordTable records = books.records;
         System.arraycopy(records.words, records.at(known), row, 0, RecordTable.ROW);
