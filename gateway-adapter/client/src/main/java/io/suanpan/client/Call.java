@@ -23,7 +23,7 @@ final class Call<T> {
     /**
      * Creates a call.
      *
-     * @param executor completes the future; null = the client's thread does, for a caller that waits
+     * @param executor completes the future; null = the thread that reads the answer does, for a caller that waits
      */
     Call(final Request<T> request, final long deadlineNs, final Executor executor) {
         this.request = request;

@@ -10,8 +10,9 @@ import java.nio.channels.Selector;
 import javax.net.ssl.SSLContext;
 
 /**
- * Connection to one node. The client's thread connects and reads. Callers write: each adds its message, and one of them
- * sends all that wait. So messages of one moment travel together, and a lone one waits for nobody. No method blocks.
+ * Connection to one node. The thread with the {@link ReadingTurn} connects and reads. Callers write: each adds its message,
+ * and one of them sends all that wait. So messages of one moment travel together, and a lone one waits for nobody. No method
+ * blocks.
  */
 final class Connection {
     /** Receiver of answers. */
@@ -146,7 +147,7 @@ final class Connection {
         }
     }
 
-    /** Does what can be done now: connects, reads answers, sends what callers have left. Client's thread only. */
+    /** Does what can be done now: connects, reads answers, sends what callers have left. Needs the turn. */
     void proceed(final Receiver receiver) throws IOException {
         if (!isConnected) {
             if (!transport.finishConnect()) {

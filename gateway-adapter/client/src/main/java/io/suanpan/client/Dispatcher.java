@@ -13,7 +13,8 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Thread of a client: keeps one connection to one of the nodes, passes answers on, and sends calls again until they are
- * answered or their deadline passes. Callers add their calls and write to the connection themselves.
+ * answered or their deadline passes. Callers add their calls and write to the connection themselves. A lone caller also
+ * reads: see {@link ReadingTurn}.
  */
 final class Dispatcher implements Runnable {
     /** Precision of deadlines and pauses. */
@@ -30,6 +31,7 @@ final class Dispatcher implements Runnable {
     private final byte[] key;
     private final SSLContext tls;
     private final Selector selector;
+    private final ReadingTurn turn = new ReadingTurn();
     private volatile boolean isClosed;
 
     // Guarded by the map.
@@ -39,7 +41,8 @@ final class Dispatcher implements Runnable {
     /** Connection that takes requests; null = there is none. */
     private Connection ready;
 
-    // Dispatcher's thread only.
+    // Only for the thread that has the turn.
+    private List<Runnable> answered = new ArrayList<>();
     private Connection connection;
     private long connectedNs;
     private int node;
@@ -62,8 +65,33 @@ final class Dispatcher implements Runnable {
         }
     }
 
-    /** Sends a call, or keeps it until there is a connection. Any thread; does not block. */
+    /** Sends a call, or keeps it until there is a connection. Any thread. Waits up to a tick if the caller awaits the answer. */
     void submit(final Call<?> call) {
+        if (!turn.takeForCaller()) {
+            add(call);
+            return;
+        }
+        try {
+            receiveForCaller(); // a call on a connection that has ended would get an unknown outcome
+            add(call);
+            if (call.isAwaited() && connection != null) {
+                select();
+                receiveForCaller();
+            }
+        } catch (final IOException e) {
+            lose(e);
+        } finally {
+            passTurn();
+        }
+    }
+
+    private void receiveForCaller() {
+        if (!Thread.currentThread().isInterrupted()) { // an interrupted thread would close the channel
+            receive();
+        }
+    }
+
+    private void add(final Call<?> call) {
         final Connection to;
         final boolean isAlone;
         synchronized (open) {
@@ -77,6 +105,7 @@ final class Dispatcher implements Runnable {
                 open.put(call.number, call);
                 openBytes += call.message.length();
                 send(call, to);
+                turn.requireReader();
             }
         }
         if (call.number == 0) {
@@ -109,16 +138,20 @@ final class Dispatcher implements Runnable {
 
     void close() {
         isClosed = true;
+        turn.requireReader();
         selector.wakeup();
     }
 
     @Override
     public void run() {
         try {
-            while (!isClosed) {
-                selector.select(TICK_MS);
-                selector.selectedKeys().clear();
-                work();
+            for (turn.await(TICK_NS); !isClosed; turn.await(TICK_NS)) {
+                if (needsReader()) {
+                    select();
+                }
+                receive();
+                lookIfDue();
+                passTurn();
             }
         } catch (final IOException e) {
             trouble = e.getMessage();
@@ -127,19 +160,50 @@ final class Dispatcher implements Runnable {
         }
     }
 
-    private void work() {
+    private void select() throws IOException {
+        selector.select(TICK_MS);
+        selector.selectedKeys().clear();
+    }
+
+    private boolean needsReader() {
+        synchronized (open) {
+            return !open.isEmpty() || ready == null || isClosed;
+        }
+    }
+
+    /** Gives the turn up before it tells the callers their answers, so that a lone one can take it for its next call. */
+    private void passTurn() {
+        final List<Runnable> due = answered;
+        answered = new ArrayList<>();
+        synchronized (open) {
+            turn.pass(needsReader());
+        }
+        due.forEach(Runnable::run);
+    }
+
+    private void receive() {
         try {
             if (connection != null) {
                 connection.proceed(this::onAnswer);
                 sendAllIfReady();
             }
+        } catch (final IOException | RuntimeException e) {
+            lose(e);
+        } catch (final Error e) { // the next reader must not continue in the middle of an answer
+            lose(e);
+            throw e;
+        }
+    }
+
+    private void lookIfDue() {
+        try {
             final long now = System.nanoTime();
             if (now - nextLookNs >= 0) {
                 nextLookNs = now + TICK_NS;
                 look(now);
             }
         } catch (final IOException | RuntimeException e) {
-            lose(e.getMessage() == null ? e.toString() : e.getMessage());
+            lose(e);
         }
     }
 
@@ -183,7 +247,7 @@ final class Dispatcher implements Runnable {
         synchronized (open) {
             remove(call);
         }
-        call.finish(finish);
+        answered.add(() -> call.finish(finish));
     }
 
     /** Ends a call that the key does not allow. If an earlier attempt was lost, its outcome stays unknown. */
@@ -264,8 +328,8 @@ final class Dispatcher implements Runnable {
     }
 
     /** Ends the connection, and turns to the next node. Calls without an answer will be sent again. */
-    private void lose(final String why) {
-        trouble = hosts[node] + ":" + ports[node] + ": " + why;
+    private void lose(final Throwable cause) {
+        trouble = hosts[node] + ":" + ports[node] + ": " + (cause.getMessage() == null ? cause : cause.getMessage());
         refusal = null;
         synchronized (open) {
             ready = null;
@@ -298,6 +362,7 @@ final class Dispatcher implements Runnable {
         } catch (final IOException e) {
             trouble = e.getMessage();
         }
+        answered.forEach(Runnable::run);
         left.forEach(call -> call.unanswered("the client was closed; last trouble: " + trouble));
     }
 }

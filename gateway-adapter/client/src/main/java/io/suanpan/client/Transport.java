@@ -16,8 +16,8 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Bytes of one connection, encrypted if there is a TLS context. The client's thread connects and reads; one thread at a
- * time writes. No method blocks.
+ * Bytes of one connection, encrypted if there is a TLS context. One thread at a time connects and reads, and one
+ * at a time writes. No method blocks.
  */
 final class Transport {
     private static final int BUFFER_BYTES = 1 << 16;
@@ -66,7 +66,7 @@ final class Transport {
         return buffer;
     }
 
-    /** Continues to connect, and to agree on encryption. True = bytes can be written. Client's thread only. */
+    /** Continues to connect, and to agree on encryption. True = bytes can be written. */
     boolean finishConnect() throws IOException {
         if (!channel.finishConnect()) {
             return false;
@@ -75,12 +75,12 @@ final class Transport {
         return tls == null || shakeHands();
     }
 
-    /** Sets what the client's thread waits for: input, and room for output if some is left. */
+    /** Sets what the reader waits for: input, and room for output if some is left. */
     void await(final boolean hasOutput) {
         registration.interestOps(hasOutput ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
     }
 
-    /** Calls the client's thread. */
+    /** Wakes the reader. */
     void wakeup() {
         registration.selector().wakeup();
     }

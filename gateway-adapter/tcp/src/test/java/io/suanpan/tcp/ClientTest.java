@@ -238,4 +238,21 @@ class ClientTest {
             assertEquals(1, bank.door.connections());
         }
     }
+
+    /** A lone caller reads the connection itself, and must pass that on to the client's thread in every case. */
+    @Test
+    void shouldAnswerLoneCallersThatAreInterruptedOrHaveCompany() {
+        try (Bank bank = new Bank()) {
+            for (int i = 1; i < 3_000; i += 3) {
+                assertOutcome(Status.SUCCEEDED, Reason.OK, bank.client.execute(pay(CHANNEL, WALLET, 1).id(i)));
+                final Command other = pay(CHANNEL, WALLET, 1).id(i + 1);
+                final CompletableFuture<Outcome> company = CompletableFuture.supplyAsync(() -> bank.client.execute(other));
+                Thread.currentThread().interrupt();
+                assertOutcome(Status.SUCCEEDED, Reason.OK, bank.client.execute(pay(CHANNEL, WALLET, 1).id(i + 2)));
+                assertTrue(Thread.interrupted());
+                assertOutcome(Status.SUCCEEDED, Reason.OK, company.join());
+            }
+            assertEquals(3_000, bank.client.execute(Account.read(WALLET)).creditsPosted());
+        }
+    }
 }
