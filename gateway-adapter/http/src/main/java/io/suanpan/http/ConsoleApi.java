@@ -46,7 +46,8 @@ final class ConsoleApi {
 
     private void sendTrends(final Exchange exchange) throws TextFault {
         final Query query = Query.of(exchange).only("step", "after_ms");
-        final JsonBytes json = trends.write(query.choice("step", "second", "minute").equals("minute"), query.number("after_ms", 0, Long.MAX_VALUE, 0));
+        final JsonBytes json = trends.write(query.choice("step", "second", "minute").equals("minute"),
+            query.number("after_ms", 0, Long.MAX_VALUE, 0));
         if (exchange.take(json.length())) {
             exchange.send(json);
         }

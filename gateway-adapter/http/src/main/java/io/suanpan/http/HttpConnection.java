@@ -213,7 +213,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             exchange.leave();
         }
         final int length = counted <= 0 ? rest.remaining() : Math.min(counted, PIECE_BYTES);
-        final ByteBuf piece = channel.alloc().ioBuffer(head.length + length).writeBytes(head).writeBytes(rest.slice(rest.position(), length));
+        final ByteBuf piece = channel.alloc().ioBuffer(head.length + length).writeBytes(head)
+            .writeBytes(rest.slice(rest.position(), length));
         rest.position(rest.position() + length);
         channel.writeAndFlush(piece).addListener(written -> {
             if (!written.isSuccess()) {

@@ -42,7 +42,8 @@ final class OriginCheck {
             final String site = headers.get(FETCH_SITE);
             return site == null || OWN_SITE.contains(site) ? null : Problem.foreignPage();
         }
-        return origins.contains(origin) || origin.endsWith("://" + headers.get(HttpHeaderNames.HOST)) ? null : Problem.foreignOrigin(origin);
+        return origins.contains(origin) || origin.endsWith("://" + headers.get(HttpHeaderNames.HOST)) ? null
+            : Problem.foreignOrigin(origin);
     }
 
     /** As {@link #refusal}, for a file to which any site may link. */

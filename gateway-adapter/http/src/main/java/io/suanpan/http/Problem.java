@@ -187,7 +187,8 @@ record Problem(
     }
 
     static Problem headTooLarge() {
-        return new Problem(431, "http_431", "The request was refused", "request line and headers together are longer than http.header-bytes",
+        return new Problem(431, "http_431", "The request was refused",
+            "request line and headers together are longer than http.header-bytes",
             Applied.NO, null, 0, null);
     }
 
