@@ -131,7 +131,7 @@ class TargetsTest {
         for (final SuiteRun run : SuiteRun.all(1_000)) {
             reports.add(report(run.name(), tps(1)));
         }
-        assertEquals(16, Targets.judge(reports).size());
+        assertEquals(17, Targets.judge(reports).size());
     }
 
     private static Report report(final String name, final String figures) throws IOException {
