@@ -52,11 +52,14 @@ final class BlockFiles implements AutoCloseable {
     private static final int MOST_OPEN_FILES = 4096;
     private static final int MERGE_READ_BYTES = 1 << 17;
 
+    /** A file that went to the disk all at once would make the journal wait for 20 ms. */
+    private static final int WRITE_STEP_BYTES = 1 << 18;
+
     private final Path directory;
     private final Path unfinished;
     private final LRUCache cache;
     private final Options options;
-    private final EnvOptions environment = new EnvOptions();
+    private final EnvOptions environment = new EnvOptions().setBytesPerSync(WRITE_STEP_BYTES);
     private final WriteOptions forced = new WriteOptions().setSync(true);
     private final WriteOptions unforced = new WriteOptions();
     private final ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(MERGE_READ_BYTES);
