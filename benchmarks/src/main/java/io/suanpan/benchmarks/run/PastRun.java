@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * Measures refunds of payments that have long left the memory. New payments go on beside them, and are measured once
@@ -31,8 +32,9 @@ public final class PastRun {
     /** Refunds a second. */
     private static final int REFUNDS = 200;
 
-    /** The same in the warm-up. All are of one payment, so that the caches stay cold. */
+    /** The same in the warm-up. They are of a thousandth of the payments, so that the caches stay cold. */
     private static final int WARMUP_REFUNDS = 2_000;
+    private static final int WARMUP_PART = 1_000;
     private static final int REFUNDS_IN_FLIGHT = 256;
     private static final int MOST_SAMPLES = 100_000;
     private static final int PAGES = 5_000;
@@ -82,7 +84,7 @@ public final class PastRun {
             final int old = (int) ((payments - 2L * settings.retained()) / distance);
             final Refunds workload = new Refunds(past, settings.ids(), settings.seed());
             final Tally first = new Tally(new LatencyLog("warm-up"));
-            final Load early = refunds(target, workload.among(1), WARMUP_REFUNDS, first);
+            final Load early = refunds(target, workload.among(Math.max(1, old / WARMUP_PART)), WARMUP_REFUNDS, first);
             early.start();
             phases.warmUp(pauses);
             early.stop();
@@ -107,8 +109,9 @@ public final class PastRun {
         return report;
     }
 
+    /** The driver sleeps between refunds, which adds up to a millisecond to each. Polling would disturb the other payments. */
     private Load refunds(final Target target, final Workload workload, final int rate, final Tally tally) {
-        return new Load(new LoadShape(1, 1, REFUNDS_IN_FLIGHT, 1, rate, settings.shape().idle(), settings.shape().patience()),
+        return new Load(new LoadShape(1, 1, REFUNDS_IN_FLIGHT, 1, rate, SleepingMillisIdleStrategy::new, settings.shape().patience()),
             target, driver -> workload, tally);
     }
 
