@@ -124,7 +124,12 @@ public final class NodeSettings {
     public LedgerContext clusterLedger(final SortedMap<String, String> journaled) {
         final LedgerContext ledger = ledger(journaled);
         if (given.hasPath(KEEP_FOR)) {
-            reader().time(KEEP_FOR, TimeUnit.SECONDS, ledger::keepForS);
+            reader().time(KEEP_FOR, TimeUnit.SECONDS, seconds -> {
+                if (!journaled.isEmpty() && seconds != ledger.keepForS()) {
+                    throw new IllegalArgumentException("cannot change in a cluster; remove it, or set it to " + ledger.keepForS() + " s");
+                }
+                ledger.keepForS(seconds);
+            });
         }
         return ledger;
     }
