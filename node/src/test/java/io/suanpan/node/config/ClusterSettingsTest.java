@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,5 +149,15 @@ class ClusterSettingsTest {
     void shouldNameTheSettingAndTheRule(final String cluster, final String complaint) {
         final SettingsException refused = assertThrows(SettingsException.class, () -> read(cluster + "\n"));
         assertTrue(refused.getMessage().contains(complaint), refused.getMessage());
+    }
+
+    @Test
+    void shouldKeepTheAgeLimitWithWhichTheJournalBegan() throws IOException {
+        final NodeSettings limited = NodeSettings.read(Files.writeString(home.resolve("limited.conf"), "history.keep-for = 2 d"));
+        final NodeSettings silent = NodeSettings.read(Files.writeString(home.resolve("silent.conf"), ""));
+        assertEquals(172_800, silent.clusterLedger(limited.clusterLedger(new TreeMap<>()).parameters()).keepForS());
+        final SortedMap<String, String> unlimited = silent.clusterLedger(new TreeMap<>()).parameters();
+        assertTrue(assertThrows(SettingsException.class, () -> limited.clusterLedger(unlimited)).getMessage().contains("cannot change"));
+        assertEquals(unlimited, limited.ledger(unlimited).parameters(), "a standalone node may change it");
     }
 }
