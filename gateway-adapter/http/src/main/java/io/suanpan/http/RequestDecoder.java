@@ -39,7 +39,7 @@ final class RequestDecoder extends HttpRequestDecoder {
         return result.isSuccess() && isUnambiguous(request) && isTarget(request.uri()) ? null : Problem.invalidHttp();
     }
 
-    /** Whether a proxy before this node must have seen the same host, and the same end of the body. */
+    /** False if a proxy could disagree with this node about the host, or about the end of the body. */
     private static boolean isUnambiguous(final HttpRequest request) {
         final int hosts = request.headers().getAll(HttpHeaderNames.HOST).size();
         final List<String> encodings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);

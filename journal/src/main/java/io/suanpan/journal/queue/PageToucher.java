@@ -34,7 +34,7 @@ final class PageToucher implements Runnable {
     private static final long BUSY_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** Pages in one round from which on short pauses are needed, so that no round keeps a core for long. */
+    /** After a round with this many pages, the thread pauses only briefly. That keeps the next round short. */
     private static final int BUSY_PAGES = 4;
 
     private final SingleChronicleQueue queue;

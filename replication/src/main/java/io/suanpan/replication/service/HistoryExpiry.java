@@ -21,7 +21,7 @@ public final class HistoryExpiry {
         note(position);
     }
 
-    /** Whether a snapshot at a position of the log allows to delete more. */
+    /** True if a snapshot at this log position lets the history delete more rows. */
     public boolean gainsBy(final long snapshotPosition) {
         return snapshotPosition > notedPosition;
     }

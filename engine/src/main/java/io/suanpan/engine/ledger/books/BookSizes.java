@@ -13,7 +13,7 @@ import java.util.Locale;
  * @param groups     most pairs of ledger and code
  * @param closings   closing balances that are kept
  * @param velocities most velocity limits
- * @param retentionS longest time for which an id is remembered, in seconds; 0 = no limit. With a history it limits only that
+ * @param retentionS longest time for which an id is remembered, in seconds; 0 = no limit. Applies to the history, if any
  * @param idTime     whether ids contain their time
  * @param remembersAll whether a history has every record that leaves the memory
  */

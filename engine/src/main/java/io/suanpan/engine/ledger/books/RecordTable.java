@@ -324,7 +324,7 @@ public final class RecordTable {
         return (words[at + KIND] & AGAIN_BIT) != 0;
     }
 
-    /** Whether a row of a history is in the statement of an account's ordinal, as {@link Postings#DEBIT} or {@link Postings#CREDIT}. */
+    /** True if a row of a history is a posting of an account, on this side. The account is given by its ordinal. */
     public static boolean isPosting(final long[] row, final int account, final int side) {
         return (int) (row[ACCOUNTS] >>> (side * Integer.SIZE)) == account && !isAgain(row, 0);
     }

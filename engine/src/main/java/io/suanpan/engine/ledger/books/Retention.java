@@ -64,7 +64,7 @@ public final class Retention {
         return historyAgeNs == 0 ? 0 : Math.max(0, records.youngestInsertion() - historyAgeNs);
     }
 
-    /** Whether a row of the history still counts. Its file can stay longer. */
+    /** False if a row of the history is too old. The ledger then ignores it, even if it is still on disk. */
     public boolean counts(final long[] row) {
         return RecordTable.insertionTime(row, 0) >= historySinceNs();
     }
