@@ -106,7 +106,7 @@ public final class Books {
             postings.enlarge(larger);
         }
         if (larger.transfers() > before.transfers() || larger.holds() > before.holds()) {
-            records.become(LargerRecords.of(records, larger.recordRows(), holds, larger.holds()));
+            recordBooks.enlarge(LargerRecords.of(records, larger.recordRows(), holds, larger.holds()));
             ids.enlarge(larger.recordRows() + larger.holds());
         }
     }

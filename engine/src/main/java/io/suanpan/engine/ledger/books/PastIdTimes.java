@@ -21,6 +21,8 @@ final class PastIdTimes {
     private static final String[] NEWEST = names("newest");
 
     private int size;
+    /** Stretch of the last record. It saves a division, and is no part of the state. */
+    private long current;
     private final long[] numbers = new long[STRETCHES];
     private final long[] newest = new long[STRETCHES];
     private long before = NONE;
@@ -60,11 +62,13 @@ final class PastIdTimes {
 
     /** Notes the time of a new record's id, which is not far ahead of the record. */
     void add(final long inserted, final long timeNs) {
-        final long number = inserted / size;
-        final int slot = (int) (number % STRETCHES);
-        if (numbers[slot] != number) {
+        if (inserted < current * size || inserted >= (current + 1) * size) {
+            current = inserted / size;
+        }
+        final int slot = (int) (current % STRETCHES);
+        if (numbers[slot] != current) {
             before = Math.max(before, newest[slot]);
-            numbers[slot] = number;
+            numbers[slot] = current;
             newest[slot] = timeNs;
         } else {
             newest[slot] = Math.max(newest[slot], timeNs);

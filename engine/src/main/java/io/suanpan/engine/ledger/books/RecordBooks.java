@@ -25,6 +25,7 @@ public final class RecordBooks {
     private static final long[] NO_BALANCES = new long[RecordTable.BALANCES];
 
     private final RecordTable records;
+    private final ChangedRecords changed;
     private final HoldTable holds;
     private final IdIndex ids;
     private final Retention retention;
@@ -42,6 +43,7 @@ public final class RecordBooks {
         final BookSizes sizes, final RecordTable records, final HoldTable holds, final IdIndex ids, final Retention retention,
         final StateDigest digest, final UndoLog undo) {
         this.records = records;
+        this.changed = new ChangedRecords(records);
         this.holds = holds;
         this.ids = ids;
         this.retention = retention;
@@ -56,6 +58,12 @@ public final class RecordBooks {
 
     public void restore(final StateScalars scalars) {
         gone = scalars.getOrZero("records.gone");
+    }
+
+    /** Continues with the rows of a larger table, which has all records. */
+    void enlarge(final RecordTable larger) {
+        records.become(larger);
+        changed.forget();
     }
 
     /** Sum of the hashes of all records that only the history has. */
@@ -108,7 +116,7 @@ public final class RecordBooks {
         noteRow(record);
         digest.leave(StateDigest.record(records.words, at));
         records.words[at + REFUNDED] += amount;
-        markChanged(at);
+        markChanged(record);
         digest.enter(StateDigest.record(records.words, at));
     }
 
@@ -131,7 +139,7 @@ public final class RecordBooks {
         if (!records.isKept(record)) {
             words[at + KIND] = RecordTable.withStatus(words[at + KIND], status.number());
             words[at + HELD] = total;
-            markChanged(at);
+            markChanged(record);
             digest.enter(StateDigest.record(words, at));
             return;
         }
@@ -179,17 +187,11 @@ public final class RecordBooks {
      * @return true = call it again, after the history has received what was inserted
      */
     public boolean refresh(final int commands) {
+        final int reach = commands * MOST_A_COMMAND;
         int refreshed = 0;
-        int clean = 0;
-        while (clean < commands * MOST_A_COMMAND && refreshed < REFRESHED_AT_ONCE) {
-            final int record = records.headAfter(clean);
-            final int at = records.at(record);
-            if ((records.words[at + KIND] & RecordTable.CHANGED_BIT) == 0 || records.isLiveHold(at)) {
-                clean++;
-            } else {
-                insertCopy(record);
-                refreshed++;
-            }
+        for (int next = changed.next(0, reach); next < reach && refreshed < REFRESHED_AT_ONCE; next = changed.next(next, reach)) {
+            insertCopy(changed.row(next));
+            refreshed++;
         }
         return refreshed > 0;
     }
@@ -236,9 +238,9 @@ public final class RecordBooks {
         records.words[at + LINKS] = time;
     }
 
-    private void markChanged(final int at) {
+    private void markChanged(final int record) {
         if (remembersAll) {
-            records.words[at + KIND] |= RecordTable.CHANGED_BIT;
+            changed.mark(record);
         }
     }
 

@@ -152,10 +152,8 @@ public final class RecordTable {
         return head;
     }
 
-    /** The row that a record takes after a number of others. */
-    int headAfter(final int others) {
-        final int row = head + others;
-        return row < ringRows ? row : row - ringRows;
+    public int ringRows() {
+        return ringRows;
     }
 
     public boolean isFull() {
