@@ -57,6 +57,7 @@ final class BlockFiles implements AutoCloseable {
 
     private final Path directory;
     private final Path unfinished;
+    private final Runnable betweenSteps;
     private final LRUCache cache;
     private final Options options;
     private final EnvOptions environment = new EnvOptions().setBytesPerSync(WRITE_STEP_BYTES);
@@ -74,7 +75,8 @@ final class BlockFiles implements AutoCloseable {
     private final ReentrantReadWriteLock readers = new ReentrantReadWriteLock();
     private int created;
 
-    BlockFiles(final Path directory, final long cacheBytes) {
+    BlockFiles(final Path directory, final long cacheBytes, final Runnable betweenSteps) {
+        this.betweenSteps = betweenSteps;
         this.directory = directory;
         this.unfinished = directory.resolve("unfinished");
         cache = new LRUCache(cacheBytes);
@@ -160,19 +162,20 @@ final class BlockFiles implements AutoCloseable {
         }
     }
 
-    /**
-     * Replaces the catalog, adds notes, and forces both to disk, in one step.
-     *
-     * @param newNotes null = none
-     */
-    synchronized void writeCatalog(final byte[] catalog, final Notes newNotes) throws RocksDBException {
+    /** Replaces the catalog. Forces it to disk, with all notes that were written before. */
+    synchronized void writeCatalog(final byte[] catalog) throws RocksDBException {
+        database.put(forced, CATALOG, catalog);
+    }
+
+    /** Writes some notes about rows. */
+    void writeNotes(final List<Notes.Note> some) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
-            batch.put(CATALOG, catalog);
-            if (newNotes != null) {
-                newNotes.write(batch, notes);
+            for (final Notes.Note note : some) {
+                batch.put(notes, Notes.key(note.chain(), note.timestamp()), note.content());
             }
-            database.write(forced, batch);
+            database.write(unforced, batch);
         }
+        betweenSteps.run();
     }
 
     /** Writes all references that are in memory. Returns the number after the last one. {@link #forceNotes} forces them. */
@@ -268,7 +271,7 @@ final class BlockFiles implements AutoCloseable {
 
     /** Creates a file. */
     BlockWriter create() throws RocksDBException {
-        return new BlockWriter(environment, options, unfinished.resolve(created++ + ".sst"));
+        return new BlockWriter(environment, options, unfinished.resolve(created++ + ".sst"), betweenSteps);
     }
 
     /** Adds finished files to the database, all or none. */

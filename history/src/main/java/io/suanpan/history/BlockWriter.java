@@ -11,9 +11,11 @@ import org.rocksdb.SstFileWriter;
 final class BlockWriter implements AutoCloseable {
     private final SstFileWriter writer;
     private final String file;
+    private final Runnable betweenSteps;
     private final ByteBuffer key = ByteBuffer.allocateDirect(4 * Long.BYTES);
 
-    BlockWriter(final EnvOptions environment, final Options options, final Path file) throws RocksDBException {
+    BlockWriter(final EnvOptions environment, final Options options, final Path file, final Runnable betweenSteps) throws RocksDBException {
+        this.betweenSteps = betweenSteps;
         this.file = file.toString();
         writer = new SstFileWriter(environment, options);
         try {
@@ -28,6 +30,7 @@ final class BlockWriter implements AutoCloseable {
     void put(final long number, final long hi, final long lo, final long ordinal, final ByteBuffer block) throws RocksDBException {
         key.clear().putLong(number).putLong(hi).putLong(lo).putLong(ordinal).flip();
         writer.put(key, block);
+        betweenSteps.run();
     }
 
     /** Finishes the file and forces it to disk. Returns its path. */

@@ -12,16 +12,18 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * History on disk. The ledger's thread copies rows into a portion of memory. When it is full, the writer thread packs it
- * while the ledger fills the next one. Appending allocates nothing, and takes a lock only once for each portion.
+ * History on disk. The ledger's thread adds rows to a {@link Portion}. When it is full, the writer thread packs it while
+ * the ledger fills the next one. Appending allocates nothing, and takes a lock only once for each portion.
  *
  * <p>After a fault of the disk, all methods except {@link #written()} and {@link #durable()} throw an exception.
  * {@link #close()} closes the files first.
  */
 public final class DiskHistory implements RecordHistory {
     private static final int PORTION_ROWS = 1 << 12;
-    /** Segments that fit into the memory. */
+    /** Segments that can wait for the writer. */
     private static final int SEGMENTS = 2;
+    /** The writer hurries when more than a quarter of the portions wait for it. */
+    private static final int URGENT_SHARE = 4;
 
     private final RowStore store;
     private final RebuiltHistory rebuilt;
@@ -39,6 +41,8 @@ public final class DiskHistory implements RecordHistory {
     private final ArrayDeque<Portion> free = new ArrayDeque<>();
     private boolean closing;
     private final int portions;
+    /** Whether the ledger waits for the writer, or will have to soon. */
+    private volatile boolean isUrgent;
     private volatile HistoryException fault;
 
     /**
@@ -60,7 +64,7 @@ public final class DiskHistory implements RecordHistory {
         rebuilt = new RebuiltHistory(context);
         references = new DiskReferences(store, rebuilt);
         appended = store.last();
-        filling.clear(appended);
+        filling.after = appended;
         writer.setDaemon(true);
         writer.start();
     }
@@ -69,9 +73,9 @@ public final class DiskHistory implements RecordHistory {
      * Opens the files. If the database as a whole is damaged, renames its directory and starts a new one, because the
      * journal has the same records.
      */
-    private static RowStore open(final HistoryContext context) {
+    private RowStore open(final HistoryContext context) {
         try {
-            return new RowStore(context);
+            return new RowStore(context, this::giveWay);
         } catch (final DamagedHistoryException e) {
             final Path directory = context.directory();
             final Path aside = RebuiltHistory.aside(directory);
@@ -82,7 +86,7 @@ public final class DiskHistory implements RecordHistory {
                 throw e;
             }
             context.damageListener().accept(e.getMessage() + ". It is now in " + aside);
-            return new RowStore(context);
+            return new RowStore(context, this::giveWay);
         }
     }
 
@@ -113,17 +117,21 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public void append(final long ordinal, final long[] words, final int at, final long[] balances, final int balancesAt) {
+    public void append(final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt) {
         if (ordinal != appended + 1) {
             throw new IllegalArgumentException("record " + ordinal + " cannot follow record " + appended + " in the history");
         }
         if (fault != null) {
             throw fault;
         }
-        filling.add(words, at, balances, balancesAt);
-        appended = ordinal;
-        if (filling.isFull()) {
-            handOver();
+        for (int done = 0; done < count;) {
+            final int rows = Math.min(count - done, filling.room());
+            filling.add(rows, words, at + done * RecordTable.ROW, balances, balancesAt + done * RecordTable.BALANCES);
+            done += rows;
+            appended += rows;
+            if (filling.room() == 0) {
+                handOver();
+            }
         }
     }
 
@@ -132,10 +140,11 @@ public final class DiskHistory implements RecordHistory {
         lock.lock();
         try {
             full.add(filling);
+            isUrgent = filling.isAwaited || full.size() > portions / URGENT_SHARE;
             changed.signalAll();
             awaitFree(1);
             filling = free.remove();
-            filling.clear(appended);
+            filling.after = appended;
         } finally {
             lock.unlock();
         }
@@ -256,7 +265,7 @@ public final class DiskHistory implements RecordHistory {
         }
         store.cutAfter(ordinal);
         appended = ordinal;
-        filling.clear(ordinal);
+        filling.after = ordinal;
     }
 
     @Override
@@ -268,7 +277,7 @@ public final class DiskHistory implements RecordHistory {
     public void beginAfter(final long ordinal) {
         store.beginAfter(ordinal);
         appended = ordinal;
-        filling.clear(ordinal);
+        filling.after = ordinal;
     }
 
     private void write() {
@@ -280,6 +289,16 @@ public final class DiskHistory implements RecordHistory {
             }
         } catch (final Throwable e) {
             stopWith(e instanceof HistoryException known ? known : store.unwritable(e));
+        }
+    }
+
+    /**
+     * Offers the writer's core to other threads. If the writer shares it with the ledger, it then works while the ledger waits for
+     * the disk. A low priority would do the same, but a process without privileges cannot raise it again when the writer falls behind.
+     */
+    private void giveWay() {
+        if (!isUrgent) {
+            Thread.yield();
         }
     }
 
@@ -297,9 +316,10 @@ public final class DiskHistory implements RecordHistory {
     }
 
     private void release(final Portion portion) {
+        portion.clear();
         lock.lock();
         try {
-            free.add(portion);
+            free.push(portion); // it is still in the processor's cache
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -331,6 +351,7 @@ public final class DiskHistory implements RecordHistory {
         lock.lock();
         try {
             closing = true;
+            isUrgent = true;
             changed.signalAll();
         } finally {
             lock.unlock();

@@ -26,10 +26,7 @@ public final class HistoryContext extends Context<HistoryContext> {
         return directory;
     }
 
-    /**
-     * Sets how many rows are written at once, 1 to 1,048,576. Memory for twice as many is allocated at the start, 192
-     * bytes each.
-     */
+    /** Sets how many rows are written at once, 1 to 1,048,576. The history allocates 60 bytes for each at the start. */
     public HistoryContext segmentRows(final int value) {
         if (value < 1 || value > IdOrder.MOST_ROWS) {
             throw new IllegalArgumentException("segment_rows: must be 1 to " + IdOrder.MOST_ROWS + ", is " + value);

@@ -62,24 +62,29 @@ final class IdFilter {
         return Stream.of(parts).mapToLong(part -> part.length).sum() * Long.BYTES;
     }
 
-    /** Adds the next id in the order of ids, with its hash. */
-    void add(final long hi, final long lo, final long hash) {
+    /** Adds the next ids in their order, by the first id and the hashes of all. They must belong to one part. */
+    void add(final long hi, final long lo, final long[] hashes, final int count) {
         final int part = (int) (added / PART_IDS);
-        if (added++ % PART_IDS == 0) {
+        if (added % PART_IDS + count > PART_IDS) {
+            throw new IllegalArgumentException(count + " ids after " + added + " do not fit into one part");
+        }
+        if (added % PART_IDS == 0) {
             final long[] words = begin(part);
             words[0] = hi;
             words[1] = lo;
             System.arraycopy(words, 0, firstIds, HEADER * part, HEADER);
         }
-        add(parts[part], hash);
+        for (int i = 0; i < count; i++) {
+            add(parts[part], hashes[i]);
+        }
+        added += count;
     }
 
     static void add(final long[] words, final long hash) {
         final int line = line(hash, words);
-        long bits = bits(hash);
-        for (int i = line; i < line + LINE; i++) {
-            words[i] |= mask(bits);
-            bits >>>= 12;
+        final long bits = bits(hash);
+        for (int i = 0; i < LINE; i++) {
+            words[line + i] |= mask(bits >>> (12 * i));
         }
     }
 

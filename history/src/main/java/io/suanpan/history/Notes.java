@@ -7,20 +7,19 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 /**
  * Notes about rows, by time. One posting of 64 in each account's debits and credits has a note, so that a search can
  * begin near it; but the first note of each chain is omitted. Records that were appended again also have notes, because
- * their first row is out of date. A note can be wrong after a return to an earlier ordinal, so the row itself decides.
- * {@link ReferenceNotes} are in the same place.
+ * their first row is out of date. A note can be wrong after a crash or a return to an earlier ordinal, so the row
+ * itself decides. {@link ReferenceNotes} are in the same place.
  */
 final class Notes {
     /** Chain of the records that were appended again. */
     static final long CHANGED = 0;
     private static final int SIDES = 2;
+    private static final int AT_ONCE = 256;
     private static final int SHORT_CHAINS = 1 << 22;
 
     private final List<Note> notes = new ArrayList<>();
@@ -66,14 +65,18 @@ final class Notes {
     }
 
     /** Writes what was taken, in the order of the keys: so RocksDB finds the place of each note next to the last. */
-    void write(final WriteBatch batch, final ColumnFamilyHandle family) throws RocksDBException {
+    void write(final BlockFiles files) throws RocksDBException {
         notes.sort(Comparator.comparingLong(Note::chain).thenComparingLong(Note::timestamp));
-        for (final Note note : notes) {
-            batch.put(family, key(note.chain, note.timestamp), ByteBuffer.allocate(Long.BYTES).putLong(note.ordinal).array());
+        for (int from = 0; from < notes.size(); from += AT_ONCE) {
+            files.writeNotes(notes.subList(from, Math.min(notes.size(), from + AT_ONCE)));
         }
         notes.clear();
     }
 
     /** Place of a record in a chain. */
-    private record Note(long chain, long timestamp, long ordinal) {}
+    record Note(long chain, long timestamp, long ordinal) {
+        byte[] content() {
+            return ByteBuffer.allocate(Long.BYTES).putLong(ordinal).array();
+        }
+    }
 }

@@ -34,6 +34,7 @@ final class RowStore implements AutoCloseable {
     private final Notes notes = new Notes();
     private final ByteBuffer block = ByteBuffer.allocateDirect(Math.max(Columns.mostBytes(BLOCK, ROW), RunWriter.BLOCK_BYTES))
         .order(ByteOrder.LITTLE_ENDIAN);
+    private final Columns columns = new Columns(block, ROW);
     private volatile Catalog catalog = Catalog.EMPTY;
     private volatile long deleteBeforeMs;
     private volatile NumberedBlock lastRead;
@@ -49,7 +50,8 @@ final class RowStore implements AutoCloseable {
     /** Last ordinal in the runs in which a search found damage. */
     private final AtomicLong damaged = new AtomicLong();
 
-    RowStore(final HistoryContext context) {
+    /** Opens the files. The writer calls {@code betweenSteps} after each small step of its work. */
+    RowStore(final HistoryContext context, final Runnable betweenSteps) {
         segmentRows = context.segmentRows();
         filterBytes = context.filterBytes();
         damageListener = context.damageListener();
@@ -58,7 +60,7 @@ final class RowStore implements AutoCloseable {
         commonFilters = new CommonFilters(filterBytes);
         ids = new IdOrder(segmentRows);
         RocksLibrary.load();
-        files = new BlockFiles(context.directory(), context.cacheBytes());
+        files = new BlockFiles(context.directory(), context.cacheBytes(), betweenSteps);
         try {
             final byte[] stored = files.catalog();
             if (stored != null) {
@@ -254,7 +256,7 @@ final class RowStore implements AutoCloseable {
             segment = begin(portion.after);
         }
         if (segment != null) {
-            segment.add(portion, block);
+            segment.add(portion, columns);
             if (portion.isAwaited || ids.size() + portion.rows > segmentRows) {
                 finishSegment();
             }
@@ -263,7 +265,7 @@ final class RowStore implements AutoCloseable {
 
     private SegmentWriter begin(final long after) throws RocksDBException {
         if (stretch == null) {
-            files.writeCatalog(catalog.store(), null); // before files are deleted that an earlier one names
+            files.writeCatalog(catalog.store()); // before files are deleted that an earlier one names
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
@@ -278,7 +280,8 @@ final class RowStore implements AutoCloseable {
             segment = null;
             rows.writeIds(run);
             files.add(List.of(rows.finish(), run.finish()));
-            replace(catalog.with(run.run(after, after + ids.size(), Math.max(clockMs.getAsLong(), rows.newestMs())), stretch), notes);
+            notes.write(files);
+            replace(catalog.with(run.run(after, after + ids.size(), Math.max(clockMs.getAsLong(), rows.newestMs())), stretch));
         }
         forgetOld();
         try {
@@ -314,7 +317,7 @@ final class RowStore implements AutoCloseable {
         final Catalog before = catalog;
         final long old = merge != null ? 0 : before.lastBefore(keepForMs == 0 ? deleteBeforeMs : clockMs.getAsLong() - keepForMs);
         if (old > 0) {
-            replace(before.forget(old), null);
+            replace(before.forget(old));
             final Set<Long> used = catalog.numbers();
             files.delete(before.numbers().stream().filter(number -> !used.contains(number)).toList());
             files.deleteUpTo(catalog.stretchOf(old + 1), old);
@@ -327,15 +330,15 @@ final class RowStore implements AutoCloseable {
         }
         if (merge != null && !mergesNoMore && !merge.step(MERGED_AT_LEAST + rows * MERGED_PER_ROW)) {
             files.add(List.of(merge.finish()));
-            replace(catalog.withMerged(merge.merged()), null);
+            replace(catalog.withMerged(merge.merged()));
             merge.close();
             files.delete(merge.inputs());
             merge = null;
         }
     }
 
-    private void replace(final Catalog next, final Notes newNotes) throws RocksDBException {
-        files.writeCatalog(next.store(), newNotes);
+    private void replace(final Catalog next) throws RocksDBException {
+        files.writeCatalog(next.store());
         catalog = next.withFilterBytes(filterBytes);
     }
 

@@ -18,6 +18,7 @@ final class RunWriter implements AutoCloseable {
     private final long[] words = new long[BATCH * Run.ENTRY];
     private final long[] hashes = new long[BATCH];
     private final ByteBuffer block;
+    private final Columns columns;
     private int used;
     private final long entries;
     private long written;
@@ -35,6 +36,7 @@ final class RunWriter implements AutoCloseable {
      */
     RunWriter(final BlockWriter file, final long number, final long entries, final CommonFilter common, final ByteBuffer block) {
         this.block = block;
+        this.columns = new Columns(block, Run.ENTRY);
         this.file = file;
         this.number = number;
         this.entries = entries;
@@ -60,23 +62,23 @@ final class RunWriter implements AutoCloseable {
         if (written <= entries / 2) {
             middle = words[0];
         }
-        for (int i = 0, entry = 0; i < used; i += Run.ENTRY) {
-            hashes[entry] = IdFilter.hash(words[i], words[i + 1]);
-            filter.add(words[i], words[i + 1], hashes[entry++]);
+        for (int i = 0; i < used / Run.ENTRY; i++) {
+            hashes[i] = IdFilter.hash(words[i * Run.ENTRY], words[i * Run.ENTRY + 1]);
         }
+        filter.add(words[0], words[1], hashes, used / Run.ENTRY);
         if (common != null) {
             common.add(hashes, used / Run.ENTRY);
         }
         for (int i = 0; i < used; i += Run.BLOCK * Run.ENTRY) {
             final int count = Math.min(Run.BLOCK, (used - i) / Run.ENTRY);
-            Columns.pack(words, i, count, Run.ENTRY, block);
+            final ByteBuffer packed = columns.begin(count).add(words, i, Run.ENTRY).finish();
             written += count;
             if (written == entries) {
                 // the last block has the largest key, so that a search always finds a block of this run
-                file.put(number, -1, -1, -1, block);
+                file.put(number, -1, -1, -1, packed);
             } else {
                 final int last = i + (count - 1) * Run.ENTRY;
-                file.put(number, words[last], words[last + 1], words[last + 2], block);
+                file.put(number, words[last], words[last + 1], words[last + 2], packed);
             }
         }
         maxHi = words[used - Run.ENTRY];

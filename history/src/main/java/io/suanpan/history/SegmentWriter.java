@@ -2,7 +2,6 @@ package io.suanpan.history;
 
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
-import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDBException;
 
@@ -13,13 +12,16 @@ import org.rocksdb.RocksDBException;
 final class SegmentWriter implements AutoCloseable {
     /** Rows of a block. */
     static final int BLOCK = 256;
-    private static final int ROW = RecordHistory.ROW;
+    private static final int ROW = RecordTable.ROW;
+    private static final int BALANCES = RecordTable.BALANCES;
 
     private final BlockWriter file;
     private final long stretch;
     private final long after;
     private final IdOrder ids;
     private final Notes notes;
+    private final long[] words = new long[BLOCK * ROW];
+    private final long[] balances = new long[BLOCK * BALANCES];
 
     private long newestNs;
 
@@ -40,18 +42,18 @@ final class SegmentWriter implements AutoCloseable {
         ids.clear();
     }
 
-    /** Writes rows. Uses the memory of a block. */
-    void add(final Portion portion, final ByteBuffer block) throws RocksDBException {
+    /** Packs and writes rows. */
+    void add(final Portion portion, final Columns columns) throws RocksDBException {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
-            Columns.pack(portion.words, i * ROW, count, ROW, block);
-            file.put(stretch, 0, 0, portion.after + i + count, block);
-            newestNs = RecordTable.insertionTime(portion.words, (i + count - 1) * ROW);
-            for (int row = i; row < i + count; row++) {
-                final int at = row * ROW;
-                ids.add(portion.words[at + RecordHistory.ID_HI], portion.words[at + RecordHistory.ID_LO]);
-                notes.add(portion.words, at, portion.after + 1 + row);
+            portion.copy(i, count, words, balances);
+            columns.begin(count).add(words, 0, ROW).add(balances, 0, BALANCES);
+            newestNs = RecordTable.insertionTime(words, (count - 1) * ROW);
+            for (int row = 0; row < count; row++) {
+                ids.add(words[row * ROW + RecordHistory.ID_HI], words[row * ROW + RecordHistory.ID_LO]);
+                notes.add(words, row * ROW, portion.after + 1 + i + row);
             }
+            file.put(stretch, 0, 0, portion.after + i + count, columns.finish());
         }
     }
 

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +38,34 @@ class DiskHistoryTest {
             assertEquals(1, history.durable());
             assertEquals(1, find(history, 5, 50));
             assertEquals(0, find(history, 6, 0));
+        }
+    }
+
+    /** A refund can change a row after it was appended, and its chain can still fail. */
+    @Test
+    void shouldKeepRowsAsTheyWereAppendedFromARing() {
+        final int rows = 700;
+        final long[] words = new SplittableRandom(1).longs((long) rows * RecordTable.ROW).toArray();
+        final long[] balances = new SplittableRandom(2).longs((long) rows * RecordTable.BALANCES).toArray();
+        final long[] before = words.clone();
+        try (DiskHistory history = new DiskHistory(new HistoryContext().directory(directory))) {
+            history.append(1, 100, words, 400 * RecordTable.ROW, balances, 400 * RecordTable.BALANCES);
+            history.append(101, 200, words, 500 * RecordTable.ROW, balances, 500 * RecordTable.BALANCES);
+            history.append(301, 400, words, 0, balances, 0);
+            for (int at = 0; at < words.length; at += RecordTable.ROW) {
+                words[at + RecordTable.KIND]++;
+                words[at + RecordTable.REFUNDED]++;
+            }
+            history.force();
+            final long[] row = new long[RecordHistory.ROW];
+            for (int ordinal = 1; ordinal <= rows; ordinal++) {
+                final int place = (399 + ordinal) % rows;
+                assertTrue(history.read(ordinal, row));
+                assertArrayEquals(Arrays.copyOfRange(before, place * RecordTable.ROW, (place + 1) * RecordTable.ROW),
+                    Arrays.copyOf(row, RecordTable.ROW));
+                assertArrayEquals(Arrays.copyOfRange(balances, place * RecordTable.BALANCES, (place + 1) * RecordTable.BALANCES),
+                    Arrays.copyOfRange(row, RecordTable.ROW, RecordHistory.ROW));
+            }
         }
     }
 
@@ -276,7 +305,7 @@ class DiskHistoryTest {
         Arrays.fill(words, value);
         words[3 + RecordHistory.ID_LO] = id;
         words[3 + RecordHistory.ID_HI] = -id;
-        history.append(ordinal, words, 3, words, 3 + RecordTable.ROW);
+        history.append(ordinal, 1, words, 3, words, 3 + RecordTable.ROW);
     }
 
     private static long find(final RecordHistory history, final long id, final long value) {

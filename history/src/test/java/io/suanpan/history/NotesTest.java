@@ -28,7 +28,7 @@ class NotesTest {
                 row[RecordTable.ACCOUNTS] = RecordTable.pair(NEW_ACCOUNT, OLD_ACCOUNT);
                 row[RecordTable.TIMESTAMP] = ordinal;
                 row[RecordTable.LINKS] = RecordTable.pair(ordinal - 1, ordinal == 1 ? ROWS : ordinal - 1);
-                history.append(ordinal, row, 0, row, RecordTable.ROW);
+                history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
             }
             history.force();
             assertEquals(noted(Postings.DEBIT)[1], history.after(NEW_ACCOUNT, Postings.DEBIT, 0));

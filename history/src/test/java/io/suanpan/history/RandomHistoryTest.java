@@ -62,7 +62,7 @@ class RandomHistoryTest {
                 words[word] = random.nextLong() >> random.nextInt(Long.SIZE);
             }
             model.add(words);
-            history.append(model.size(), words, 0, words, RecordTable.ROW);
+            history.append(model.size(), 1, words, 0, words, RecordTable.ROW);
         }
         switch (random.nextInt(40)) {
             case 0 -> restart(model.size());

@@ -7,7 +7,6 @@ import java.util.SplittableRandom;
 final class Rows {
     private static final long START_NS = 1_790_000_000_000_000_000L;
 
-    private final long[] row = new long[RecordHistory.ROW];
     private final SplittableRandom random;
     private long timestamp = START_NS;
     private long sequence;
@@ -16,8 +15,8 @@ final class Rows {
         random = new SplittableRandom(seed);
     }
 
-    /** The next row. The same array each time. */
     long[] next() {
+        final long[] row = new long[RecordHistory.ROW];
         timestamp += 500 + random.nextInt(1000);
         sequence++;
         final long createdMs = timestamp / 1_000_000 - random.nextInt(3);

@@ -8,7 +8,6 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.PostingListener;
-import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.ledger.rules.Lookahead;
 import io.suanpan.engine.ledger.rules.Recalls;
@@ -39,9 +38,7 @@ public final class Ledger {
 
     private final boolean remembersAll;
 
-    private RecordHistory history;
-    /** Last record that the history has received. */
-    private long fed;
+    private HistoryFeed history;
     private long sequence;
     private long timestamp;
 
@@ -137,17 +134,7 @@ public final class Ledger {
      * @param target history of this ledger
      */
     public void history(final RecordHistory target) {
-        final long inserted = books.records.inserted();
-        final long memoryAfter = memoryAfter();
-        final long from = Math.max(memoryAfter, Math.min(target.durable(), inserted));
-        if (target.durable() < memoryAfter) {
-            target.beginAfter(memoryAfter);
-        } else {
-            target.continueAfter(from);
-        }
-        target.references().continueAfter(inserted);
-        fed = from;
-        history = target;
+        history = new HistoryFeed(books, target);
         judge.recalls().history(target);
         judge.references().history(target);
         judge.reads().history(target);
@@ -373,17 +360,8 @@ public final class Ledger {
     }
 
     private void feedHistory() {
-        if (history == null) {
-            return;
-        }
-        final RecordTable records = books.records;
-        while (fed < records.inserted()) {
-            final int record = records.rowOf(++fed);
-            history.append(fed, records.words, records.at(record), records.balances, records.balancesAt(record));
-        }
-        // What leaves the newest records must be found in the history.
-        if (fed - history.written() > books.retention.near() / 2) {
-            history.force();
+        if (history != null) {
+            history.run();
         }
     }
 

@@ -21,15 +21,19 @@ public interface RecordHistory extends AutoCloseable {
     long LOST = -1;
 
     /**
-     * Appends a row. Copies it. Waits while the disk cannot keep up. The ledger's thread only.
+     * Appends rows. Waits while the disk cannot keep up. The ledger's thread only.
+     *
+     * <p>The history may read the rows until they are {@link #written()}. Until then the caller must not change them, except
+     * the words {@link RecordTable#KIND} and {@link RecordTable#REFUNDED}. The history keeps the values that these have now.
      *
      * @param ordinal    the last ordinal + 1
-     * @param words      memory of the record
-     * @param at         index of its first word
-     * @param balances   memory of the balances after it
+     * @param count      number of rows
+     * @param words      memory of the records, which follow each other
+     * @param at         index of their first word
+     * @param balances   memory of the balances after each of them
      * @param balancesAt index of the first balance
      */
-    void append(long ordinal, long[] words, int at, long[] balances, int balancesAt);
+    void append(long ordinal, int count, long[] words, int at, long[] balances, int balancesAt);
 
     /**
      * Reads the memory that {@link #find} needs first for an id. Who searches many ids calls this for all of them before:

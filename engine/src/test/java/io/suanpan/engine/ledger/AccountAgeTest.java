@@ -31,11 +31,14 @@ class AccountAgeTest {
         private long last;
 
         @Override
-        public void append(final long ordinal, final long[] words, final int at, final long[] balances, final int balancesAt) {
-            final long[] row = new long[ROW];
-            System.arraycopy(words, at, row, 0, RecordTable.ROW);
-            rows.put(ordinal, row);
-            last = ordinal;
+        public void append(
+            final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt) {
+            for (int i = 0; i < count; i++) {
+                final long[] row = new long[ROW];
+                System.arraycopy(words, at + i * RecordTable.ROW, row, 0, RecordTable.ROW);
+                last = ordinal + i;
+                rows.put(last, row);
+            }
         }
 
         @Override

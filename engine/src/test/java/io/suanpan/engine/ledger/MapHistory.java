@@ -4,19 +4,25 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** History in memory. Its rows can be found only after {@link #write} or {@link #force}, as on a slow disk. */
+/**
+ * History in memory. Its rows can be found only after {@link #write} or {@link #force}, as on a slow disk. Then it checks that
+ * the ledger has kept them for it.
+ */
 public final class MapHistory implements RecordHistory {
     private final List<long[]> rows = new ArrayList<>();
     private final Map<Id128, List<Long>> ordinals = new HashMap<>();
     /** Ordinals by time, for each chain of postings. */
     private final Map<Long, TreeMap<Long, Long>> places = new HashMap<>();
     private final MapReferences references = new MapReferences();
+    private final ArrayDeque<Source> unwritten = new ArrayDeque<>();
     private long written;
     private long lost;
     private long found;
@@ -31,6 +37,27 @@ public final class MapHistory implements RecordHistory {
     /** Lets rows up to an ordinal be found. */
     synchronized void write(final long ordinal) {
         written = Math.max(written, Math.min(ordinal, last()));
+        while (!unwritten.isEmpty() && unwritten.peek().ordinal <= written) {
+            final Source source = unwritten.remove();
+            final long[] appended = rows.get((int) (source.ordinal - lost - 1));
+            final long[] now = source.read();
+            now[RecordTable.KIND] = appended[RecordTable.KIND];
+            now[RecordTable.REFUNDED] = appended[RecordTable.REFUNDED];
+            if (!Arrays.equals(appended, now)) {
+                throw new AssertionError("record " + source.ordinal + " has changed before it was written");
+            }
+        }
+    }
+
+    /** Place of a row in the ledger's memory. */
+    @SuppressWarnings("ArrayRecordComponent") // it is never compared
+    private record Source(long ordinal, long[] words, int at, long[] balances, int balancesAt) {
+        long[] read() {
+            final long[] row = new long[ROW];
+            System.arraycopy(words, at, row, 0, RecordTable.ROW);
+            System.arraycopy(balances, balancesAt, row, RecordTable.ROW, RecordTable.BALANCES);
+            return row;
+        }
     }
 
     /** Lets every id that is not there be one whose row may be lost. */
@@ -45,13 +72,19 @@ public final class MapHistory implements RecordHistory {
 
     @Override
     public synchronized void append(
-        final long ordinal, final long[] words, final int at, final long[] balances, final int balancesAt) {
+        final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt) {
+        for (int i = 0; i < count; i++) {
+            append(new Source(ordinal + i, words, at + i * RecordTable.ROW, balances, balancesAt + i * RecordTable.BALANCES));
+        }
+    }
+
+    private void append(final Source source) {
+        final long ordinal = source.ordinal;
         if (ordinal != last() + 1) {
             throw new AssertionError("record " + ordinal + " after " + last());
         }
-        final long[] row = new long[ROW];
-        System.arraycopy(words, at, row, 0, RecordTable.ROW);
-        System.arraycopy(balances, balancesAt, row, RecordTable.ROW, RecordTable.BALANCES);
+        final long[] row = source.read();
+        unwritten.add(source);
         rows.add(row);
         ordinals.computeIfAbsent(new Id128(row[ID_HI], row[ID_LO]), id -> new ArrayList<>()).add(ordinal);
         for (int side = Postings.DEBIT; side <= Postings.CREDIT; side++) {
@@ -131,7 +164,7 @@ public final class MapHistory implements RecordHistory {
 
     @Override
     public synchronized void force() {
-        written = last();
+        write(last());
     }
 
     @Override
@@ -142,12 +175,14 @@ public final class MapHistory implements RecordHistory {
             all.remove(all.size() - 1);
             places.values().forEach(chain -> chain.remove(row[RecordTable.TIMESTAMP]));
         }
+        unwritten.clear(); // they belong to the ledger before
         written = Math.min(written, ordinal);
     }
 
     @Override
     public synchronized void beginAfter(final long ordinal) {
         rows.clear();
+        unwritten.clear();
         ordinals.clear();
         places.clear();
         lost = ordinal;

@@ -1,7 +1,6 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.history.HistoryContext;
 import java.util.Locale;
 
@@ -13,6 +12,7 @@ import java.util.Locale;
 final class HeapNeed {
     private static final int MOST_SEGMENT_ROWS = 1 << 18;
     private static final int SEGMENTS = 2;
+    private static final long SEGMENT_ROW_BYTES = 60;
     private static final int FILTER_SHARE = 3;
     private static final double MIB = 1 << 20;
 
@@ -33,7 +33,7 @@ final class HeapNeed {
     }
 
     private static long historyBytes(final LedgerContext ledger) {
-        return ledger.remembersAll() ? (long) SEGMENTS * segmentRows(ledger) * RecordHistory.ROW * Long.BYTES : 0;
+        return ledger.remembersAll() ? segmentRows(ledger) * SEGMENT_ROW_BYTES : 0;
     }
 
     /** Bytes that the tables will take. */

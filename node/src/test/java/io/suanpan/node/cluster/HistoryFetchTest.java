@@ -81,14 +81,14 @@ class HistoryFetchTest {
 
         /** Makes records, and a snapshot after them. */
         void snapshotAfter(final int more) throws IOException {
-            final long[] row = new long[RecordHistory.ROW];
             for (int i = 0; i < more; i++) {
+                final long[] row = new long[RecordHistory.ROW];
                 for (int word = 0; word < row.length; word++) {
                     row[word] = random.nextLong();
                 }
                 row[RecordHistory.ID_HI] = 0;
                 row[RecordHistory.ID_LO] = ++rows;
-                history.append(rows, row, 0, row, RecordTable.ROW);
+                history.append(rows, 1, row, 0, row, RecordTable.ROW);
             }
             history.force();
             history.copy();

@@ -1,0 +1,58 @@
+package io.suanpan.engine.ledger;
+
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.books.Retention;
+import io.suanpan.engine.log.RecordHistory;
+
+/**
+ * Passes new records to a history. The history reads them from the ring of records later, so the feed lets the ledger wait
+ * long before the ring could overwrite them. The ledger's thread; allocates nothing.
+ */
+final class HistoryFeed {
+    private final RecordTable records;
+    private final Retention retention;
+    private final RecordHistory history;
+    /** Last record that the history has received. */
+    private long fed;
+    /** Last record that the history had written at the end of the last call. */
+    private long written;
+    /** Memory of the ring at the last call. */
+    private long[] words;
+
+    /** Begins with the records that the history does not have. Records that have already left memory are lost for it. */
+    HistoryFeed(final Books books, final RecordHistory history) {
+        this.records = books.records;
+        this.retention = books.retention;
+        this.history = history;
+        final long memoryAfter = records.inserted() - records.size();
+        fed = Math.max(memoryAfter, Math.min(history.durable(), records.inserted()));
+        written = fed;
+        words = records.words;
+        if (history.durable() < memoryAfter) {
+            history.beginAfter(memoryAfter);
+        } else {
+            history.continueAfter(fed);
+        }
+        history.references().continueAfter(records.inserted());
+    }
+
+    /** Passes on the records since the last call. No chain may be open. */
+    void run() {
+        if (records.inserted() - written > records.ringRows()) {
+            throw new IllegalStateException("history: record " + (written + 1) + " has left memory before it was written");
+        }
+        while (fed < records.inserted()) {
+            final int record = records.rowOf(fed + 1);
+            final int count = (int) Math.min(records.inserted() - fed, records.ringRows() - record);
+            history.append(fed + 1, count, records.words, records.at(record), records.balances, records.balancesAt(record));
+            fed += count;
+        }
+        // What leaves the newest records must be found in the history. After a growth, it must release the old ring.
+        if (fed - history.written() > retention.near() / 2 || words != records.words) {
+            history.force();
+            words = records.words;
+        }
+        written = history.written();
+    }
+}
