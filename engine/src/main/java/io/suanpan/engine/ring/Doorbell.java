@@ -11,8 +11,9 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Before it sleeps, it announces this and lets its owner look for work once more, so that no wake-up is missed.
  */
 class Doorbell implements IdleStrategy {
-    private static final int SPINS = 2_000;
-    private static final int YIELDS = 50;
+    /** Few, because the thread that takes the last answer may be waiting for this core. */
+    private static final int SPINS = 100;
+    private static final int YIELDS = 150;
 
     private final int spins;
     private final int yields;

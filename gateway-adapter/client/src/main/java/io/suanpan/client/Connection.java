@@ -45,6 +45,9 @@ final class Connection {
     // Guarded by this object.
     private ByteBuffer waiting = buffer(BUFFER_BYTES);
     private boolean isSending;
+    /** Number of all messages so far, and of those that no longer wait. */
+    private long added;
+    private volatile long taken;
     /** Only the thread that is sending uses it. */
     private ByteBuffer leaving = buffer(BUFFER_BYTES);
     private volatile boolean isLeftToClient;
@@ -73,14 +76,20 @@ final class Connection {
         return heardNs;
     }
 
-    /** Adds a message. {@link #flush} sends it. */
-    synchronized void add(final byte[] message) {
+    /** Adds a message. {@link #flush} sends it. Returns its place among all messages, from 1. */
+    synchronized long add(final byte[] message) {
         if (waiting.remaining() < message.length) {
             final ByteBuffer larger = buffer(Math.max(waiting.capacity() * 2, waiting.position() + message.length));
             waiting.flip();
             waiting = larger.put(waiting);
         }
         waiting.put(message);
+        return ++added;
+    }
+
+    /** Number of messages up to a place that still wait for a {@link #flush}. */
+    long waitingUpTo(final long place) {
+        return Math.max(0, place - taken);
     }
 
     /** Sends all that waits. If another thread is sending, that one sends this too. */
@@ -130,6 +139,7 @@ final class Connection {
             leaving.flip();
             empty.clear();
             waiting = empty;
+            taken = added;
         }
         isSending = leaving.hasRemaining() || transport.hasUnsent();
         return isSending;

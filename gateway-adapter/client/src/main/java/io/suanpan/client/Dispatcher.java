@@ -32,6 +32,7 @@ final class Dispatcher implements Runnable {
     private final SSLContext tls;
     private final Selector selector;
     private final ReadingTurn turn = new ReadingTurn();
+    private final SharedWrites writes = new SharedWrites();
     private volatile boolean isClosed;
 
     // Guarded by the map.
@@ -94,6 +95,7 @@ final class Dispatcher implements Runnable {
     private void add(final Call<?> call) {
         final Connection to;
         final boolean isAlone;
+        long place = 0;
         synchronized (open) {
             if (isClosed) {
                 throw new IllegalStateException("the client is closed");
@@ -104,36 +106,26 @@ final class Dispatcher implements Runnable {
                 call.number = ++lastNumber;
                 open.put(call.number, call);
                 openBytes += call.message.length();
-                send(call, to);
+                place = send(call, to);
                 turn.requireReader();
             }
         }
         if (call.number == 0) {
             call.unanswered("the client has too many open requests");
         } else if (to != null) {
-            flush(to, isAlone, call.isAwaited());
+            writes.write(call, to, place, isAlone);
         }
     }
 
-    /** A write costs more than a payment, so calls share writes. A lone call leaves at once. */
-    private static void flush(final Connection to, final boolean isAlone, final boolean isAwaited) {
-        if (isAlone) {
-            to.flush();
-        } else if (isAwaited) {
-            Thread.yield(); // other callers add their calls meanwhile; the first that runs again writes all
-            to.flush();
-        } else {
-            to.flushSoon(); // this caller may add more
+    /** Adds a call to a connection, if there is one. Returns its place there. */
+    private static long send(final Call<?> call, final Connection to) {
+        if (to == null) {
+            return 0;
         }
-    }
-
-    private static void send(final Call<?> call, final Connection to) {
-        if (to != null) {
-            call.isSent = true;
-            call.retryNs = 0;
-            call.sentNs = System.nanoTime();
-            to.add(call.message.bytes(call.number));
-        }
+        call.isSent = true;
+        call.retryNs = 0;
+        call.sentNs = System.nanoTime();
+        return to.add(call.message.bytes(call.number));
     }
 
     void close() {
@@ -233,6 +225,7 @@ final class Dispatcher implements Runnable {
                 return; // its deadline has passed
             }
             wasLost = call.wasLost;
+            writes.onAnswer(connection.heardNs() - call.sentNs);
             if (status > Answer.BAD_INPUT && status != Answer.NOT_ALLOWED) {
                 refused(call, answer);
                 return;
