@@ -1,13 +1,13 @@
 package io.suanpan.tcp;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -132,6 +132,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                 }
             };
         }
+        open.onEndOfInput();
         keepRest();
     }
 
@@ -247,14 +248,13 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         if (!admission.enter(count)) {
             return refuse(Wire.OVERLOADED, number, "too many commands wait for the engine");
         }
-        final Reply reply = open.begin(context.alloc().directBuffer(Wire.HEADER_BYTES + count * ResultFrame.BYTES), number, count, bytes);
-        service.submit(batch, reply);
+        service.submit(batch, open.reserve(open.begin(number, count, bytes), count - batch.references(), received.readableBytes()));
         return true;
     }
 
     /** Answers that nothing of a request was applied. Always false. */
     private boolean refuse(final int status, final long number, final String text) {
-        write(open.begin(refusal(status, number, text), number, 0, 0));
+        write(open.begin(number, 0, 0).with(refusal(status, number, text)));
         return false;
     }
 
@@ -288,6 +288,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         received = kept;
     }
 
+    /** Any thread. */
+    ByteBufAllocator allocator() {
+        return context.alloc();
+    }
+
     /** Writes an answer soon. Any thread; the answers of one moment leave together. */
     void answer(final Reply reply) {
         if (ready.add(reply)) {
@@ -302,9 +307,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private void writeReady() {
         Reply reply = ready.takeAll();
         final long nowNs = System.nanoTime();
+        int commands = 0;
         for (Reply each = reply; each != null; each = each.next) {
             service.durations.record(nowNs - each.receivedNs);
+            commands += each.commands;
         }
+        admission.leave(commands);
         while (reply != null) {
             final Reply following = reply.gather();
             write(reply);
@@ -326,10 +334,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     }
 
     void onWritten(final Reply reply) {
+        long bytes = 0;
         for (Reply each = reply; each != null; each = each.next) {
-            admission.giveBack(each.bytes);
+            bytes += each.bytes;
             open.end(each);
         }
+        admission.giveBack(bytes);
         unwritten--;
         if (owesReadingSinceNs != 0) {
             owesReadingSinceNs = unwritten == 0 ? 0 : now();

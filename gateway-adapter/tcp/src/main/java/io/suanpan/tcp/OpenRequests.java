@@ -1,6 +1,5 @@
 package io.suanpan.tcp;
 
-import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 
 /** Requests of one connection without an answer, and the replies that they use in turn. Its event loop only. */
@@ -9,10 +8,11 @@ final class OpenRequests {
     private static final int BYTES_SHARE = 16;
 
     private final ClientHandler connection;
-    private final TcpLimits admission;
     private final int mostCommands;
     private final long mostBytes;
     private final ArrayDeque<Reply> spare = new ArrayDeque<>();
+    private final Polling polling = Polling.ofLoop();
+    private AnswerSlab slab;
     private int commands;
     private long bytes;
     private int count;
@@ -20,7 +20,6 @@ final class OpenRequests {
 
     OpenRequests(final ClientHandler connection, final Service service) {
         this.connection = connection;
-        this.admission = service.admission;
         this.mostCommands = service.context.commands() / 2;
         this.mostBytes = service.context.queuedBytes() / BYTES_SHARE;
     }
@@ -31,20 +30,44 @@ final class OpenRequests {
     }
 
     /** Begins the answer to a request. See {@link Reply#begin}. */
-    Reply begin(final ByteBuf memory, final long number, final int frames, final long taken) {
+    Reply begin(final long number, final int frames, final long taken) {
         commands += frames;
         bytes += taken;
         count++;
-        final Reply reply = spare.isEmpty() ? new Reply(connection, admission) : spare.pop();
+        polling.onRequest();
+        final Reply reply = spare.isEmpty() ? new Reply(connection) : spare.remove();
         reply.receivedNs = receivedNs;
-        return reply.begin(memory, number, frames, taken);
+        return reply.begin(number, frames, taken);
+    }
+
+    /**
+     * Reserves the place for the results of a request.
+     *
+     * @param unread bytes of further requests that have arrived
+     */
+    Reply reserve(final Reply reply, final int results, final int unread) {
+        final int answerBytes = Wire.answerBytes(results, 0);
+        if (slab == null || !slab.hasRoom(answerBytes)) {
+            onEndOfInput();
+            slab = new AnswerSlab(connection.allocator(), answerBytes, unread + unread / 2); // results are larger than commands
+        }
+        return reply.reserve(slab, answerBytes);
+    }
+
+    /** Closes the slab, so that an idle connection has no memory for answers. */
+    void onEndOfInput() {
+        if (slab != null) {
+            slab.close();
+            slab = null;
+        }
     }
 
     void end(final Reply reply) {
         commands -= reply.commands;
         bytes -= reply.bytes;
         count--;
-        spare.push(reply);
+        polling.onAnswer();
+        spare.add(reply);
     }
 
     /** Whether the connection must not be read now. */

@@ -20,34 +20,33 @@ import org.slf4j.LoggerFactory;
  */
 final class Reply implements ResultHandler, ChannelFutureListener {
     private static final Logger LOG = LoggerFactory.getLogger(Reply.class);
-    private static final int GATHERED_BYTES = 16_384;
 
     private final ClientHandler connection;
-    private final TcpLimits admission;
-    private final UnsafeBuffer target = new UnsafeBuffer(0, 0);
-    private ByteBuf answer;
     private long number;
+    /** Place for results without rows; null = there is none. */
+    private AnswerSlab slab;
+    private int offset;
+    private int length;
+    /** Refusal, or results with rows; null = the answer is in the slab. */
+    private ByteBuf own;
     /** Next reply that is ready, or that leaves in the same buffer. */
     Reply next;
     int commands;
     long bytes;
     long receivedNs;
 
-    Reply(final ClientHandler connection, final TcpLimits admission) {
+    Reply(final ClientHandler connection) {
         this.connection = connection;
-        this.admission = admission;
     }
 
     /**
      * Begins the answer to another request.
      *
-     * @param memory      buffer for the results without rows
      * @param requestNumber number that the client gave the request
-     * @param count       command frames of the request
-     * @param taken       bytes that the request has reserved
+     * @param count         command frames of the request
+     * @param taken         bytes that the request has reserved
      */
-    Reply begin(final ByteBuf memory, final long requestNumber, final int count, final long taken) {
-        answer = memory;
+    Reply begin(final long requestNumber, final int count, final long taken) {
         next = null;
         number = requestNumber;
         commands = count;
@@ -55,32 +54,42 @@ final class Reply implements ResultHandler, ChannelFutureListener {
         return this;
     }
 
+    /** Reserves the place for the results. */
+    Reply reserve(final AnswerSlab in, final int answerBytes) {
+        slab = in;
+        offset = in.reserve(answerBytes);
+        length = answerBytes;
+        return this;
+    }
+
     /**
-     * Appends the answers of the next replies to this one, as far as they fit. Copying a short answer costs less than writing it.
+     * Keeps those of the next replies whose answers follow this one in its slab. They leave together.
      *
-     * @return the first reply that did not fit; null = none
+     * @return the first of the other replies; null = none
      */
     Reply gather() {
         Reply last = this;
-        int more = 0;
-        while (last.next != null && answer.readableBytes() + more + last.next.answer.readableBytes() <= GATHERED_BYTES) {
+        while (own == null && last.next != null && last.next.follows(last)) {
             last = last.next;
-            more += last.answer.readableBytes();
         }
         final Reply rest = last.next;
         last.next = null;
-        answer.ensureWritable(more);
-        for (Reply each = next; each != null; each = each.next) {
-            answer.writeBytes(each.answer);
-            each.take().release();
-        }
+        length = last.offset + last.length - offset;
         return rest;
     }
 
-    /** The whole answer. The caller must write or release it. */
+    private boolean follows(final Reply before) {
+        return own == null && slab == before.slab && offset == before.offset + before.length;
+    }
+
+    /** The answer, with those that it has gathered. The caller must write or release it. */
     ByteBuf take() {
-        final ByteBuf taken = answer;
-        answer = null;
+        final ByteBuf taken = own != null ? own : slab.slice(offset, length);
+        own = null;
+        for (Reply each = this; each != null && each.slab != null; each = each.next) {
+            each.slab.release();
+            each.slab = null;
+        }
         return taken;
     }
 
@@ -93,7 +102,7 @@ final class Reply implements ResultHandler, ChannelFutureListener {
             refuse(Wire.UNKNOWN, "the node could not write the answer");
             return;
         }
-        passOn();
+        connection.answer(this);
     }
 
     @Override
@@ -102,27 +111,31 @@ final class Reply implements ResultHandler, ChannelFutureListener {
     }
 
     private void write(final ResultBatch results) {
-        final int count = results.count();
-        final int rows = results.rowCount();
-        final int length = Wire.answerBytes(count, rows);
-        answer.ensureWritable(length); // only rows need more than there is
-        final ByteBuffer memory = answer.internalNioBuffer(0, length);
-        target.wrap(memory, memory.position(), length);
-        Wire.putHeader(target, length, count, number);
-        results.frames().copyTo(target, Wire.HEADER_BYTES);
-        if (rows > 0) {
-            writeRows(results, count);
+        final int needed = Wire.answerBytes(results.count(), results.rowCount());
+        if (needed == length) {
+            write(results, slab.memory, offset, needed);
+            return;
         }
-        answer.writerIndex(length);
+        final ByteBuffer memory = allocate(needed).writerIndex(needed).internalNioBuffer(0, needed);
+        write(results, new UnsafeBuffer(memory, memory.position(), needed), 0, needed);
     }
 
-    private void writeRows(final ResultBatch results, final int count) {
+    private void write(final ResultBatch results, final UnsafeBuffer target, final int start, final int needed) {
+        Wire.putHeader(target, start, needed, results.count(), number);
+        results.frames().copyTo(target, start + Wire.HEADER_BYTES);
+        if (results.rowCount() > 0) {
+            writeRows(results, target, start + Wire.HEADER_BYTES);
+        }
+    }
+
+    private static void writeRows(final ResultBatch results, final UnsafeBuffer target, final int first) {
+        final int count = results.count();
         final PageResultEncoder page = new PageResultEncoder();
         int row = 0;
         for (int i = 0; i < count; i++) {
             if (results.isPage(i)) {
-                page.wrap(target, Wire.HEADER_BYTES + i * ResultFrame.BYTES + MessageHeaderEncoder.ENCODED_LENGTH).rowPosition(row);
-                results.copyRows(i, target, Wire.HEADER_BYTES + count * ResultFrame.BYTES + row * RowMemory.ROW_BYTES);
+                page.wrap(target, first + i * ResultFrame.BYTES + MessageHeaderEncoder.ENCODED_LENGTH).rowPosition(row);
+                results.copyRows(i, target, first + count * ResultFrame.BYTES + row * RowMemory.ROW_BYTES);
                 row += results.page(i).rowCount();
             }
         }
@@ -130,13 +143,19 @@ final class Reply implements ResultHandler, ChannelFutureListener {
 
     /** Answers without results. */
     void refuse(final int status, final String text) {
-        Wire.writeRefusal(answer.clear(), status, number, text);
-        passOn();
+        Wire.writeRefusal(allocate(Wire.HEADER_BYTES + text.length()), status, number, text);
+        connection.answer(this);
     }
 
-    private void passOn() {
-        admission.leave(commands);
-        connection.answer(this);
+    /** Takes a finished refusal as its answer. */
+    Reply with(final ByteBuf refusal) {
+        own = refusal;
+        return this;
+    }
+
+    private ByteBuf allocate(final int size) {
+        own = own == null ? connection.allocator().directBuffer(size) : own.clear();
+        return own;
     }
 
     /** Called when the answer has left, or when its connection has ended. */

@@ -17,6 +17,7 @@ import io.suanpan.engine.metrics.Durations;
 import io.suanpan.engine.ring.Submitter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -54,8 +55,8 @@ public final class TcpDoor implements AutoCloseable {
     public TcpDoor(final TcpContext context, final Submitter engine) {
         this.context = context.conclude();
         this.service = new Service(this.context, engine);
-        this.loops = new MultiThreadIoEventLoopGroup(
-            this.context.threads(), new DefaultThreadFactory("suanpan-tcp", true), NioIoHandler.newFactory());
+        this.loops = new MultiThreadIoEventLoopGroup(this.context.threads(), new DefaultThreadFactory("suanpan-tcp", true),
+            NioIoHandler.newFactory(SelectorProvider.provider(), () -> (selectNow, hasTasks) -> Polling.ofLoop().select(selectNow, hasTasks)));
     }
 
     /**

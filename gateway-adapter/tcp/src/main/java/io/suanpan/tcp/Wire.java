@@ -10,7 +10,7 @@ import io.suanpan.engine.command.RowMemory;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Layout of greetings, requests and answers, as in {@code docs/protocol.md}. All integers are little-endian.
@@ -99,12 +99,12 @@ final class Wire {
         return HEADER_BYTES + results * ResultFrame.BYTES + rows * RowMemory.ROW_BYTES;
     }
 
-    /** Writes the header of an answer with results at the start of a buffer. */
-    static void putHeader(final MutableDirectBuffer to, final int length, final int count, final long number) {
-        to.putInt(0, length, ORDER);
-        to.putShort(STATUS_OFFSET, (short) RESULTS, ORDER);
-        to.putShort(COUNT_OFFSET, (short) count, ORDER);
-        to.putLong(NUMBER_OFFSET, number, ORDER);
+    /** Writes the header of an answer with results. */
+    static void putHeader(final UnsafeBuffer to, final int start, final int length, final int count, final long number) {
+        to.putInt(start, length, ORDER);
+        to.putShort(start + STATUS_OFFSET, (short) RESULTS, ORDER);
+        to.putShort(start + COUNT_OFFSET, (short) count, ORDER);
+        to.putLong(start + NUMBER_OFFSET, number, ORDER);
     }
 
     /** Writes a whole answer without results. */

@@ -22,12 +22,15 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -218,6 +221,54 @@ class ProtocolTest {
             Await.until("all is given back", () -> bank.door.queuedBytes() == 0 && bank.door.commands() == 0);
             assertEquals(1, bank.door.refused());
         }
+    }
+
+    /** Requests that arrive together share the memory of their answers. */
+    @Test
+    void shouldGiveEachRequestItsOwnAnswerInAnyOrder() throws IOException {
+        final int requests = 500;
+        final Queue<Runnable> late = new ConcurrentLinkedQueue<>();
+        final AtomicInteger seen = new AtomicInteger();
+        try (Bank bank = new Bank(engine -> (batch, handler) -> {
+            final long id = CommandFrame.idLo(batch.buffer(), 0);
+            if (id > requests) {
+                return engine.submit(batch, handler); // the bank opens its accounts
+            }
+            final CommandBatch copy = transfer(id);
+            late.add(id % 7 == 0 ? () -> handler.onUnknown(null) : () -> engine.submit(copy, handler));
+            seen.incrementAndGet();
+            return Submission.ACCEPTED;
+        }, new TcpContext()); Raw raw = new Raw(bank).greet()) {
+            final ByteBuffer all = buffer(requests * (16 + CommandFrame.BYTES));
+            LongStream.rangeClosed(1, requests).forEach(id -> all.put(request(id, transfer(id)).array()));
+            raw.send(all);
+            Await.until("all have arrived", () -> seen.get() == requests);
+            for (int i = 0; !late.isEmpty(); i++) {
+                final Runnable next = late.remove();
+                if (i % 5 == 0) {
+                    late.add(next);
+                } else {
+                    next.run();
+                }
+            }
+            final Set<Long> answered = new HashSet<>();
+            while (answered.size() < requests) {
+                final ByteBuffer header = raw.read(16);
+                final ByteBuffer body = raw.read(header.getInt(0) - 16);
+                final long number = header.getLong(8);
+                assertTrue(answered.add(number), () -> number + " was answered twice");
+                assertEquals(number % 7 == 0 ? 5 : 0, header.getShort(4));
+                assertTrue(number % 7 == 0 || body.getLong(32) == number, () -> number + " has the result of another request");
+            }
+            Await.until("all is given back", () -> bank.door.queuedBytes() == 0 && bank.door.commands() == 0);
+        }
+    }
+
+    private static CommandBatch transfer(final long id) {
+        final CommandBatch batch = new CommandBatch(1);
+        batch.transfer(Operation.TRANSFER).idLo(id).debitAccountId(Bank.CHANNEL).creditAccountId(Bank.WALLET).amount(1)
+            .ledger(Bank.CNY).code(1);
+        return batch;
     }
 
     @Test

@@ -1,0 +1,79 @@
+package io.suanpan.tcp;
+
+import io.netty.channel.SelectStrategy;
+import io.netty.util.IntSupplier;
+import io.netty.util.concurrent.FastThreadLocal;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Decides whether an event loop polls or sleeps. A lone request would wake a sleeping loop twice, which takes a quarter as
+ * long as a fast disk. So the loop polls for the answer, and then for the next request, if the same wait was short the last time.
+ * It serves all its connections meanwhile. With a slow disk, with many requests or with none, it sleeps. Its event loop only.
+ */
+final class Polling {
+    static final long SHORT_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(300);
+
+    private static final FastThreadLocal<Polling> OF_LOOP = new FastThreadLocal<>() {
+        @Override
+        protected Polling initialValue() {
+            return new Polling(System::nanoTime);
+        }
+    };
+
+    private final NanoClock clock;
+    private int requests;
+    private long sinceNs;
+    private boolean wasAnswerQuick;
+    private boolean wasRequestQuick;
+    private boolean isOn;
+
+    Polling(final NanoClock clock) {
+        this.clock = clock;
+    }
+
+    /** Instance of the calling event loop. */
+    static Polling ofLoop() {
+        return OF_LOOP.get();
+    }
+
+    /** Netty's {@link SelectStrategy}: returns the number of ready connections, or tells the loop what to do instead. */
+    int select(final IntSupplier selectNow, final boolean hasTasks) throws Exception {
+        if (!isOn()) {
+            return hasTasks ? selectNow.get() : SelectStrategy.SELECT;
+        }
+        if (hasTasks) {
+            return SelectStrategy.CONTINUE; // the answer goes first; after a 0, Netty would use the keys of its last selection again
+        }
+        Thread.yield();
+        return selectNow.get();
+    }
+
+    void onRequest() {
+        if (++requests == 1) {
+            wasRequestQuick = endWait();
+        } else {
+            wasRequestQuick = false;
+        }
+        isOn = requests == 1 && wasAnswerQuick;
+    }
+
+    void onAnswer() {
+        if (--requests == 0) {
+            wasAnswerQuick = endWait();
+            isOn = wasRequestQuick;
+        }
+    }
+
+    private boolean isOn() {
+        isOn = isOn && clock.nanoTime() - sinceNs < SHORT_WAIT_NS;
+        return isOn;
+    }
+
+    /** Begins the next wait. Returns whether the last one was short. */
+    private boolean endWait() {
+        final long beganNs = sinceNs;
+        sinceNs = clock.nanoTime();
+        return sinceNs - beganNs < SHORT_WAIT_NS;
+    }
+}
