@@ -170,9 +170,7 @@ final class BlockFiles implements AutoCloseable {
     /** Writes some notes about rows. */
     void writeNotes(final List<Notes.Note> some) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
-            for (final Notes.Note note : some) {
-                batch.put(notes, Notes.key(note.chain(), note.timestamp()), note.content());
-            }
+            Notes.add(some, batch, notes);
             database.write(unforced, batch);
         }
         betweenSteps.run();

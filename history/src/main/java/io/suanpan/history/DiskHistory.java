@@ -319,7 +319,7 @@ public final class DiskHistory implements RecordHistory {
         portion.clear();
         lock.lock();
         try {
-            free.push(portion); // it is still in the processor's cache
+            free.add(portion);
             changed.signalAll();
         } finally {
             lock.unlock();

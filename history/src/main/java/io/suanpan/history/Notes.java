@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 /**
  * Notes about rows, by time. One posting of 64 in each account's debits and credits has a note, so that a search can
@@ -73,10 +75,13 @@ final class Notes {
         notes.clear();
     }
 
-    /** Place of a record in a chain. */
-    record Note(long chain, long timestamp, long ordinal) {
-        byte[] content() {
-            return ByteBuffer.allocate(Long.BYTES).putLong(ordinal).array();
+    /** Adds notes to a batch for the database. */
+    static void add(final List<Note> some, final WriteBatch batch, final ColumnFamilyHandle family) throws RocksDBException {
+        for (final Note note : some) {
+            batch.put(family, key(note.chain, note.timestamp), ByteBuffer.allocate(Long.BYTES).putLong(note.ordinal).array());
         }
     }
+
+    /** Place of a record in a chain. */
+    record Note(long chain, long timestamp, long ordinal) {}
 }

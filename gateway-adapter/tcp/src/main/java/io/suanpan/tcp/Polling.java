@@ -13,6 +13,8 @@ import org.agrona.concurrent.NanoClock;
  */
 final class Polling {
     static final long SHORT_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(300);
+    /** Lets each event loop ask its own instance. */
+    static final SelectStrategy STRATEGY = (selectNow, hasTasks) -> ofLoop().select(selectNow, hasTasks);
 
     private static final FastThreadLocal<Polling> OF_LOOP = new FastThreadLocal<>() {
         @Override
@@ -37,7 +39,7 @@ final class Polling {
         return OF_LOOP.get();
     }
 
-    /** Netty's {@link SelectStrategy}: returns the number of ready connections, or tells the loop what to do instead. */
+    /** Returns the number of ready connections, or tells the loop what to do instead. */
     int select(final IntSupplier selectNow, final boolean hasTasks) throws Exception {
         if (!isOn()) {
             return hasTasks ? selectNow.get() : SelectStrategy.SELECT;

@@ -56,7 +56,7 @@ public final class TcpDoor implements AutoCloseable {
         this.context = context.conclude();
         this.service = new Service(this.context, engine);
         this.loops = new MultiThreadIoEventLoopGroup(this.context.threads(), new DefaultThreadFactory("suanpan-tcp", true),
-            NioIoHandler.newFactory(SelectorProvider.provider(), () -> (selectNow, hasTasks) -> Polling.ofLoop().select(selectNow, hasTasks)));
+            NioIoHandler.newFactory(SelectorProvider.provider(), () -> Polling.STRATEGY));
     }
 
     /**
