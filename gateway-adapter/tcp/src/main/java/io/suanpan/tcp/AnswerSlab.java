@@ -55,8 +55,9 @@ final class AnswerSlab {
         }
     }
 
-    /** Reserves no more places. */
-    void close() {
+    /** Reserves no more places. Returns the number of bytes that stay unused. */
+    int close() {
         release();
+        return memory.capacity() - used;
     }
 }

@@ -113,6 +113,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext ctx, final Throwable cause) {
+        open.onEndOfInput();
         if (!(cause instanceof IOException)) {
             LOG.warn("A connection ends, because its input could not be processed", cause);
         }

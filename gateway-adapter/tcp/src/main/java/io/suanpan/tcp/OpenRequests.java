@@ -8,11 +8,14 @@ final class OpenRequests {
     private static final int BYTES_SHARE = 16;
 
     private final ClientHandler connection;
+    private final TcpLimits admission;
     private final int mostCommands;
     private final long mostBytes;
     private final ArrayDeque<Reply> spare = new ArrayDeque<>();
     private final Polling polling = Polling.ofLoop();
     private AnswerSlab slab;
+    /** Reply with the last place in the slab. */
+    private Reply last;
     private int commands;
     private long bytes;
     private int count;
@@ -20,6 +23,7 @@ final class OpenRequests {
 
     OpenRequests(final ClientHandler connection, final Service service) {
         this.connection = connection;
+        this.admission = service.admission;
         this.mostCommands = service.context.commands() / 2;
         this.mostBytes = service.context.queuedBytes() / BYTES_SHARE;
     }
@@ -51,13 +55,17 @@ final class OpenRequests {
             onEndOfInput();
             slab = new AnswerSlab(connection.allocator(), answerBytes, unread + unread / 2); // results are larger than commands
         }
+        last = reply;
         return reply.reserve(slab, answerBytes);
     }
 
-    /** Closes the slab, so that an idle connection has no memory for answers. */
+    /** Closes the slab, so that an idle connection has no memory for answers. Its unused bytes count for its last request. */
     void onEndOfInput() {
         if (slab != null) {
-            slab.close();
+            final int unused = slab.close();
+            last.bytes += unused;
+            bytes += unused;
+            admission.add(unused);
             slab = null;
         }
     }

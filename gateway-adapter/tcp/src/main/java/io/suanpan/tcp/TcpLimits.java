@@ -30,6 +30,11 @@ final class TcpLimits {
         return true;
     }
 
+    /** Counts memory that is already in use. */
+    void add(final long used) {
+        bytes.addAndGet(used);
+    }
+
     void giveBack(final long taken) {
         bytes.addAndGet(-taken);
     }

@@ -264,6 +264,26 @@ class ProtocolTest {
         }
     }
 
+    /** Otherwise a client could make the node keep much more than its limit, with short requests among refused ones. */
+    @Test
+    void shouldCountTheMemoryForAnswersThatWereNotNeeded() throws IOException {
+        final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+        try (Bank bank = new Bank(engine -> (batch, handler) -> {
+            if (batch.operations() != 1 << Operation.TRANSFER.number()) {
+                return engine.submit(batch, handler);
+            }
+            waiting.add(() -> handler.onUnknown(null));
+            return Submission.ACCEPTED;
+        }, new TcpContext()); Raw raw = new Raw(bank).greet()) {
+            final ByteBuffer foreign = request(2, transfers(4)).put(16 + 8, (byte) Operation.RECALL.number());
+            raw.send(buffer(144 + foreign.capacity()).put(request(1, transfer(1)).array()).put(foreign.array()));
+            assertEquals(List.of(1, 2L), raw.answer().subList(0, 2));
+            assertTrue(bank.door.queuedBytes() >= 144 + 192 + foreign.capacity(), () -> bank.door.queuedBytes() + " bytes");
+            waiting.forEach(Runnable::run);
+            Await.until("all is given back", () -> bank.door.queuedBytes() == 0);
+        }
+    }
+
     private static CommandBatch transfer(final long id) {
         final CommandBatch batch = new CommandBatch(1);
         batch.transfer(Operation.TRANSFER).idLo(id).debitAccountId(Bank.CHANNEL).creditAccountId(Bank.WALLET).amount(1)
