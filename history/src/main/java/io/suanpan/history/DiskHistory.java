@@ -41,7 +41,7 @@ public final class DiskHistory implements RecordHistory {
     private final ArrayDeque<Portion> free = new ArrayDeque<>();
     private boolean closing;
     private final int portions;
-    /** Whether the ledger waits for the writer, or will have to soon. */
+    /** True if the ledger waits for the writer, or will have to soon. */
     private volatile boolean isUrgent;
     private volatile HistoryException fault;
 
