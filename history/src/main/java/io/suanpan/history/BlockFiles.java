@@ -37,17 +37,17 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Blocks on disk, in RocksDB. A key has four words: a number that names a file's contents, and a place in it. A file is
+ * Blocks on disk, in RocksDB. A key has three words: a number that names a file's contents, a hash and an ordinal. A file is
  * written once, in the order of its keys, and its keys overlap with no other file's; so RocksDB never rewrites it. Only
  * the catalog and the {@link Notes} go through RocksDB's own log. The notes have a column family of their own.
  */
 final class BlockFiles implements AutoCloseable {
     /** Distance of two numbers. The number between them also belongs to the file of the first. */
     static final int STEP = 2;
+    static final int KEY_BYTES = 3 * Long.BYTES;
 
     private static final byte[] CATALOG = {0};
     private static final byte[] NOTES = "notes".getBytes(US_ASCII);
-    private static final int KEY_BYTES = 4 * Long.BYTES;
     private static final int LOG_BYTES = 4 << 20;
     private static final int MOST_OPEN_FILES = 4096;
     private static final int MERGE_READ_BYTES = 1 << 17;
@@ -60,7 +60,8 @@ final class BlockFiles implements AutoCloseable {
     private final Runnable betweenSteps;
     private final LRUCache cache;
     private final Options options;
-    private final EnvOptions environment = new EnvOptions().setBytesPerSync(WRITE_STEP_BYTES);
+    private final EnvOptions environment = new EnvOptions().setBytesPerSync(WRITE_STEP_BYTES)
+        .setWritableFileMaxBufferSize(WRITE_STEP_BYTES);
     private final WriteOptions forced = new WriteOptions().setSync(true);
     private final WriteOptions unforced = new WriteOptions();
     private final ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(MERGE_READ_BYTES);
@@ -278,10 +279,10 @@ final class BlockFiles implements AutoCloseable {
     }
 
     /** First block of a number with this key or a later one; null = none. */
-    Block ceiling(final long number, final long hi, final long lo, final long ordinal) {
+    Block ceiling(final long number, final long hash, final long ordinal) {
         return read(() -> {
             try (RocksIterator blocks = database.newIterator()) {
-                blocks.seek(key(number, hi, lo, ordinal));
+                blocks.seek(key(number, hash, ordinal));
                 return block(blocks, number);
             }
         });
@@ -290,7 +291,7 @@ final class BlockFiles implements AutoCloseable {
     /** Iterator over the blocks of a number, at the first one. */
     RocksIterator blocksOf(final long number) {
         final RocksIterator blocks = database.newIterator(once);
-        blocks.seek(key(number, 0, 0, 0));
+        blocks.seek(key(number, 0, 0));
         return blocks;
     }
 
@@ -326,20 +327,20 @@ final class BlockFiles implements AutoCloseable {
     void delete(final List<Long> numbers) throws RocksDBException {
         final List<byte[]> ranges = new ArrayList<>();
         for (final long number : numbers) {
-            ranges.add(key(number, 0, 0, 0));
-            ranges.add(key(number + STEP, 0, 0, 0));
+            ranges.add(key(number, 0, 0));
+            ranges.add(key(number + STEP, 0, 0));
         }
         database.deleteFilesInRanges(null, ranges, false);
     }
 
     /** Deletes the files of a number that end at or before an ordinal. */
     void deleteUpTo(final long number, final long ordinal) throws RocksDBException {
-        database.deleteFilesInRanges(null, List.of(key(number, 0, 0, 0), key(number, 0, 0, ordinal + 1)), false);
+        database.deleteFilesInRanges(null, List.of(key(number, 0, 0), key(number, 0, ordinal + 1)), false);
     }
 
     /** Deletes the files of a number that begin after an ordinal. */
     void deleteAfter(final long number, final long ordinal) throws RocksDBException {
-        database.deleteFilesInRanges(null, List.of(key(number, 0, 0, ordinal + 1), key(number + STEP, 0, 0, 0)), false);
+        database.deleteFilesInRanges(null, List.of(key(number, 0, ordinal + 1), key(number + STEP, 0, 0)), false);
     }
 
     /**
@@ -359,8 +360,8 @@ final class BlockFiles implements AutoCloseable {
         }
     }
 
-    static byte[] key(final long number, final long hi, final long lo, final long ordinal) {
-        return ByteBuffer.allocate(KEY_BYTES).putLong(number).putLong(hi).putLong(lo).putLong(ordinal).array();
+    static byte[] key(final long number, final long hash, final long ordinal) {
+        return ByteBuffer.allocate(KEY_BYTES).putLong(number).putLong(hash).putLong(ordinal).array();
     }
 
     DamagedHistoryException unreadable(final String reason, final Exception cause) {

@@ -12,7 +12,7 @@ final class BlockWriter implements AutoCloseable {
     private final SstFileWriter writer;
     private final String file;
     private final Runnable betweenSteps;
-    private final ByteBuffer key = ByteBuffer.allocateDirect(4 * Long.BYTES);
+    private final ByteBuffer key = ByteBuffer.allocateDirect(BlockFiles.KEY_BYTES);
 
     BlockWriter(final EnvOptions environment, final Options options, final Path file, final Runnable betweenSteps) throws RocksDBException {
         this.betweenSteps = betweenSteps;
@@ -27,8 +27,8 @@ final class BlockWriter implements AutoCloseable {
     }
 
     /** Writes a block from a direct buffer. */
-    void put(final long number, final long hi, final long lo, final long ordinal, final ByteBuffer block) throws RocksDBException {
-        key.clear().putLong(number).putLong(hi).putLong(lo).putLong(ordinal).flip();
+    void put(final long number, final long hash, final long ordinal, final ByteBuffer block) throws RocksDBException {
+        key.clear().putLong(number).putLong(hash).putLong(ordinal).flip();
         writer.put(key, block);
         betweenSteps.run();
     }

@@ -2,6 +2,7 @@ package io.suanpan.history;
 
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
  */
 record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> runs) {
     static final Catalog EMPTY = beginningAfter(0);
+
+    /** First word of a stored catalog; the salt follows. Builds before format 2 began with an ordinal. */
+    private static final long FORMAT = Long.MIN_VALUE | 2;
 
     /**
      * Rows that the history wrote between one opening and the next, beginning after {@code after}. If an opening starts
@@ -136,23 +140,33 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         return runs.stream().mapToLong(run -> run.filterBytes(common)).sum();
     }
 
-    byte[] store() {
-        final byte[] bytes = new byte[(5 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
-        final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(lost).put(stretches.size()).put(runs.size());
+    byte[] store(final IdHash hash) {
+        final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
+        final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(FORMAT).put(hash.salt());
+        buffer.put(lost).put(stretches.size()).put(runs.size());
         stretches.forEach(stretch -> buffer.put(stretch.number).put(stretch.after));
         runs.forEach(run -> run.store(buffer));
         buffer.put(deleted.last).put(deleted.beforeMs);
         return bytes;
     }
 
-    static Catalog load(final byte[] bytes) {
+    /** Hash of a stored catalog's runs. Refuses a history in another format, which would seem to know no id. */
+    static IdHash hashOf(final byte[] bytes, final Path directory) {
         final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer();
+        if (stored.get() != FORMAT) {
+            throw new HistoryException("history in " + directory + " has the format of another build. Use that build, or move this"
+                + " directory away and run `suanpan history rebuild`", null);
+        }
+        return new IdHash(stored.get());
+    }
+
+    static Catalog load(final byte[] bytes) {
+        final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer().position(2);
         final long lost = stored.get();
         final long stretchCount = stored.get();
         final long runCount = stored.get();
         final List<Stretch> stretches = Stream.generate(() -> new Stretch(stored.get(), stored.get())).limit(stretchCount).toList();
         final List<Run> runs = Stream.generate(() -> Run.load(stored)).limit(runCount).toList();
-        final Deleted deleted = stored.hasRemaining() ? new Deleted(stored.get(), stored.get()) : Deleted.NONE; // older builds end here
-        return new Catalog(lost, deleted, stretches, runs);
+        return new Catalog(lost, new Deleted(stored.get(), stored.get()), stretches, runs);
     }
 }

@@ -1,94 +1,156 @@
 package io.suanpan.history;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Packs rows of words column by column. Each column stores only the low bytes in which its values differ; its base has
- * the others. Columns that are constant cost nothing.
+ * Packs rows of words column by column. Each half of a word is a column, because many words hold two numbers. A column stores
+ * how far each value lies above a straight line, in as few bits as the largest distance needs. So constants and counters
+ * take no bits.
  *
- * <p>Layout, little-endian: rows (4 bytes); base (8) and bytes for a value (1) of each column; the columns; 8 bytes of
- * padding, so that every value can be read as a whole word.
+ * <p>Layout, little-endian: the number of rows (4 bytes); the columns, the low half of a word first; 8 bytes of padding, so that
+ * every value can be read as a whole word. A column begins with a byte that has its number of bits and two flags. Then follow
+ * the line's base and its step (4 bytes each, only if the flag is set), and the values, up to a whole byte. A row's value is base
+ * + row × step + its bits, modulo 2^32.
  */
 final class Columns {
-    private static final int COLUMN_HEADER = 9;
+    private static final int BITS = 63;
+    private static final int HAS_BASE = 64;
+    private static final int HAS_STEP = 128;
+    private static final int MOST_HEADER_BYTES = 1 + 2 * Integer.BYTES;
+    private static final long HALF = 0xFFFF_FFFFL;
 
     private final ByteBuffer block;
-    private final UnsafeBuffer memory;
+    private final int width;
     private final long[] differences;
+    private final int[] distances;
+    private final long[] packed;
     private int rows;
-    private int header;
     private int end;
 
-    /** Packs rows with a number of words into a block. One thread. */
-    Columns(final ByteBuffer block, final int width) {
+    /** Packs rows with a number of words into a little-endian block. One thread. */
+    Columns(final ByteBuffer block, final int mostRows, final int width) {
         this.block = block;
-        this.memory = new UnsafeBuffer(block);
+        this.width = width;
         this.differences = new long[width];
+        this.distances = new int[mostRows];
+        this.packed = new long[mostRows / 2 + 1];
     }
 
     /** Most bytes that a block can take. */
     static int mostBytes(final int rows, final int width) {
-        return Integer.BYTES + width * COLUMN_HEADER + (rows * width + 1) * Long.BYTES;
+        return Integer.BYTES + 2 * width * MOST_HEADER_BYTES + (rows * width + 1) * Long.BYTES;
     }
 
     /** Begins a block. */
     Columns begin(final int count) {
         rows = count;
-        block.clear().limit(mostBytes(rows, differences.length)).putInt(0, rows); // the limit checks the size
-        header = Integer.BYTES;
-        end = header + differences.length * COLUMN_HEADER;
+        block.clear().limit(mostBytes(rows, width)).putInt(0, rows); // the limit checks the size
+        end = Integer.BYTES;
         return this;
     }
 
-    /** Adds the next columns of all rows, from a table that has only these columns. */
-    Columns add(final long[] words, final int from, final int width) {
-        compare(words, from, width);
-        for (int column = 0; column < width; column++) {
-            final int bytes = (Long.SIZE - Long.numberOfLeadingZeros(differences[column]) + 7) / Byte.SIZE;
-            block.putLong(header, words[from + column] & ~mask(bytes)).put(header + Long.BYTES, (byte) bytes);
-            header += COLUMN_HEADER;
-            if (bytes > 0) {
-                write(words, from + column, width, bytes);
+    /** Adds the next words of all rows, from a table that has only these. */
+    Columns add(final long[] words, final int stride) {
+        compare(words, stride);
+        for (int word = 0; word < stride; word++) {
+            for (int shift = 0; shift < Long.SIZE; shift += Integer.SIZE) {
+                if ((int) (differences[word] >>> shift) == 0) {
+                    header(0, (int) (words[word] >>> shift), 0);
+                } else {
+                    addColumn(words, word, stride, shift);
+                }
             }
         }
         return this;
     }
 
-    /** Finds the bits in which each column differs. Reads row by row, so that the processor can load ahead. */
-    private void compare(final long[] words, final int from, final int width) {
+    /** Finds the bits in which the rows differ. Reads row by row, so that the processor can load ahead. */
+    private void compare(final long[] words, final int stride) {
         Arrays.fill(differences, 0);
-        final int last = from + (rows - 1) * width;
-        for (int a = from; a <= last; a += 4 * width) {
-            final int b = Math.min(a + width, last);
-            final int c = Math.min(b + width, last);
-            final int d = Math.min(c + width, last);
-            for (int i = 0; i < width; i++) {
-                final long first = words[from + i];
+        final int last = (rows - 1) * stride;
+        for (int a = 0; a <= last; a += 4 * stride) {
+            final int b = Math.min(a + stride, last);
+            final int c = Math.min(b + stride, last);
+            final int d = Math.min(c + stride, last);
+            for (int i = 0; i < stride; i++) {
+                final long first = words[i];
                 differences[i] |= (words[a + i] ^ first) | (words[b + i] ^ first) | (words[c + i] ^ first) | (words[d + i] ^ first);
             }
         }
     }
 
-    private void write(final long[] words, final int from, final int width, final int bytes) {
-        int at = end;
-        for (int left = rows, i = from; left > 0; left--, i += width) {
-            memory.putLong(at, words[i], ByteOrder.LITTLE_ENDIAN); // the next value overwrites the high bytes
-            at += bytes;
+    private void addColumn(final long[] words, final int word, final int stride, final int shift) {
+        final int first = (int) (words[word] >>> shift);
+        final int step = step(words, word, stride, shift);
+        int least = 0;
+        int most = 0;
+        for (int row = 0, at = word, line = first; row < rows; row++, at += stride, line += step) {
+            final int distance = (int) (words[at] >>> shift) - line;
+            distances[row] = distance;
+            least = Math.min(least, distance);
+            most = Math.max(most, distance);
         }
-        end = at;
+        final int bits = Integer.SIZE - Integer.numberOfLeadingZeros(most - least);
+        header(bits, first + least, step);
+        if (bits > 0) {
+            write(bits, least);
+        }
+    }
+
+    /** Step of the line from a column's first value to its last; 0 = the values in between are not near that line. */
+    private int step(final long[] words, final int word, final int stride, final int shift) {
+        final int first = (int) (words[word] >>> shift);
+        final int rise = (int) (words[word + (rows - 1) * stride] >>> shift) - first;
+        final int step = rise / (rows - 1);
+        for (int quarter = 1; quarter < 4; quarter++) {
+            final int row = rows * quarter / 4;
+            final long distance = (int) (words[word + row * stride] >>> shift) - first - row * step;
+            if (Math.abs(distance) > Math.abs(rise / 8)) {
+                return 0;
+            }
+        }
+        return step;
+    }
+
+    private void header(final int bits, final int base, final int step) {
+        block.put(end++, (byte) (bits | (base == 0 ? 0 : HAS_BASE) | (step == 0 ? 0 : HAS_STEP)));
+        if (base != 0) {
+            block.putInt(end, base);
+            end += Integer.BYTES;
+        }
+        if (step != 0) {
+            block.putInt(end, step);
+            end += Integer.BYTES;
+        }
+    }
+
+    private void write(final int bits, final int least) {
+        long open = 0;
+        int openBits = 0;
+        int full = 0;
+        for (int row = 0; row < rows; row++) {
+            final long value = (distances[row] - least) & HALF;
+            open |= value << openBits;
+            openBits += bits;
+            if (openBits >= Long.SIZE) {
+                packed[full++] = open;
+                openBits -= Long.SIZE;
+                open = value >>> (bits - openBits);
+            }
+        }
+        packed[full] = open;
+        block.position(end).asLongBuffer().put(packed, 0, full + 1);
+        end += bytes(rows, bits);
     }
 
     /** The block, from 0 to its limit. */
     ByteBuffer finish() {
-        return block.putLong(end, 0).limit(end + Long.BYTES);
+        return block.putLong(end, 0).position(0).limit(end + Long.BYTES);
     }
 
-    /** The lowest bytes of a word. */
-    private static long mask(final int bytes) {
-        return bytes == 0 ? 0 : -1L >>> (Long.SIZE - bytes * Byte.SIZE);
+    private static int bytes(final int rows, final int bits) {
+        return (rows * bits + 7) / Byte.SIZE;
     }
 
     /** Rows of a block. */
@@ -98,19 +160,21 @@ final class Columns {
 
     /** Unpacks some rows of a block. */
     static void unpack(final ByteBuffer block, final int first, final int rows, final int width, final long[] words) {
-        int header = Integer.BYTES;
-        int start = header + width * COLUMN_HEADER;
-        for (int column = 0; column < width; column++) {
-            final long base = block.getLong(header);
-            final int bytes = block.get(header + Long.BYTES);
-            final long mask = mask(bytes);
-            int at = start + first * bytes;
-            for (int i = column; i < rows * width; i += width) {
-                words[i] = base + (block.getLong(at) & mask);
-                at += bytes;
+        int at = Integer.BYTES;
+        for (int column = 0; column < 2 * width; column++) {
+            final int header = block.get(at++);
+            final int base = (header & HAS_BASE) == 0 ? 0 : block.getInt(at);
+            at += (header & HAS_BASE) == 0 ? 0 : Integer.BYTES;
+            final int step = (header & HAS_STEP) == 0 ? 0 : block.getInt(at);
+            at += (header & HAS_STEP) == 0 ? 0 : Integer.BYTES;
+            final int bits = header & BITS;
+            final long mask = (1L << bits) - 1;
+            for (int row = first, i = column / 2; row < first + rows; row++, i += width) {
+                final int bit = row * bits;
+                final long value = (base + row * step + ((block.getLong(at + (bit >>> 3)) >>> (bit & 7)) & mask)) & HALF;
+                words[i] = column % 2 == 0 ? value : words[i] | value << Integer.SIZE;
             }
-            header += COLUMN_HEADER;
-            start += rows(block) * bytes;
+            at += bytes(rows(block), bits);
         }
     }
 }

@@ -16,7 +16,7 @@ final class CommonFilter {
     private long touched;
 
     CommonFilter(final long ids) {
-        words = IdFilter.words(ids / 2);
+        words = new long[IdFilter.words(ids / 2)];
         room = ids;
     }
 
@@ -33,15 +33,14 @@ final class CommonFilter {
         return (long) words.length * Long.BYTES;
     }
 
-    /** Adds ids by their hashes. */
-    void add(final long[] hashes, final int count) {
-        for (int from = 0; from < count; from += TOGETHER) {
-            final int to = Math.min(count, from + TOGETHER);
+    void add(final Entries entries) {
+        for (int from = 0; from < entries.size(); from += TOGETHER) {
+            final int to = Math.min(entries.size(), from + TOGETHER);
             for (int i = from; i < to; i++) {
-                touched += IdFilter.touch(words, hashes[i]);
+                touched += touch(entries.hash(i));
             }
             for (int i = from; i < to; i++) {
-                IdFilter.add(words, hashes[i]);
+                IdFilter.add(words, line(entries.hash(i)), entries.hash(i));
             }
         }
     }
@@ -51,12 +50,16 @@ final class CommonFilter {
         return touched;
     }
 
-    /** Reads the memory that a search for an id needs first. */
-    long touch(final long hi, final long lo) {
-        return IdFilter.touch(words, IdFilter.hash(hi, lo));
+    /** Reads the memory that a search for a hash needs first. */
+    long touch(final long hash) {
+        return words[line(hash)];
     }
 
-    boolean mayHave(final long hi, final long lo) {
-        return IdFilter.mayHave(words, IdFilter.hash(hi, lo));
+    boolean mayHave(final long hash) {
+        return IdFilter.mayHave(words, line(hash), hash);
+    }
+
+    private int line(final long hash) {
+        return IdFilter.line(IdFilter.place(hash, 1), words.length);
     }
 }

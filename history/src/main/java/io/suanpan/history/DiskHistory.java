@@ -19,17 +19,19 @@ import java.util.concurrent.locks.ReentrantLock;
  * {@link #close()} closes the files first.
  */
 public final class DiskHistory implements RecordHistory {
-    private static final int PORTION_ROWS = 1 << 12;
     /** Segments that can wait for the writer. */
-    private static final int SEGMENTS = 2;
-    /** The writer hurries when more than a quarter of the portions wait for it. */
-    private static final int URGENT_SHARE = 4;
+    public static final int SEGMENTS = 2;
+
+    private static final int PORTION_ROWS = 1 << 12;
+    /** The writer hurries when more than a third of the portions wait for it. */
+    private static final int URGENT_SHARE = 3;
 
     private final RowStore store;
     private final RebuiltHistory rebuilt;
     private final DiskReferences references;
     private final Runnable writeListener;
     private final Thread writer = new Thread(this::write, "history-writer");
+    private final WriterPace pace = new WriterPace(writer, Runtime.getRuntime().availableProcessors());
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     /** Last ordinal that the ledger appended. Written by its thread, read by others without order. */
@@ -41,8 +43,6 @@ public final class DiskHistory implements RecordHistory {
     private final ArrayDeque<Portion> free = new ArrayDeque<>();
     private boolean closing;
     private final int portions;
-    /** True if the ledger waits for the writer, or will have to soon. */
-    private volatile boolean isUrgent;
     private volatile HistoryException fault;
 
     /**
@@ -75,7 +75,7 @@ public final class DiskHistory implements RecordHistory {
      */
     private RowStore open(final HistoryContext context) {
         try {
-            return new RowStore(context, this::giveWay);
+            return new RowStore(context, pace::giveWay);
         } catch (final DamagedHistoryException e) {
             final Path directory = context.directory();
             final Path aside = RebuiltHistory.aside(directory);
@@ -86,7 +86,7 @@ public final class DiskHistory implements RecordHistory {
                 throw e;
             }
             context.damageListener().accept(e.getMessage() + ". It is now in " + aside);
-            return new RowStore(context, this::giveWay);
+            return new RowStore(context, pace::giveWay);
         }
     }
 
@@ -140,7 +140,7 @@ public final class DiskHistory implements RecordHistory {
         lock.lock();
         try {
             full.add(filling);
-            isUrgent = filling.isAwaited || full.size() > portions / URGENT_SHARE;
+            pace.urgent(filling.isAwaited || full.size() > portions / URGENT_SHARE);
             changed.signalAll();
             awaitFree(1);
             filling = free.remove();
@@ -157,6 +157,11 @@ public final class DiskHistory implements RecordHistory {
         if (fault != null) {
             throw fault;
         }
+    }
+
+    @Override
+    public void ledgerBusy(final boolean value) {
+        pace.ledgerBusy(value);
     }
 
     @Override
@@ -292,16 +297,6 @@ public final class DiskHistory implements RecordHistory {
         }
     }
 
-    /**
-     * Offers the writer's core to other threads. If the writer shares it with the ledger, it then works while the ledger waits for
-     * the disk. A low priority would do the same, but a process without privileges cannot raise it again when the writer falls behind.
-     */
-    private void giveWay() {
-        if (!isUrgent) {
-            Thread.yield();
-        }
-    }
-
     /** Waits for a portion; null = the history is closing. */
     private Portion next() {
         lock.lock();
@@ -351,7 +346,7 @@ public final class DiskHistory implements RecordHistory {
         lock.lock();
         try {
             closing = true;
-            isUrgent = true;
+            pace.urgent(true);
             changed.signalAll();
         } finally {
             lock.unlock();

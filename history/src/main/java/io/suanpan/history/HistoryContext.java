@@ -2,17 +2,22 @@ package io.suanpan.history;
 
 import io.suanpan.engine.settings.Context;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Settings of the history on disk. */
 public final class HistoryContext extends Context<HistoryContext> {
+    /** Heap for each of the {@link #segmentRows}, in bytes. */
+    public static final int ROW_BYTES = SegmentIds.ROW_BYTES + DiskHistory.SEGMENTS * Portion.ROW_BYTES;
+
     private Path directory;
     private int segmentRows = 1 << 18;
     private long filterBytes = 1L << 30;
     private long cacheBytes = 256L << 20;
     private long keepForMs;
     private LongSupplier clockMs = System::currentTimeMillis;
+    private LongSupplier salts = () -> new SecureRandom().nextLong();
     private Runnable writeListener = () -> {};
     private Consumer<String> damageListener = message -> {};
 
@@ -26,10 +31,10 @@ public final class HistoryContext extends Context<HistoryContext> {
         return directory;
     }
 
-    /** Sets how many rows are written at once, 1 to 1,048,576. The history allocates 60 bytes for each at the start. */
+    /** Sets how many rows are written at once, 1 to 1,048,576. The history allocates {@link #ROW_BYTES} for each at the start. */
     public HistoryContext segmentRows(final int value) {
-        if (value < 1 || value > IdOrder.MOST_ROWS) {
-            throw new IllegalArgumentException("segment_rows: must be 1 to " + IdOrder.MOST_ROWS + ", is " + value);
+        if (value < 1 || value > SegmentIds.MOST_ROWS) {
+            throw new IllegalArgumentException("segment_rows: must be 1 to " + SegmentIds.MOST_ROWS + ", is " + value);
         }
         segmentRows = value;
         return this;
@@ -87,6 +92,16 @@ public final class HistoryContext extends Context<HistoryContext> {
 
     LongSupplier clockMs() {
         return clockMs;
+    }
+
+    /** Sets where a new history takes the salt of its {@link IdHash}. */
+    HistoryContext salts(final LongSupplier value) {
+        salts = value;
+        return this;
+    }
+
+    LongSupplier salts() {
+        return salts;
     }
 
     /** Sets a task that the writer's thread runs before each write. Tests use it to make the disk slow. */

@@ -1,14 +1,12 @@
 package io.suanpan.history;
 
 import java.nio.ByteBuffer;
-import java.util.stream.Stream;
 
 /**
- * Bloom filter of a run's ids. Each id sets two bits in each of 4 neighbouring words. With 16 bits per id, about two of
+ * Bloom filter of a run's hashes. Each sets two bits in each of 4 neighbouring words. With 16 bits per id, about two of
  * a thousand unknown ids pass.
  *
- * <p>The filter has a part for each 2^18 ids. Ids are added in order, so that the current part stays in the processor's
- * cache.
+ * <p>The place of the words rises with the hash. A run adds its hashes in order, so it fills the filter from front to back.
  */
 final class IdFilter {
     /** Bytes that the filter has for each id. */
@@ -17,32 +15,28 @@ final class IdFilter {
     private static final int PART_IDS = 1 << 18;
     private static final int LINE = 4;
     private static final int IDS_PER_LINE = LINE * Long.BYTES / BYTES_PER_ID;
-    /** Words before the bits: the part's first id. */
-    private static final int HEADER = 2;
     /** Most bytes of a part. */
-    static final int PART_BYTES = (HEADER + (PART_IDS / IDS_PER_LINE + 1) * LINE) * Long.BYTES;
+    static final int PART_BYTES = PART_IDS * BYTES_PER_ID;
 
     private final long[][] parts;
-    /** First id of each part, together in memory, because every search reads them. */
-    private final long[] firstIds;
-    private final long ids;
-    private long added;
+    private final int partWords;
 
     IdFilter(final long ids) {
         parts = new long[(int) ((ids + PART_IDS - 1) / PART_IDS)][];
-        firstIds = new long[HEADER * parts.length];
-        this.ids = ids;
+        partWords = words((ids + parts.length - 1) / parts.length);
+    }
+
+    /** Words for a number of ids. */
+    static int words(final long ids) {
+        return (int) ((Math.max(1, ids) + IDS_PER_LINE - 1) / IDS_PER_LINE) * LINE;
     }
 
     /** Allocates a part when it is needed. All parts of a large filter at once would make the next collection long. */
-    private long[] begin(final int part) {
-        parts[part] = words(Math.min(PART_IDS, ids - (long) part * PART_IDS));
+    private long[] part(final int part) {
+        if (parts[part] == null) {
+            parts[part] = new long[partWords];
+        }
         return parts[part];
-    }
-
-    /** Memory for a number of ids, behind the header. */
-    static long[] words(final long ids) {
-        return new long[HEADER + ((int) (ids / IDS_PER_LINE) + 1) * LINE];
     }
 
     int parts() {
@@ -50,82 +44,53 @@ final class IdFilter {
     }
 
     void store(final int part, final ByteBuffer buffer) {
-        buffer.clear().limit(parts[part].length * Long.BYTES).asLongBuffer().put(parts[part]);
+        buffer.clear().limit(partWords * Long.BYTES).asLongBuffer().put(part(part));
     }
 
     void load(final int part, final ByteBuffer stored) {
-        stored.asLongBuffer().get(begin(part));
-        System.arraycopy(parts[part], 0, firstIds, HEADER * part, HEADER);
+        stored.asLongBuffer().get(part(part));
     }
 
     long bytes() {
-        return Stream.of(parts).mapToLong(part -> part.length).sum() * Long.BYTES;
+        return (long) parts.length * partWords * Long.BYTES;
     }
 
-    /** Adds the next ids in their order, by the first id and the hashes of all. They must belong to one part. */
-    void add(final long hi, final long lo, final long[] hashes, final int count) {
-        final int part = (int) (added / PART_IDS);
-        if (added % PART_IDS + count > PART_IDS) {
-            throw new IllegalArgumentException(count + " ids after " + added + " do not fit into one part");
-        }
-        if (added % PART_IDS == 0) {
-            final long[] words = begin(part);
-            words[0] = hi;
-            words[1] = lo;
-            System.arraycopy(words, 0, firstIds, HEADER * part, HEADER);
-        }
-        for (int i = 0; i < count; i++) {
-            add(parts[part], hashes[i]);
-        }
-        added += count;
+    void add(final long hash) {
+        final long place = place(hash, parts.length);
+        add(part((int) (place >>> Integer.SIZE)), line(place, partWords), hash);
     }
 
-    static void add(final long[] words, final long hash) {
-        final int line = line(hash, words);
+    /** Only after all parts were stored or loaded. */
+    boolean mayHave(final long hash) {
+        final long place = place(hash, parts.length);
+        return mayHave(parts[(int) (place >>> Integer.SIZE)], line(place, partWords), hash);
+    }
+
+    /** Part of a hash in the high half; in the low half its place in that part, as a fraction of 2^32. */
+    static long place(final long hash, final int parts) {
+        return (hash >>> (IdHash.BITS - Integer.SIZE)) * parts;
+    }
+
+    /** First word of a place, in a part with a number of words. */
+    static int line(final long place, final int words) {
+        return (int) ((Integer.toUnsignedLong((int) place) * (words / LINE)) >>> Integer.SIZE) * LINE;
+    }
+
+    static void add(final long[] words, final int line, final long hash) {
         final long bits = bits(hash);
         for (int i = 0; i < LINE; i++) {
             words[line + i] |= mask(bits >>> (12 * i));
         }
     }
 
-    boolean mayHave(final long hi, final long lo) {
-        return mayHave(partOf(hi, lo), hash(hi, lo));
-    }
-
-    static boolean mayHave(final long[] words, final long hash) {
-        final int line = line(hash, words);
-        long bits = bits(hash);
-        for (int i = line; i < line + LINE; i++) {
-            if ((~words[i] & mask(bits)) != 0) {
+    static boolean mayHave(final long[] words, final int line, final long hash) {
+        final long bits = bits(hash);
+        for (int i = 0; i < LINE; i++) {
+            if ((~words[line + i] & mask(bits >>> (12 * i))) != 0) {
                 return false;
             }
-            bits >>>= 12;
         }
         return true;
-    }
-
-    /** The last part whose first id is not after an id. */
-    private long[] partOf(final long hi, final long lo) {
-        int least = 0;
-        int most = parts.length - 1;
-        while (least < most) {
-            final int middle = (least + most + 1) / 2;
-            if (Run.compare(firstIds[HEADER * middle], firstIds[HEADER * middle + 1], hi, lo) <= 0) {
-                least = middle;
-            } else {
-                most = middle - 1;
-            }
-        }
-        return parts[least];
-    }
-
-    /** Reads the line of an id, so that it is loaded before it is needed. */
-    static long touch(final long[] words, final long hash) {
-        return words[line(hash, words)];
-    }
-
-    private static int line(final long hash, final long[] words) {
-        return HEADER + (int) (((hash >>> 32) * (words.length / LINE)) >>> 32) * LINE;
     }
 
     /** The two bits of a word that the low 12 bits name; shifts of a long use only the low 6. */
@@ -136,16 +101,5 @@ final class IdFilter {
     /** 12 bits for each word. */
     private static long bits(final long hash) {
         return (hash * 0x9E3779B97F4A7C15L) >>> 16;
-    }
-
-    static long hash(final long hi, final long lo) {
-        return mixed(lo + mixed(hi + 0x9E3779B97F4A7C15L));
-    }
-
-    /** Finaliser of MurmurHash3. */
-    private static long mixed(final long value) {
-        long h = (value ^ value >>> 33) * 0xFF51AFD7ED558CCDL;
-        h = (h ^ h >>> 33) * 0xC4CEB9FE1A85EC53L;
-        return h ^ h >>> 33;
     }
 }

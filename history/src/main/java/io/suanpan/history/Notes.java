@@ -21,7 +21,7 @@ final class Notes {
     /** Chain of the records that were appended again. */
     static final long CHANGED = 0;
     private static final int SIDES = 2;
-    private static final int AT_ONCE = 256;
+    private static final int AT_ONCE = 64;
     private static final int SHORT_CHAINS = 1 << 22;
 
     private final List<Note> notes = new ArrayList<>();

@@ -17,6 +17,8 @@ import java.util.List;
 final class Portion {
     /** Words that it saves of each row. */
     private static final int SAVED = 2;
+    /** Memory for each row. */
+    static final int ROW_BYTES = SAVED * Long.BYTES;
 
     /** Ordinal before the first row. */
     long after;

@@ -30,11 +30,12 @@ final class RowStore implements AutoCloseable {
     private final LongSupplier clockMs;
     private final BlockFiles files;
     private final CommonFilters commonFilters;
-    private final IdOrder ids;
+    private final IdHash hash;
+    private final SegmentIds ids;
     private final Notes notes = new Notes();
     private final ByteBuffer block = ByteBuffer.allocateDirect(Math.max(Columns.mostBytes(BLOCK, ROW), RunWriter.BLOCK_BYTES))
         .order(ByteOrder.LITTLE_ENDIAN);
-    private final Columns columns = new Columns(block, ROW);
+    private final Columns columns = new Columns(block, BLOCK, ROW);
     private volatile Catalog catalog = Catalog.EMPTY;
     private volatile long deleteBeforeMs;
     private volatile NumberedBlock lastRead;
@@ -58,11 +59,12 @@ final class RowStore implements AutoCloseable {
         keepForMs = context.keepForMs();
         clockMs = context.clockMs();
         commonFilters = new CommonFilters(filterBytes);
-        ids = new IdOrder(segmentRows);
         RocksLibrary.load();
         files = new BlockFiles(context.directory(), context.cacheBytes(), betweenSteps);
         try {
             final byte[] stored = files.catalog();
+            hash = stored == null ? new IdHash(context.salts().getAsLong()) : Catalog.hashOf(stored, context.directory());
+            ids = new SegmentIds(segmentRows, hash, betweenSteps);
             if (stored != null) {
                 catalog = withFilters(Catalog.load(stored));
             }
@@ -87,7 +89,7 @@ final class RowStore implements AutoCloseable {
     /** Filter of a run; null = there is no memory for it, so each search reads the run. */
     private IdFilter filterOf(final Run run) {
         try {
-            return RunWriter.filterOf(run, files);
+            return run.readFilter(files);
         } catch (final DamagedHistoryException e) {
             damageListener.accept(e.getMessage());
             return null;
@@ -125,7 +127,7 @@ final class RowStore implements AutoCloseable {
     long touch(final long hi, final long lo) {
         final List<Run> runs = catalog.runs();
         final CommonFilter common = runs.isEmpty() ? null : runs.get(runs.size() - 1).common();
-        return common == null ? 0 : common.touch(hi, lo);
+        return common == null ? 0 : common.touch(hash.of(hi, lo));
     }
 
     /**
@@ -134,15 +136,16 @@ final class RowStore implements AutoCloseable {
      */
     long find(final long hi, final long lo, final long[] row) {
         final Catalog now = catalog;
+        final long hashed = hash.of(hi, lo);
         CommonFilter asked = null;
         boolean isAbsent = false;
         for (int i = now.runs().size() - 1; i >= 0; i--) {
             final Run run = now.runs().get(i);
             if (run.common() != asked) {
                 asked = run.common();
-                isAbsent = asked != null && !asked.mayHave(hi, lo);
+                isAbsent = asked != null && !asked.mayHave(hashed);
             }
-            if (!isAbsent && run.mayHave(hi, lo)) {
+            if (!isAbsent && run.mayHave(hi, lo, hashed)) {
                 final long ordinal;
                 try {
                     ordinal = find(now, run, hi, lo, row);
@@ -163,28 +166,14 @@ final class RowStore implements AutoCloseable {
     }
 
     private long find(final Catalog now, final Run run, final long hi, final long lo, final long[] row) {
-        final Block found = files.ceiling(run.number(), hi, lo, ~run.last());
-        if (found == null) {
-            throw files.unreadable("the ids of the records " + (run.after() + 1) + " to " + run.last() + " are missing", null);
-        }
-        final long ordinal = newest(found.bytes(), hi, lo, run.last());
-        if (ordinal > 0) {
+        final long hashed = hash.of(hi, lo);
+        for (long ordinal = run.newest(files, hashed, run.last()); ordinal > 0; ordinal = run.newest(files, hashed, ordinal - 1)) {
             read(now, ordinal, row);
-            if (row[RecordHistory.ID_HI] != hi || row[RecordHistory.ID_LO] != lo) {
-                throw files.unreadable("record " + ordinal + " has another id than its index", null);
+            if (row[RecordHistory.ID_HI] == hi && row[RecordHistory.ID_LO] == lo) {
+                return ordinal;
             }
-        }
-        return ordinal;
-    }
-
-    /** Largest ordinal up to a last one that a block has for an id; 0 = none. */
-    private static long newest(final ByteBuffer entries, final long hi, final long lo, final long last) {
-        final long[] words = new long[Run.BLOCK * Run.ENTRY];
-        final int rows = Columns.rows(entries);
-        Columns.unpack(entries, 0, rows, Run.ENTRY, words);
-        for (int i = 0; i < rows * Run.ENTRY; i += Run.ENTRY) {
-            if (words[i] == hi && words[i + 1] == lo && ~words[i + 2] <= last) {
-                return ~words[i + 2];
+            if (hash.of(row[RecordHistory.ID_HI], row[RecordHistory.ID_LO]) != hashed) {
+                throw files.unreadable("record " + ordinal + " has another id than its index", null);
             }
         }
         return 0;
@@ -215,7 +204,7 @@ final class RowStore implements AutoCloseable {
             && ordinal > last.block.ordinal() - Columns.rows(last.block.bytes())) {
             return last.block;
         }
-        final Block block = files.ceiling(number, 0, 0, ordinal);
+        final Block block = files.ceiling(number, 0, ordinal);
         lastRead = block == null ? null : new NumberedBlock(number, block);
         return block;
     }
@@ -265,7 +254,7 @@ final class RowStore implements AutoCloseable {
 
     private SegmentWriter begin(final long after) throws RocksDBException {
         if (stretch == null) {
-            files.writeCatalog(catalog.store()); // before files are deleted that an earlier one names
+            files.writeCatalog(catalog.store(hash)); // before files are deleted that an earlier one names
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
@@ -274,14 +263,14 @@ final class RowStore implements AutoCloseable {
 
     private void finishSegment() throws RocksDBException {
         final long after = segment.after();
-        ids.sort();
+        final IdRange range = ids.range();
         try (SegmentWriter rows = segment;
-            RunWriter run = new RunWriter(files.create(), nextNumber(), ids.size(), commonFilters.reserve(ids), block)) {
+            RunWriter run = new RunWriter(files.create(), nextNumber(), ids.size(), commonFilters.reserve(range, ids.size()), block)) {
             segment = null;
             rows.writeIds(run);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
-            replace(catalog.with(run.run(after, after + ids.size(), Math.max(clockMs.getAsLong(), rows.newestMs())), stretch));
+            replace(catalog.with(run.run(after, after + ids.size(), range, Math.max(clockMs.getAsLong(), rows.newestMs())), stretch));
         }
         forgetOld();
         try {
@@ -338,7 +327,7 @@ final class RowStore implements AutoCloseable {
     }
 
     private void replace(final Catalog next) throws RocksDBException {
-        files.writeCatalog(next.store());
+        files.writeCatalog(next.store(hash));
         catalog = next.withFilterBytes(filterBytes);
     }
 

@@ -4,35 +4,56 @@ import java.nio.LongBuffer;
 import java.util.Set;
 
 /**
- * Sorted ids of the rows with ordinals above {@code after}, up to {@code last}. Each entry has an id and an ordinal.
- * Entries above {@code last} belong to rows that no longer count. {@code number} names the blocks.
+ * Index of the rows with ordinals above {@code after}, up to {@code last}. Its {@link Entries} are sorted by their hash; of those
+ * with the same hash, the newest comes first. Entries above {@code last} belong to rows that no longer count. {@code number} names
+ * the blocks.
  *
  * @param entries number of entries in the blocks, including those that no longer count
- * @param middle  high half of the id in the middle; it rises from run to run if ids contain their time
  * @param atMs    time at which the newest row was written, or made if that is later; milliseconds since 1970
  * @param filter  filter of the ids; null = there was no memory for it
  * @param common  filter of the ids of this run and others; null = they are in none
  */
-record Run(long number, long after, long last, long entries, long minHi, long minLo, long maxHi, long maxLo, long middle,
-    long atMs, IdFilter filter, CommonFilter common) {
-    /** Words of an entry: the id's high half, its low half, ~ordinal. So the newest row of an id comes first. */
-    static final int ENTRY = 3;
+record Run(long number, long after, long last, long entries, IdRange ids, long atMs, IdFilter filter, CommonFilter common) {
     /** Words of a stored run. */
-    static final int WORDS = 10;
-    /** Entries of a block. */
-    static final int BLOCK = 512;
+    static final int WORDS = 5 + IdRange.WORDS;
 
     long rows() {
         return last - after;
     }
 
-    /** Whether the run may have an id. Reads only memory. */
-    boolean mayHave(final long hi, final long lo) {
-        return compare(hi, lo, minHi, minLo) >= 0 && compare(hi, lo, maxHi, maxLo) <= 0 && (filter == null || filter.mayHave(hi, lo));
+    /** Whether the run may have an id, which has this hash. Reads only memory. */
+    boolean mayHave(final long hi, final long lo, final long hash) {
+        return ids.has(hi, lo) && (filter == null || filter.mayHave(hash));
+    }
+
+    /** Reads the filter. */
+    IdFilter readFilter(final BlockFiles files) {
+        final IdFilter read = new IdFilter(entries);
+        for (int part = 0; part < read.parts(); part++) {
+            final Block stored = files.ceiling(number + 1, 0, part);
+            if (stored == null || stored.ordinal() != part) {
+                throw missing(files);
+            }
+            read.load(part, stored.bytes());
+        }
+        return read;
+    }
+
+    /** Largest ordinal of a hash, up to a limit; 0 = none. Reads the disk. */
+    long newest(final BlockFiles files, final long hash, final long most) {
+        final Block found = files.ceiling(number, hash, ~most);
+        if (found == null) {
+            throw missing(files);
+        }
+        return new Entries(Entries.MOST).unpack(found.bytes(), 0).newest(hash, most);
+    }
+
+    private DamagedHistoryException missing(final BlockFiles files) {
+        return files.unreadable("the ids of the records " + (after + 1) + " to " + last + " are missing", null);
     }
 
     Run with(final IdFilter own, final CommonFilter shared) {
-        return new Run(number, after, last, entries, minHi, minLo, maxHi, maxLo, middle, atMs, own, shared);
+        return new Run(number, after, last, entries, ids, atMs, own, shared);
     }
 
     /** Memory of the filters, without the common ones that were counted before. */
@@ -41,20 +62,15 @@ record Run(long number, long after, long last, long entries, long minHi, long mi
     }
 
     Run cutAfter(final long ordinal) {
-        return new Run(number, after, Math.min(last, ordinal), entries, minHi, minLo, maxHi, maxLo, middle, atMs, filter, common);
+        return new Run(number, after, Math.min(last, ordinal), entries, ids, atMs, filter, common);
     }
 
     void store(final LongBuffer buffer) {
-        buffer.put(number).put(after).put(last).put(entries).put(minHi).put(minLo).put(maxHi).put(maxLo)
-            .put(middle).put(atMs);
+        ids.store(buffer.put(number).put(after).put(last).put(entries));
+        buffer.put(atMs);
     }
 
     static Run load(final LongBuffer stored) {
-        return new Run(stored.get(), stored.get(), stored.get(), stored.get(), stored.get(), stored.get(),
-            stored.get(), stored.get(), stored.get(), stored.get(), null, null);
-    }
-
-    static int compare(final long hi, final long lo, final long otherHi, final long otherLo) {
-        return hi == otherHi ? Long.compareUnsigned(lo, otherLo) : Long.compareUnsigned(hi, otherHi);
+        return new Run(stored.get(), stored.get(), stored.get(), stored.get(), IdRange.load(stored), stored.get(), null, null);
     }
 }

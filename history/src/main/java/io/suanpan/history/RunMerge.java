@@ -15,12 +15,18 @@ final class RunMerge implements AutoCloseable {
     private static final int GROWTH = 16;
     private static final long SMALLEST = 1 << 6;
     private static final long LARGEST = 1 << 26;
+    /** A key has a source's hash, and below it the source's number. */
+    private static final int SOURCE_BITS = Long.SIZE - 1 - IdHash.BITS;
+    private static final long ENDED = Long.MAX_VALUE;
 
     private final List<Run> runs;
+    /** Newest first, because its entries precede others with the same hash. */
     private final List<Source> sources = new ArrayList<>();
-    /** Heap of the sources that have more entries: the one with the next entry is at 0, those after i at 2i + 1 and 2i + 2. */
-    private final Source[] heap;
-    private int size;
+    /**
+     * Tournament of the sources. Its second half has the key of each source; place i has the smaller one of 2i and 2i + 1. So the
+     * next entry is at 1.
+     */
+    private final long[] keys;
     /** Filter that has the ids of all these runs; null = none. */
     private final CommonFilter common;
     private final RunWriter writer;
@@ -33,11 +39,12 @@ final class RunMerge implements AutoCloseable {
         final CommonFilter first = runs.get(0).common();
         this.common = runs.stream().allMatch(run -> run.common() == first) ? first : null;
         final long entries = runs.stream().mapToLong(Run::rows).sum();
-        this.writer = new RunWriter(files.create(), number, entries, common == null ? filters.reserve(runs, entries) : null, block);
-        for (final Run run : runs) {
-            sources.add(new Source(run, files));
+        this.writer = new RunWriter(files.create(), number, entries, common == null ? filters.reserve(IdRange.of(runs), entries) : null,
+            block);
+        for (int i = runs.size() - 1; i >= 0; i--) {
+            sources.add(new Source(runs.get(i), files));
         }
-        this.heap = new Source[runs.size()];
+        this.keys = new long[2 * runs.size()];
     }
 
     /**
@@ -66,7 +73,7 @@ final class RunMerge implements AutoCloseable {
                     continue;
                 }
                 rows += run.rows();
-                ordered &= from + 1 == to || Long.compareUnsigned(run.middle(), runs.get(from + 1).middle()) < 0;
+                ordered &= from + 1 == to || Long.compareUnsigned(run.ids().middle(), runs.get(from + 1).ids().middle()) < 0;
                 if (rows >= size && !ordered) {
                     return new RunMerge(runs.subList(from, to), files, number, filters, block);
                 }
@@ -79,38 +86,28 @@ final class RunMerge implements AutoCloseable {
     boolean step(final long entries) throws RocksDBException {
         if (!begun) {
             begun = true;
-            sources.stream().filter(Source::advance).forEach(source -> heap[size++] = source);
-            for (int i = size / 2 - 1; i >= 0; i--) {
-                sink(i);
+            for (int source = 0; source < sources.size(); source++) {
+                advance(source);
             }
         }
-        for (long left = entries; left > 0 && size > 0; left--) {
-            final Source next = heap[0];
-            writer.add(next.hi, next.lo, next.ordinal);
-            if (!next.advance()) {
-                next.blocks.close(); // it holds the block after the last one, which is a large part of a filter
-                heap[0] = heap[--size];
-            }
-            sink(0);
+        for (long left = entries; left > 0 && keys[1] != ENDED; left--) {
+            final int source = (int) keys[1] & ((1 << SOURCE_BITS) - 1);
+            writer.add(keys[1] >>> SOURCE_BITS, sources.get(source).ordinal);
+            advance(source);
         }
-        return size > 0;
+        return keys[1] != ENDED;
     }
 
-    /** Moves a source down the heap to its place. */
-    private void sink(final int from) {
-        final Source source = heap[from];
-        int at = from;
-        for (int next = 2 * at + 1; next < size; next = 2 * at + 1) {
-            if (next + 1 < size && heap[next + 1].isBefore(heap[next])) {
-                next++;
-            }
-            if (source.isBefore(heap[next])) {
-                break;
-            }
-            heap[at] = heap[next];
-            at = next;
+    /** Lets the next entry of a source take part in the tournament. */
+    private void advance(final int number) {
+        final Source source = sources.get(number);
+        long key = source.advance() ? source.hash << SOURCE_BITS | number : ENDED;
+        int at = sources.size() + number;
+        for (; at > 1; at /= 2) {
+            keys[at] = key;
+            key = Math.min(key, keys[at ^ 1]);
         }
-        heap[at] = source;
+        keys[1] = key;
     }
 
     /** Finishes the file. Returns its path. */
@@ -120,7 +117,7 @@ final class RunMerge implements AutoCloseable {
 
     Run merged() {
         final Run youngest = runs.get(runs.size() - 1);
-        final Run merged = writer.run(runs.get(0).after(), youngest.last(), youngest.atMs());
+        final Run merged = writer.run(runs.get(0).after(), youngest.last(), IdRange.of(runs), youngest.atMs());
         return common == null ? merged : merged.with(merged.filter(), common);
     }
 
@@ -137,14 +134,18 @@ final class RunMerge implements AutoCloseable {
 
     /** Reads the entries of a run that still count. */
     private static final class Source {
+        /** Entries that are unpacked at once: so few that those of all sources stay in the processor's cache. */
+        private static final int UNPACKED = 32;
+
         private final Run run;
         private final BlockFiles files;
         private final RocksIterator blocks;
-        private final long[] words = new long[Run.BLOCK * Run.ENTRY];
+        private final Entries entries = new Entries(UNPACKED);
+        private ByteBuffer packed;
+        /** Place in the packed block after the unpacked entries. */
+        private int next;
         private int at;
-        private int end;
-        private long hi;
-        private long lo;
+        private long hash;
         private long ordinal;
 
         Source(final Run run, final BlockFiles files) {
@@ -155,33 +156,29 @@ final class RunMerge implements AutoCloseable {
 
         boolean advance() {
             do {
-                if (at == end && !read()) {
+                if (at == entries.size() && !read()) {
+                    blocks.close(); // it holds the block after the last one, which is a large part of a filter
                     return false;
                 }
-                hi = words[at];
-                lo = words[at + 1];
-                ordinal = ~words[at + 2];
-                at += Run.ENTRY;
+                hash = entries.hash(at);
+                ordinal = entries.ordinal(at++);
             } while (ordinal > run.last());
             return true;
         }
 
         private boolean read() {
-            final Block block = files.block(blocks, run.number());
-            if (block == null) {
-                return false;
+            if (packed == null || next == Columns.rows(packed)) {
+                final Block block = files.block(blocks, run.number());
+                if (block == null) {
+                    return false;
+                }
+                packed = block.bytes();
+                next = 0;
+                blocks.next();
             }
-            final int entries = Columns.rows(block.bytes());
-            Columns.unpack(block.bytes(), 0, entries, Run.ENTRY, words);
+            next += entries.unpack(packed, next).size();
             at = 0;
-            end = entries * Run.ENTRY;
-            blocks.next();
             return true;
-        }
-
-        boolean isBefore(final Source other) {
-            final int ids = Run.compare(hi, lo, other.hi, other.lo);
-            return ids < 0 || (ids == 0 && ordinal > other.ordinal);
         }
     }
 }

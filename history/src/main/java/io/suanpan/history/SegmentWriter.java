@@ -18,7 +18,7 @@ final class SegmentWriter implements AutoCloseable {
     private final BlockWriter file;
     private final long stretch;
     private final long after;
-    private final IdOrder ids;
+    private final SegmentIds ids;
     private final Notes notes;
     private final long[] words = new long[BLOCK * ROW];
     private final long[] balances = new long[BLOCK * BALANCES];
@@ -33,7 +33,7 @@ final class SegmentWriter implements AutoCloseable {
      * @param ids     receives the ids
      * @param notes   receives the notes
      */
-    SegmentWriter(final BlockWriter file, final long stretch, final long after, final IdOrder ids, final Notes notes) {
+    SegmentWriter(final BlockWriter file, final long stretch, final long after, final SegmentIds ids, final Notes notes) {
         this.file = file;
         this.stretch = stretch;
         this.after = after;
@@ -47,13 +47,13 @@ final class SegmentWriter implements AutoCloseable {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
             portion.copy(i, count, words, balances);
-            columns.begin(count).add(words, 0, ROW).add(balances, 0, BALANCES);
+            columns.begin(count).add(words, ROW).add(balances, BALANCES);
             newestNs = RecordTable.insertionTime(words, (count - 1) * ROW);
             for (int row = 0; row < count; row++) {
                 ids.add(words[row * ROW + RecordHistory.ID_HI], words[row * ROW + RecordHistory.ID_LO]);
                 notes.add(words, row * ROW, portion.after + 1 + i + row);
             }
-            file.put(stretch, 0, 0, portion.after + i + count, columns.finish());
+            file.put(stretch, 0, portion.after + i + count, columns.finish());
         }
     }
 
@@ -72,10 +72,11 @@ final class SegmentWriter implements AutoCloseable {
         return file.finish();
     }
 
-    /** Writes the ids in their order. */
+    /** Writes the index of the rows. */
     void writeIds(final RunWriter run) throws RocksDBException {
+        ids.sort();
         for (int place = 0; place < ids.size(); place++) {
-            run.add(ids.hi(place), ids.lo(place), after + 1 + ids.row(place));
+            run.add(ids.hash(place), after + 1 + ids.row(place));
         }
     }
 

@@ -42,7 +42,7 @@ class RandomHistoryTest {
         for (int world = 0; world < WORLDS; world++) {
             random = new SplittableRandom(seed + world);
             model.clear();
-            context = new HistoryContext().directory(directory.resolve("world" + world)).cacheBytes(1 << 20)
+            context = new HistoryContext().directory(directory.resolve("world" + world)).cacheBytes(1 << 20).salts(random::nextLong)
                 .segmentRows(1 + random.nextInt(2 * MOST_ROWS)).filterBytes(random.nextBoolean() ? 1 << 20 : random.nextInt(5_000));
             history = new DiskHistory(context);
             for (int step = 0; step < STEPS; step++) {

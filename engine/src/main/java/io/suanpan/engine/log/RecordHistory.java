@@ -36,6 +36,12 @@ public interface RecordHistory extends AutoCloseable {
     void append(long ordinal, int count, long[] words, int at, long[] balances, int balancesAt);
 
     /**
+     * Tells whether the ledger has long work for its core. If cores are scarce, the history does its own work at other times. The
+     * ledger's thread only.
+     */
+    default void ledgerBusy(final boolean value) {}
+
+    /**
      * Reads the memory that {@link #find} needs first for an id. Who searches many ids calls this for all of them before:
      * then the processor waits for all of it at once. Any thread.
      *

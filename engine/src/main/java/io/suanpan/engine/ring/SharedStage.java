@@ -9,6 +9,9 @@ import io.suanpan.engine.log.CommandLog;
 
 /** Stage that does all steps on one thread, entry by entry: number, journal, apply, answer. */
 final class SharedStage implements Stage {
+    /** An entry with this many commands keeps the thread busy so long that it pays to put the history's writer to sleep. */
+    private static final int LONG_ENTRY = 1_024;
+
     private final RingMemory memory;
     private final SequenceBarrier published;
     private final Sequence done;
@@ -50,11 +53,14 @@ final class SharedStage implements Stage {
         final long first = done.get() + 1;
         final FrameWindow commands = intake.take(first, Barriers.available(published, first));
         if (commands == null) {
+            ledger.busy(false);
             return log.doDeferredWork() + tasks.run(ledger);
         }
         final long last = first + commands.count() - 1;
         log.append(commands, ledger.sequence(), ledger.digest(), ledger.bookDate());
+        ledger.busy(false);
         log.commit();
+        ledger.busy(commands.count() >= LONG_ENTRY);
         ledger.apply(commands, memory.results(results, first, last));
         progress.publish(ledger, 0);
         egress.answer(last);

@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
 import java.util.Locale;
 
@@ -11,8 +12,6 @@ import java.util.Locale;
  */
 final class HeapNeed {
     private static final int MOST_SEGMENT_ROWS = 1 << 18;
-    private static final int SEGMENTS = 2;
-    private static final long SEGMENT_ROW_BYTES = 60;
     private static final int FILTER_SHARE = 3;
     private static final double MIB = 1 << 20;
 
@@ -29,11 +28,11 @@ final class HeapNeed {
      * history, so that the ledger never waits for it.
      */
     private static int segmentRows(final LedgerContext ledger) {
-        return Math.min(MOST_SEGMENT_ROWS, ledger.recordsInMemory() / (2 * SEGMENTS));
+        return Math.min(MOST_SEGMENT_ROWS, ledger.recordsInMemory() / (2 * DiskHistory.SEGMENTS));
     }
 
     private static long historyBytes(final LedgerContext ledger) {
-        return ledger.remembersAll() ? segmentRows(ledger) * SEGMENT_ROW_BYTES : 0;
+        return ledger.remembersAll() ? (long) segmentRows(ledger) * HistoryContext.ROW_BYTES : 0;
     }
 
     /** Bytes that the tables will take. */

@@ -1,0 +1,65 @@
+package io.suanpan.history;
+
+import java.nio.ByteBuffer;
+
+/** Some entries of a {@link Run}, unpacked. An entry is the hash of a row's id, and the row's ordinal. */
+final class Entries {
+    /** Entries of a full block. */
+    static final int MOST = 1024;
+    /** Words of an entry. */
+    static final int WORDS = 2;
+
+    /** Bits of a hash that have a column of their own. The other 32 rise evenly in a block, so they pack well. */
+    private static final int LOW_BITS = IdHash.BITS - Integer.SIZE;
+
+    private final long[] words;
+    private int size;
+
+    Entries(final int most) {
+        words = new long[most * WORDS];
+    }
+
+    int size() {
+        return size;
+    }
+
+    long hash(final int place) {
+        final long word = words[place * WORDS];
+        return (word >>> Integer.SIZE) << LOW_BITS | (int) word;
+    }
+
+    long ordinal(final int place) {
+        return words[place * WORDS + 1];
+    }
+
+    void add(final long hash, final long ordinal) {
+        words[size * WORDS] = (hash >>> LOW_BITS) << Integer.SIZE | (hash & ((1 << LOW_BITS) - 1));
+        words[size * WORDS + 1] = ordinal;
+        size++;
+    }
+
+    void clear() {
+        size = 0;
+    }
+
+    ByteBuffer pack(final Columns columns) {
+        return columns.begin(size).add(words, WORDS).finish();
+    }
+
+    /** Takes as many entries of a block as fit, from one on. */
+    Entries unpack(final ByteBuffer block, final int first) {
+        size = Math.min(words.length / WORDS, Columns.rows(block) - first);
+        Columns.unpack(block, first, size, WORDS, words);
+        return this;
+    }
+
+    /** Largest ordinal up to a last one that has a hash; 0 = none. */
+    long newest(final long hash, final long last) {
+        for (int place = 0; place < size; place++) {
+            if (hash(place) == hash && ordinal(place) <= last) {
+                return ordinal(place);
+            }
+        }
+        return 0;
+    }
+}

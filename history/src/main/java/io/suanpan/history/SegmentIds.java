@@ -1,0 +1,135 @@
+package io.suanpan.history;
+
+import java.util.Arrays;
+
+/** Ids of a segment's rows: their range, and their hashes in order. Of rows with the same hash, the newest comes first. */
+final class SegmentIds {
+    private static final int ROW_BITS = 20;
+    /** Most rows that a segment can have. */
+    static final int MOST_ROWS = 1 << ROW_BITS;
+    /** Memory for each row. */
+    static final int ROW_BYTES = 2 * Long.BYTES;
+
+    private static final int DIGIT_BITS = 10;
+    private static final int HIGHEST_DIGIT = IdHash.BITS + ROW_BITS - DIGIT_BITS;
+    private static final int SECOND_DIGIT = HIGHEST_DIGIT - DIGIT_BITS;
+    /** One id of this many helps to find the middle. */
+    private static final int SAMPLED = 256;
+    /** Rows of a step of sorting. */
+    private static final int STEP = 1 << 12;
+
+    private final IdHash hash;
+    private final Runnable betweenSteps;
+    /** Hash of each row, and below it the inverted number of the row. They fill the array from its end, so the newest is first. */
+    private final long[] keys;
+    private final long[] halfSorted;
+    /** Number of keys with each value of the highest digit, and of the second one. */
+    private final int[] highest = new int[1 << DIGIT_BITS];
+    private final int[] second = new int[1 << DIGIT_BITS];
+    private final long[] sample;
+    private int rows;
+    private long minHi;
+    private long minLo;
+    private long maxHi;
+    private long maxLo;
+
+    SegmentIds(final int mostRows, final IdHash hash, final Runnable betweenSteps) {
+        this.betweenSteps = betweenSteps;
+        this.hash = hash;
+        keys = new long[mostRows];
+        halfSorted = new long[mostRows];
+        sample = new long[mostRows / SAMPLED + 1];
+    }
+
+    void clear() {
+        rows = 0;
+        Arrays.fill(highest, 0);
+        Arrays.fill(second, 0);
+        minHi = -1;
+        minLo = -1;
+        maxHi = 0;
+        maxLo = 0;
+    }
+
+    /** Adds the id of the next row. */
+    void add(final long hi, final long lo) {
+        if (IdRange.compare(hi, lo, minHi, minLo) < 0) {
+            minHi = hi;
+            minLo = lo;
+        }
+        if (IdRange.compare(hi, lo, maxHi, maxLo) > 0) {
+            maxHi = hi;
+            maxLo = lo;
+        }
+        sample[rows / SAMPLED] = hi ^ Long.MIN_VALUE; // makes the signed order of a sort an unsigned one
+        final long key = hash.of(hi, lo) << ROW_BITS | (~rows & (MOST_ROWS - 1));
+        keys[keys.length - 1 - rows] = key;
+        highest[digit(key, HIGHEST_DIGIT)]++;
+        second[digit(key, SECOND_DIGIT)]++;
+        rows++;
+    }
+
+    int size() {
+        return rows;
+    }
+
+    IdRange range() {
+        final int sampled = (rows + SAMPLED - 1) / SAMPLED;
+        Arrays.sort(sample, 0, sampled);
+        return new IdRange(minHi, minLo, maxHi, maxLo, sample[sampled / 2] ^ Long.MIN_VALUE);
+    }
+
+    /**
+     * Sorts the rows; then {@link #row} and {@link #hash} return them in order. Hashes are spread evenly, so a radix sort by two
+     * digits leaves little for an insertion sort.
+     */
+    void sort() {
+        distribute(keys, keys.length - rows, halfSorted, SECOND_DIGIT, second);
+        distribute(halfSorted, 0, keys, HIGHEST_DIGIT, highest);
+        for (int from = 0; from < rows; from += STEP) {
+            insert(from, Math.min(rows, from + STEP));
+            betweenSteps.run();
+        }
+    }
+
+    /** Copies the keys in the order of one digit. Keys with the same digit keep their order. The counts become places. */
+    private void distribute(final long[] source, final int first, final long[] target, final int shift, final int[] counts) {
+        for (int digit = 0, place = 0; digit < counts.length; digit++) {
+            final int count = counts[digit];
+            counts[digit] = place;
+            place += count;
+        }
+        for (int from = first; from < first + rows; from += STEP) {
+            final int to = Math.min(first + rows, from + STEP);
+            for (int i = from; i < to; i++) {
+                target[counts[digit(source[i], shift)]++] = source[i];
+            }
+            betweenSteps.run();
+        }
+    }
+
+    private void insert(final int from, final int to) {
+        for (int i = from; i < to; i++) {
+            final long key = keys[i];
+            int place = i;
+            for (; place > 0 && keys[place - 1] > key; place--) {
+                keys[place] = keys[place - 1];
+            }
+            keys[place] = key;
+        }
+    }
+
+    private static int digit(final long key, final int shift) {
+        return (int) (key >>> shift) & ((1 << DIGIT_BITS) - 1);
+    }
+
+    /** Row at a place of the order. */
+    int row(final int place) {
+        return (int) ~keys[place] & (MOST_ROWS - 1);
+    }
+
+    /** Hash at a place of the order. */
+    long hash(final int place) {
+        return keys[place] >>> ROW_BITS;
+    }
+}

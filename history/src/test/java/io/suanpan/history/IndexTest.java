@@ -1,0 +1,107 @@
+package io.suanpan.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.log.RecordHistory;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.stream.LongStream;
+import org.agrona.collections.Long2LongHashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
+
+/** The index has only hashes of ids. It must still never confuse two ids, or miss one. */
+class IndexTest {
+    private static final IdHash HASH = new IdHash(1);
+    /** Two ids with the same hash. */
+    private static final long[] TWINS = twins();
+
+    @TempDir
+    private Path directory;
+
+    /** The twins are in one run, in runs of their own, or in merged ones. Their entries fill more than a block. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_000, 4_096})
+    void shouldTellIdsWithTheSameHashApart(final int segmentRows) {
+        final int rows = 3 * Entries.MOST;
+        try (DiskHistory history = opened(segmentRows, HASH.salt())) {
+            append(history, 1, TWINS[0]);
+            append(history, 2, Long.MAX_VALUE); // the range of the run contains both twins
+            history.force();
+            assertEquals(0, find(history, TWINS[1]), "its twin does not make an id known");
+            append(history, 3, TWINS[0]);
+            for (int ordinal = 4; ordinal <= rows; ordinal++) {
+                append(history, ordinal, ordinal % 2 == 0 ? TWINS[1] : -ordinal);
+            }
+            history.force();
+            assertEquals(3, find(history, TWINS[0]));
+            assertEquals(rows, find(history, TWINS[1]));
+            assertEquals(0, history.lost());
+        }
+    }
+
+    @Test
+    void shouldKeepItsFirstSalt() {
+        for (int opening = 1; opening <= 3; opening++) {
+            try (DiskHistory history = opened(100, opening)) {
+                append(history, opening, opening);
+                history.force();
+                for (int id = 1; id <= opening; id++) {
+                    assertEquals(id, find(history, id));
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldRefuseTheFormatOfAnEarlierBuild() throws RocksDBException {
+        RocksLibrary.load();
+        try (BlockFiles files = new BlockFiles(directory, 1 << 20, () -> {})) {
+            files.writeCatalog(ByteBuffer.allocate(5 * Long.BYTES).array());
+        }
+        for (int attempt = 0; attempt < 2; attempt++) {
+            final HistoryException e = assertThrows(HistoryException.class, () -> opened(100, 1));
+            assertTrue(e.getMessage().contains("has the format of another build"), e.getMessage());
+        }
+    }
+
+    @Test
+    void shouldFilterAlmostAllUnknownIdsAndNoKnownOne() {
+        final int ids = 600_000;
+        final IdFilter filter = new IdFilter(ids);
+        LongStream.range(0, ids).forEach(id -> filter.add(HASH.of(0, id)));
+        assertEquals(ids, LongStream.range(0, ids).filter(id -> filter.mayHave(HASH.of(0, id))).count());
+        final long passed = LongStream.range(0, ids).filter(id -> filter.mayHave(HASH.of(1, id))).count();
+        assertTrue(passed < ids * 3 / 1_000, passed + " unknown ids passed");
+    }
+
+    private static long[] twins() {
+        final Long2LongHashMap seen = new Long2LongHashMap(-1);
+        for (long id = 1;; id++) {
+            final long other = seen.put(HASH.of(0, id), id);
+            if (other > 0) {
+                return new long[] {other, id};
+            }
+        }
+    }
+
+    private DiskHistory opened(final int segmentRows, final long salt) {
+        return new DiskHistory(new HistoryContext().directory(directory).segmentRows(segmentRows).cacheBytes(1 << 20).salts(() -> salt));
+    }
+
+    private static void append(final RecordHistory history, final long ordinal, final long id) {
+        final long[] row = new long[RecordHistory.ROW];
+        row[RecordHistory.ID_LO] = id;
+        history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+    }
+
+    private static long find(final RecordHistory history, final long id) {
+        return history.find(id, 0, new long[RecordHistory.ROW]);
+    }
+}
