@@ -57,7 +57,7 @@ final class BlockFiles implements AutoCloseable {
 
     private final Path directory;
     private final Path unfinished;
-    private final Runnable betweenSteps;
+    private final Steps steps;
     private final LRUCache cache;
     private final Options options;
     private final EnvOptions environment = new EnvOptions().setBytesPerSync(WRITE_STEP_BYTES)
@@ -76,8 +76,8 @@ final class BlockFiles implements AutoCloseable {
     private final ReentrantReadWriteLock readers = new ReentrantReadWriteLock();
     private int created;
 
-    BlockFiles(final Path directory, final long cacheBytes, final Runnable betweenSteps) {
-        this.betweenSteps = betweenSteps;
+    BlockFiles(final Path directory, final long cacheBytes, final Steps steps) {
+        this.steps = steps;
         this.directory = directory;
         this.unfinished = directory.resolve("unfinished");
         cache = new LRUCache(cacheBytes);
@@ -174,7 +174,7 @@ final class BlockFiles implements AutoCloseable {
             Notes.add(some, batch, notes);
             database.write(unforced, batch);
         }
-        betweenSteps.run();
+        steps.between();
     }
 
     /** Writes all references that are in memory. Returns the number after the last one. {@link #forceNotes} forces them. */
@@ -270,7 +270,7 @@ final class BlockFiles implements AutoCloseable {
 
     /** Creates a file. */
     BlockWriter create() throws RocksDBException {
-        return new BlockWriter(environment, options, unfinished.resolve(created++ + ".sst"), betweenSteps);
+        return new BlockWriter(environment, options, unfinished.resolve(created++ + ".sst"), steps);
     }
 
     /** Adds finished files to the database, all or none. */

@@ -10,16 +10,16 @@ import org.rocksdb.SstFileWriter;
 /** File of blocks that is being written, in the order of its keys. Writer thread. */
 final class BlockWriter implements AutoCloseable {
     private final SstFileWriter writer;
-    private final String file;
-    private final Runnable betweenSteps;
+    private final Path file;
+    private final Steps steps;
     private final ByteBuffer key = ByteBuffer.allocateDirect(BlockFiles.KEY_BYTES);
 
-    BlockWriter(final EnvOptions environment, final Options options, final Path file, final Runnable betweenSteps) throws RocksDBException {
-        this.betweenSteps = betweenSteps;
-        this.file = file.toString();
+    BlockWriter(final EnvOptions environment, final Options options, final Path file, final Steps steps) throws RocksDBException {
+        this.steps = steps;
+        this.file = file;
         writer = new SstFileWriter(environment, options);
         try {
-            writer.open(this.file);
+            writer.open(file.toString());
         } catch (final RocksDBException e) {
             writer.close();
             throw e;
@@ -29,14 +29,15 @@ final class BlockWriter implements AutoCloseable {
     /** Writes a block from a direct buffer. */
     void put(final long number, final long hash, final long ordinal, final ByteBuffer block) throws RocksDBException {
         key.clear().putLong(number).putLong(hash).putLong(ordinal).flip();
+        steps.onWritten(file, block.remaining());
         writer.put(key, block);
-        betweenSteps.run();
+        steps.between();
     }
 
     /** Finishes the file and forces it to disk. Returns its path. */
     String finish() throws RocksDBException {
         writer.finish();
-        return file;
+        return file.toString();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.suanpan.history;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.log.ReferenceLog;
+import io.suanpan.engine.ring.ThreadEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ public final class DiskHistory implements RecordHistory {
     private final DiskReferences references;
     private final Runnable writeListener;
     private final Thread writer = new Thread(this::write, "history-writer");
-    private final WriterPace pace = new WriterPace(writer, Runtime.getRuntime().availableProcessors());
+    private final EarlyForcer forcer = new EarlyForcer(this::stopWith);
+    private final WriterPace pace = new WriterPace(writer, forcer, Runtime.getRuntime().availableProcessors());
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     /** Last ordinal that the ledger appended. Written by its thread, read by others without order. */
@@ -67,6 +69,7 @@ public final class DiskHistory implements RecordHistory {
         filling.after = appended;
         writer.setDaemon(true);
         writer.start();
+        forcer.start();
     }
 
     /**
@@ -75,7 +78,7 @@ public final class DiskHistory implements RecordHistory {
      */
     private RowStore open(final HistoryContext context) {
         try {
-            return new RowStore(context, pace::giveWay);
+            return new RowStore(context, pace);
         } catch (final DamagedHistoryException e) {
             final Path directory = context.directory();
             final Path aside = RebuiltHistory.aside(directory);
@@ -86,7 +89,7 @@ public final class DiskHistory implements RecordHistory {
                 throw e;
             }
             context.damageListener().accept(e.getMessage() + ". It is now in " + aside);
-            return new RowStore(context, pace::giveWay);
+            return new RowStore(context, pace);
         }
     }
 
@@ -287,13 +290,13 @@ public final class DiskHistory implements RecordHistory {
 
     private void write() {
         try {
-            for (Portion portion = next(); portion != null; portion = next()) {
+            for (Portion portion = next(); portion != null && fault == null; portion = next()) {
                 writeListener.run();
                 store.write(portion);
                 release(portion);
             }
         } catch (final Throwable e) {
-            stopWith(e instanceof HistoryException known ? known : store.unwritable(e));
+            stopWith(e);
         }
     }
 
@@ -321,10 +324,10 @@ public final class DiskHistory implements RecordHistory {
         }
     }
 
-    private void stopWith(final HistoryException cause) {
+    private void stopWith(final Throwable cause) {
         lock.lock();
         try {
-            fault = cause;
+            fault = cause instanceof HistoryException known ? known : store.unwritable(cause);
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -333,7 +336,7 @@ public final class DiskHistory implements RecordHistory {
 
     @Override
     public void close() {
-        try (store; rebuilt; references) {
+        try (store; rebuilt; references; forcer) {
             try {
                 force();
             } finally {
@@ -351,16 +354,6 @@ public final class DiskHistory implements RecordHistory {
         } finally {
             lock.unlock();
         }
-        boolean interrupted = false;
-        while (writer.isAlive()) {
-            try {
-                writer.join();
-            } catch (final InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        ThreadEnd.await(writer);
     }
 }

@@ -51,8 +51,8 @@ final class RowStore implements AutoCloseable {
     /** Last ordinal in the runs in which a search found damage. */
     private final AtomicLong damaged = new AtomicLong();
 
-    /** Opens the files. The writer calls {@code betweenSteps} after each small step of its work. */
-    RowStore(final HistoryContext context, final Runnable betweenSteps) {
+    /** Opens the files. */
+    RowStore(final HistoryContext context, final Steps steps) {
         segmentRows = context.segmentRows();
         filterBytes = context.filterBytes();
         damageListener = context.damageListener();
@@ -60,11 +60,11 @@ final class RowStore implements AutoCloseable {
         clockMs = context.clockMs();
         commonFilters = new CommonFilters(filterBytes);
         RocksLibrary.load();
-        files = new BlockFiles(context.directory(), context.cacheBytes(), betweenSteps);
+        files = new BlockFiles(context.directory(), context.cacheBytes(), steps);
         try {
             final byte[] stored = files.catalog();
             hash = stored == null ? new IdHash(context.salts().getAsLong()) : Catalog.hashOf(stored, context.directory());
-            ids = new SegmentIds(segmentRows, hash, betweenSteps);
+            ids = new SegmentIds(segmentRows, hash, steps);
             if (stored != null) {
                 catalog = withFilters(Catalog.load(stored));
             }

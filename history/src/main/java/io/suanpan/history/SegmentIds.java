@@ -19,7 +19,7 @@ final class SegmentIds {
     private static final int STEP = 1 << 12;
 
     private final IdHash hash;
-    private final Runnable betweenSteps;
+    private final Steps steps;
     /** Hash of each row, and below it the inverted number of the row. They fill the array from its end, so the newest is first. */
     private final long[] keys;
     private final long[] halfSorted;
@@ -33,8 +33,8 @@ final class SegmentIds {
     private long maxHi;
     private long maxLo;
 
-    SegmentIds(final int mostRows, final IdHash hash, final Runnable betweenSteps) {
-        this.betweenSteps = betweenSteps;
+    SegmentIds(final int mostRows, final IdHash hash, final Steps steps) {
+        this.steps = steps;
         this.hash = hash;
         keys = new long[mostRows];
         halfSorted = new long[mostRows];
@@ -88,7 +88,7 @@ final class SegmentIds {
         distribute(halfSorted, 0, keys, HIGHEST_DIGIT, highest);
         for (int from = 0; from < rows; from += STEP) {
             insert(from, Math.min(rows, from + STEP));
-            betweenSteps.run();
+            steps.between();
         }
     }
 
@@ -104,7 +104,7 @@ final class SegmentIds {
             for (int i = from; i < to; i++) {
                 target[counts[digit(source[i], shift)]++] = source[i];
             }
-            betweenSteps.run();
+            steps.between();
         }
     }
 

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 
 /** The writer waits for a busy ledger, but never when the ledger needs it. */
 class WriterPaceTest {
-    private final Thread writer = new Thread(() -> this.pace.giveWay());
+    private final Thread writer = new Thread(() -> this.pace.between());
     private WriterPace pace;
 
     @Test
@@ -31,7 +31,7 @@ class WriterPaceTest {
     }
 
     private void startBesideABusyLedger(final int cores) {
-        pace = new WriterPace(writer, cores);
+        pace = new WriterPace(writer, new EarlyForcer(fault -> {}), cores);
         pace.ledgerBusy(true);
         writer.setDaemon(true);
         writer.start();

@@ -9,7 +9,7 @@ import io.suanpan.engine.log.CommandLog;
 
 /** Stage that does all steps on one thread, entry by entry: number, journal, apply, answer. */
 final class SharedStage implements Stage {
-    /** An entry with this many commands keeps the thread busy so long that it pays to put the history's writer to sleep. */
+    /** An entry with this many commands keeps the thread busy so long that it pays to tell the history. */
     private static final int LONG_ENTRY = 1_024;
 
     private final RingMemory memory;
