@@ -7,14 +7,14 @@ import io.suanpan.engine.ring.ThreadEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
  * History on disk. The ledger's thread adds rows to a {@link Portion}. When it is full, the writer thread packs it while
- * the ledger fills the next one. Appending allocates nothing, and takes a lock only once for each portion.
+ * the ledger fills the next one. Appending allocates nothing and takes no lock.
  *
  * <p>After a fault of the disk, all methods except {@link #written()} and {@link #durable()} throw an exception.
  * {@link #close()} closes the files first.
@@ -24,8 +24,7 @@ public final class DiskHistory implements RecordHistory {
     public static final int SEGMENTS = 2;
 
     private static final int PORTION_ROWS = 1 << 12;
-    /** The writer hurries when more than a third of the portions wait for it. */
-    private static final int URGENT_SHARE = 3;
+    private static final long WAIT_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final RowStore store;
     private final RebuiltHistory rebuilt;
@@ -34,16 +33,14 @@ public final class DiskHistory implements RecordHistory {
     private final Thread writer = new Thread(this::write, "history-writer");
     private final EarlyForcer forcer = new EarlyForcer(this::stopWith);
     private final WriterPace pace = new WriterPace(writer, forcer, Runtime.getRuntime().availableProcessors());
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     /** Last ordinal that the ledger appended. Written by its thread, read by others without order. */
     private long appended;
     private Portion filling;
-    /** Portions that the writer must write. Guarded by the lock, as are the next two fields. */
-    private final ArrayDeque<Portion> full = new ArrayDeque<>();
+    /** Portions that the writer must write. */
+    private final Queue<Portion> full;
     /** Portions that the ledger can fill. */
-    private final ArrayDeque<Portion> free = new ArrayDeque<>();
-    private boolean closing;
+    private final Queue<Portion> free;
+    private volatile boolean closing;
     private final int portions;
     private volatile HistoryException fault;
 
@@ -57,6 +54,8 @@ public final class DiskHistory implements RecordHistory {
         final HistoryContext context = settings.conclude();
         final int rows = Math.min(context.segmentRows(), PORTION_ROWS);
         portions = SEGMENTS * (context.segmentRows() / rows);
+        full = new OneToOneConcurrentArrayQueue<>(portions);
+        free = new OneToOneConcurrentArrayQueue<>(portions);
         for (int i = 1; i < portions; i++) {
             free.add(new Portion(rows));
         }
@@ -140,22 +139,17 @@ public final class DiskHistory implements RecordHistory {
 
     /** Gives the portion to the writer, and takes a free one. Waits if there is none. */
     private void handOver() {
-        lock.lock();
-        try {
-            full.add(filling);
-            pace.urgent(filling.isAwaited || full.size() > portions / URGENT_SHARE);
-            changed.signalAll();
-            awaitFree(1);
-            filling = free.remove();
-            filling.after = appended;
-        } finally {
-            lock.unlock();
-        }
+        final boolean isAwaited = filling.isAwaited;
+        full.add(filling);
+        pace.onWork(isAwaited || free.isEmpty() ? WriterPace.AWAITED : (double) full.size() / portions);
+        awaitFree(1);
+        filling = free.remove();
+        filling.after = appended;
     }
 
     private void awaitFree(final int number) {
         while (free.size() < number && fault == null) {
-            changed.awaitUninterruptibly();
+            LockSupport.parkNanos(WAIT_NS);
         }
         if (fault != null) {
             throw fault;
@@ -258,12 +252,7 @@ public final class DiskHistory implements RecordHistory {
         }
         filling.isAwaited = true;
         handOver();
-        lock.lock();
-        try {
-            awaitFree(portions - 1);
-        } finally {
-            lock.unlock();
-        }
+        awaitFree(portions - 1);
     }
 
     @Override
@@ -290,48 +279,24 @@ public final class DiskHistory implements RecordHistory {
 
     private void write() {
         try {
-            for (Portion portion = next(); portion != null && fault == null; portion = next()) {
-                writeListener.run();
-                store.write(portion);
-                release(portion);
+            while (!closing && fault == null) {
+                final Portion portion = full.poll();
+                if (portion == null) {
+                    pace.awaitWork();
+                } else {
+                    writeListener.run();
+                    store.write(portion);
+                    portion.clear();
+                    free.add(portion);
+                }
             }
         } catch (final Throwable e) {
             stopWith(e);
         }
     }
 
-    /** Waits for a portion; null = the history is closing. */
-    private Portion next() {
-        lock.lock();
-        try {
-            while (full.isEmpty() && !closing) {
-                changed.awaitUninterruptibly();
-            }
-            return full.poll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void release(final Portion portion) {
-        portion.clear();
-        lock.lock();
-        try {
-            free.add(portion);
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private void stopWith(final Throwable cause) {
-        lock.lock();
-        try {
-            fault = cause instanceof HistoryException known ? known : store.unwritable(cause);
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        fault = cause instanceof HistoryException known ? known : store.unwritable(cause);
     }
 
     @Override
@@ -346,14 +311,8 @@ public final class DiskHistory implements RecordHistory {
     }
 
     private void stop() {
-        lock.lock();
-        try {
-            closing = true;
-            pace.urgent(true);
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        closing = true;
+        pace.onWork(WriterPace.AWAITED);
         ThreadEnd.await(writer);
     }
 }

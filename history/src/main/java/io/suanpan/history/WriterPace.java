@@ -10,16 +10,23 @@ import java.util.concurrent.locks.LockSupport;
 final class WriterPace implements Steps {
     /** With more cores than these, the writer finds a free one. */
     static final int FEW_CORES = 2;
+    /** Backlog of a writer for which the ledger waits. */
+    static final double AWAITED = 1;
+
+    /** Up to this backlog, the writer sleeps while the ledger is busy. */
+    private static final double SLEEPS = 0.25;
+    /** Up to this backlog, it offers its core to other threads. */
+    private static final double YIELDS = 0.5;
 
     private final Thread writer;
     private final EarlyForcer forcer;
     private final boolean hasFewCores;
     private volatile boolean isLedgerBusy;
-    private volatile boolean isUrgent;
+    private volatile double backlog;
 
     WriterPace(final Thread writer, final EarlyForcer forcer, final int cores) {
-        this.forcer = forcer;
         this.writer = writer;
+        this.forcer = forcer;
         this.hasFewCores = cores <= FEW_CORES;
     }
 
@@ -36,12 +43,21 @@ final class WriterPace implements Steps {
         }
     }
 
-    /** Tells whether the ledger waits for the writer, or will have to soon. */
-    void urgent(final boolean value) {
-        isUrgent = value;
-        if (value) {
+    /**
+     * Wakes the writer for new work, unless it should sleep.
+     *
+     * @param share share of the portions that wait for the writer, from 0 to {@link #AWAITED}
+     */
+    void onWork(final double share) {
+        backlog = share;
+        if (!shouldSleep()) {
             LockSupport.unpark(writer);
         }
+    }
+
+    /** Lets the writer sleep until there may be new work. */
+    void awaitWork() {
+        LockSupport.park(this);
     }
 
     @Override
@@ -49,14 +65,17 @@ final class WriterPace implements Steps {
         forcer.onWritten(file, bytes);
     }
 
-    /** Waits while the ledger is busy, and offers the core to other threads. */
     @Override
     public void between() {
-        while (isLedgerBusy && !isUrgent) {
+        while (shouldSleep()) {
             LockSupport.park(this);
         }
-        if (!isUrgent) {
+        if (backlog <= YIELDS) {
             Thread.yield();
         }
+    }
+
+    private boolean shouldSleep() {
+        return isLedgerBusy && backlog <= SLEEPS;
     }
 }

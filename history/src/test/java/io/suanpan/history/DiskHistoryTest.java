@@ -209,7 +209,7 @@ class DiskHistoryTest {
                 }
             });
             ledger.start();
-            Await.until("the ledger waits for the disk", () -> ledger.getState() == Thread.State.WAITING);
+            Await.until("the ledger waits for the disk", () -> ledger.getState() == Thread.State.TIMED_WAITING);
             assertEquals(2 * SEGMENT_ROWS, history.behind(), "both segments are full");
             writes.release();
             Await.until("the ledger fills one more segment, and waits again",

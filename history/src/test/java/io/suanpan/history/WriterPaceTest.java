@@ -17,10 +17,10 @@ class WriterPaceTest {
     }
 
     @Test
-    void shouldStopWaitingWhenItsWorkIsUrgent() {
+    void shouldStopWaitingWhenTheLedgerWaitsForIt() {
         startBesideABusyLedger(WriterPace.FEW_CORES);
         awaitWriter(Thread.State.WAITING);
-        pace.urgent(true);
+        pace.onWork(WriterPace.AWAITED);
         awaitWriter(Thread.State.TERMINATED);
     }
 
