@@ -1,6 +1,8 @@
 package io.suanpan.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
@@ -8,6 +10,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.StubLog;
 import io.suanpan.engine.ring.ThreadingMode;
 import java.util.List;
@@ -53,6 +56,18 @@ class SuanpanHistoryTest {
             assertEquals(List.of(ResultCode.RECALL_NEEDED, ResultCode.RECALL_NEEDED),
                 suanpan.execute(List.of(refund(timed(3), 7, 1), SuanpanTest.transfer(8))).stream().map(Result::code).toList());
             assertEquals(posted, posted(suanpan), "nothing of a refused batch is done");
+        }
+    }
+
+    @Test
+    void shouldLetTheHistoryWorkWhileTheLedgerWaits() {
+        try (Suanpan suanpan = open(ThreadingMode.SHARED)) {
+            log.onCommit(commit -> assertFalse(history.isLedgerBusy(), "the ledger waits for the disk"));
+            suanpan.execute(List.of(SuanpanTest.account(1), SuanpanTest.account(2)));
+            assertFalse(history.wasLedgerBusy(), "a short entry does not count");
+            payOthers(suanpan, 1_000_000);
+            assertTrue(history.wasLedgerBusy());
+            Await.until("the ledger waits for commands", () -> !history.isLedgerBusy());
         }
     }
 

@@ -28,10 +28,26 @@ public final class MapHistory implements RecordHistory {
     private long found;
     private long keptSinceNs;
     private boolean hasLost;
+    private volatile boolean isLedgerBusy;
+    private volatile boolean wasLedgerBusy;
 
     /** Lets a ledger have only a few records in memory, and all others in its history. */
     public static void configure(final LedgerContext ledger, final int recordsInMemory) {
         ledger.remembersAll(true).transfers(recordsInMemory).leastWithHistory(1);
+    }
+
+    @Override
+    public void ledgerBusy(final boolean value) {
+        isLedgerBusy = value;
+        wasLedgerBusy |= value;
+    }
+
+    public boolean isLedgerBusy() {
+        return isLedgerBusy;
+    }
+
+    public boolean wasLedgerBusy() {
+        return wasLedgerBusy;
     }
 
     /** Lets rows up to an ordinal be found. */
