@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
@@ -135,22 +136,10 @@ final class BlockFiles implements AutoCloseable {
 
     private void deleteUnfinished() {
         try {
-            delete(unfinished);
+            IoUtil.delete(unfinished.toFile(), false);
             Files.createDirectories(unfinished);
         } catch (final IOException e) {
             throw unwritable(e);
-        }
-    }
-
-    /** Deletes a directory of files, if it exists. */
-    private static void delete(final Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> files = Files.list(directory)) {
-                for (final Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
-            Files.delete(directory);
         }
     }
 
@@ -351,9 +340,9 @@ final class BlockFiles implements AutoCloseable {
         final Path copied = directory.resolveSibling(directory.getFileName() + "-copy");
         final Path part = directory.resolveSibling(directory.getFileName() + "-copy.part");
         try (Checkpoint files = Checkpoint.create(database)) {
-            delete(part);
+            IoUtil.delete(part.toFile(), false);
             files.createCheckpoint(part.toString());
-            delete(copied);
+            IoUtil.delete(copied.toFile(), false);
             Files.move(part, copied);
         } catch (final IOException | RocksDBException e) {
             throw new HistoryException("history in " + directory + " cannot be copied to " + copied + ": " + e.getMessage(), e);

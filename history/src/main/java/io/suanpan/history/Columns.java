@@ -105,8 +105,8 @@ final class Columns {
         final int step = rise / (rows - 1);
         for (int quarter = 1; quarter < 4; quarter++) {
             final int row = rows * quarter / 4;
-            final long distance = (int) (words[word + row * stride] >>> shift) - first - row * step;
-            if (Math.abs(distance) > Math.abs(rise / 8)) {
+            final int distance = (int) (words[word + row * stride] >>> shift) - first - row * step;
+            if (Math.abs((long) distance) > Math.abs(rise / 8)) {
                 return 0;
             }
         }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -19,8 +20,8 @@ final class EarlyForcer implements AutoCloseable {
 
     private final Thread thread = new Thread(this::run, "history-forcer");
     private final Consumer<IOException> faultListener;
+    private final AtomicLong written = new AtomicLong();
     private volatile Path file;
-    private volatile long written;
     /** Bytes that were written at the last request. */
     private volatile long requested;
     private volatile boolean isClosed;
@@ -37,13 +38,13 @@ final class EarlyForcer implements AutoCloseable {
     /** Notes new bytes. Writer thread. */
     void onWritten(final Path target, final int bytes) {
         file = target;
-        written += bytes;
+        written.addAndGet(bytes);
     }
 
     /** Starts a force if there are enough new bytes. The ledger's thread. */
     void onDiskFree() {
-        if (written - requested >= FORCE_BYTES) {
-            requested = written;
+        if (written.get() - requested >= FORCE_BYTES) {
+            requested = written.get();
             LockSupport.unpark(thread);
         }
     }
