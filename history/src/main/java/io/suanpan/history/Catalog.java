@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> runs) {
     static final Catalog EMPTY = beginningAfter(0);
 
-    /** First word of a stored catalog; the salt follows. Builds before format 2 began with an ordinal. */
-    private static final long FORMAT = Long.MIN_VALUE | 2;
+    /** First word of a stored catalog; the salt follows. The first format began with an ordinal, which is never negative. */
+    private static final long FORMAT = Long.MIN_VALUE | 3;
 
     /**
      * Rows that the history wrote between one opening and the next, beginning after {@code after}. If an opening starts
@@ -150,7 +150,7 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         return bytes;
     }
 
-    /** Hash of a stored catalog's runs. Refuses a history in another format, which would seem to know no id. */
+    /** Reads the salt of a stored catalog. Refuses another format, because searches in it would miss every id. */
     static IdHash hashOf(final byte[] bytes, final Path directory) {
         final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer();
         if (stored.get() != FORMAT) {

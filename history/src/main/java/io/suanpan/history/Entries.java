@@ -46,14 +46,14 @@ final class Entries {
         return columns.begin(size).add(words, WORDS).finish();
     }
 
-    /** Takes as many entries of a block as fit, from one on. */
+    /** Unpacks as many entries of a block as fit, beginning at {@code first}. */
     Entries unpack(final ByteBuffer block, final int first) {
         size = Math.min(words.length / WORDS, Columns.rows(block) - first);
         Columns.unpack(block, first, size, WORDS, words);
         return this;
     }
 
-    /** Largest ordinal up to a last one that has a hash; 0 = none. */
+    /** Largest ordinal of a hash, up to {@code last}; 0 = none. */
     long newest(final long hash, final long last) {
         for (int place = 0; place < size; place++) {
             if (hash(place) == hash && ordinal(place) <= last) {

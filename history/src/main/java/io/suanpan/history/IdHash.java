@@ -1,7 +1,10 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.ledger.books.Mixing;
+
 /**
  * Hash by which a history finds an id. It is much shorter than the id, so two ids can have the same one; the row then decides.
+ * The files contain it, so another formula needs a new format number in {@link Catalog}.
  *
  * @param salt random number of this history, so that no caller can choose ids with the same hash
  */
@@ -10,13 +13,6 @@ record IdHash(long salt) {
     static final int BITS = 40;
 
     long of(final long hi, final long lo) {
-        return mixed(lo + mixed(hi + salt)) >>> (Long.SIZE - BITS);
-    }
-
-    /** Finaliser of MurmurHash3. */
-    private static long mixed(final long value) {
-        long h = (value ^ value >>> 33) * 0xFF51AFD7ED558CCDL;
-        h = (h ^ h >>> 33) * 0xC4CEB9FE1A85EC53L;
-        return h ^ h >>> 33;
+        return Mixing.mix(lo + Mixing.mix(hi + salt)) >>> (Long.SIZE - BITS);
     }
 }

@@ -31,7 +31,7 @@ record IdRange(long minHi, long minLo, long maxHi, long maxLo, long middle) {
         return compare(hi, lo, minHi, minLo) >= 0 && compare(hi, lo, maxHi, maxLo) <= 0;
     }
 
-    /** Whether the range is so wide that it tells little about a new id. */
+    /** True if the range is too wide to rule out most new ids. */
     boolean isScattered() {
         return Long.compareUnsigned(maxHi - minHi, SCATTERED) >= 0;
     }

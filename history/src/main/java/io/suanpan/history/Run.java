@@ -21,7 +21,7 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
         return last - after;
     }
 
-    /** Whether the run may have an id, which has this hash. Reads only memory. */
+    /** False if the run certainly does not have an id. Reads only memory. */
     boolean mayHave(final long hi, final long lo, final long hash) {
         return ids.has(hi, lo) && (filter == null || filter.mayHave(hash));
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 final class WriterPace implements Steps {
     /** With more cores than these, the writer finds a free one. */
     static final int FEW_CORES = 2;
-    /** Backlog of a writer for which the ledger waits. */
+    /** Largest backlog: the ledger waits for the writer. */
     static final double AWAITED = 1;
 
     /** Up to this backlog, the writer sleeps while the ledger is busy. */
@@ -30,7 +30,7 @@ final class WriterPace implements Steps {
         this.hasFewCores = cores <= FEW_CORES;
     }
 
-    /** Tells whether the ledger has long work for its core, and so leaves the disk alone. */
+    /** Notes the start or the end of a long entry. The ledger's thread. */
     void ledgerBusy(final boolean value) {
         if (value) {
             forcer.onDiskFree();

@@ -46,6 +46,12 @@ class IndexTest {
         }
     }
 
+    /** With another formula, an existing history would miss its ids, and the ledger would pay them again. */
+    @Test
+    void shouldKeepTheHashOfItsFormat() {
+        assertEquals(0x7E_F48C_9F2FL, HASH.of(2, 3));
+    }
+
     @Test
     void shouldKeepItsFirstSalt() {
         for (int opening = 1; opening <= 3; opening++) {

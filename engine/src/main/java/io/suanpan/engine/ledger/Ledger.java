@@ -141,7 +141,7 @@ public final class Ledger {
         feedHistory();
     }
 
-    /** Tells the history, if there is one, whether this thread has long work for its core. */
+    /** Tells the history, if there is one, that a long entry starts or has ended. */
     public void busy(final boolean value) {
         if (history != null) {
             history.ledgerBusy(value);

@@ -36,8 +36,8 @@ public interface RecordHistory extends AutoCloseable {
     void append(long ordinal, int count, long[] words, int at, long[] balances, int balancesAt);
 
     /**
-     * Tells whether the ledger has long work for its core, and so leaves the disk alone. The history can then use the disk; if cores
-     * are scarce, it computes at other times. The ledger's thread only.
+     * Notes the start or the end of a long entry. While the ledger applies it, the disk is free and one core is busy. The ledger's
+     * thread only.
      */
     default void ledgerBusy(final boolean value) {}
 
