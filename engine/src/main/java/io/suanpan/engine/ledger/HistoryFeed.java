@@ -37,10 +37,6 @@ final class HistoryFeed {
         history.references().continueAfter(records.inserted());
     }
 
-    void ledgerBusy(final boolean value) {
-        history.ledgerBusy(value);
-    }
-
     /** Passes on the records since the last call. No chain may be open. */
     void run() {
         if (records.inserted() - written > records.ringRows()) {

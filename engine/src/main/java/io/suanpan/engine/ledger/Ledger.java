@@ -141,13 +141,6 @@ public final class Ledger {
         feedHistory();
     }
 
-    /** Tells the history, if there is one, that a long entry starts or has ended. */
-    public void busy(final boolean value) {
-        if (history != null) {
-            history.ledgerBusy(value);
-        }
-    }
-
     /** Last record that has left the memory; 0 = none. A history must have all up to it. */
     public long memoryAfter() {
         return books.records.inserted() - books.records.size();

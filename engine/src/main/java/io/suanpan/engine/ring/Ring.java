@@ -68,7 +68,7 @@ public final class Ring implements AutoCloseable {
     }
 
     private void shared(final EntryIntake intake) {
-        add(new SharedStage(memory, answered, intake, log, ledger, progress, tasks, egress));
+        add(new SharedStage(memory, answered, intake, log, ledger, progress, tasks, egress, settings.history()));
     }
 
     private void dedicated(final EntryIntake intake) {

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.CommandLog;
+import io.suanpan.engine.log.RecordHistory;
 
 /** Stage that does all steps on one thread, entry by entry: number, journal, apply, answer. */
 final class SharedStage implements Stage {
@@ -21,12 +22,14 @@ final class SharedStage implements Stage {
     private final LedgerProgress progress;
     private final LedgerTasks tasks;
     private final Egress egress;
+    /** Null = the ledger has no history. */
+    private final RecordHistory history;
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
 
     SharedStage(
         final RingMemory memory, final Sequence done, final EntryIntake intake, final CommandLog log,
         final Ledger ledger, final LedgerProgress progress, final LedgerTasks tasks,
-        final Egress egress) {
+        final Egress egress, final RecordHistory history) {
         this.memory = memory;
         this.published = memory.slots.newBarrier();
         this.done = done;
@@ -36,6 +39,7 @@ final class SharedStage implements Stage {
         this.progress = progress;
         this.tasks = tasks;
         this.egress = egress;
+        this.history = history;
     }
 
     @Override
@@ -53,14 +57,14 @@ final class SharedStage implements Stage {
         final long first = done.get() + 1;
         final FrameWindow commands = intake.take(first, Barriers.available(published, first));
         if (commands == null) {
-            ledger.busy(false);
+            ledgerBusy(false);
             return log.doDeferredWork() + tasks.run(ledger);
         }
         final long last = first + commands.count() - 1;
         log.append(commands, ledger.sequence(), ledger.digest(), ledger.bookDate());
-        ledger.busy(false);
+        ledgerBusy(false);
         log.commit();
-        ledger.busy(commands.count() >= LONG_ENTRY);
+        ledgerBusy(commands.count() >= LONG_ENTRY);
         ledger.apply(commands, memory.results(results, first, last));
         progress.publish(ledger, 0);
         egress.answer(last);
@@ -68,5 +72,11 @@ final class SharedStage implements Stage {
         final int work = commands.count() + log.doDeferredWork() + tasks.run(ledger);
         intake.awaitInterval();
         return work;
+    }
+
+    private void ledgerBusy(final boolean value) {
+        if (history != null) {
+            history.ledgerBusy(value);
+        }
     }
 }
