@@ -21,7 +21,7 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  */
 public final class DiskHistory implements RecordHistory {
     /** Segments that can wait for the writer. */
-    public static final int SEGMENTS = 2;
+    static final int SEGMENTS = 2;
 
     private static final int PORTION_ROWS = 1 << 12;
     private static final long WAIT_NS = TimeUnit.MICROSECONDS.toNanos(100);

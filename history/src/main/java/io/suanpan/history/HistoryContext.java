@@ -1,5 +1,6 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.settings.Context;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -11,8 +12,10 @@ public final class HistoryContext extends Context<HistoryContext> {
     /** Heap for each of the {@link #segmentRows}, in bytes. */
     public static final int ROW_BYTES = SegmentIds.ROW_BYTES + DiskHistory.SEGMENTS * Portion.ROW_BYTES;
 
+    private static final int USUAL_SEGMENT_ROWS = 1 << 18;
+
     private Path directory;
-    private int segmentRows = 1 << 18;
+    private int segmentRows = USUAL_SEGMENT_ROWS;
     private long filterBytes = 1L << 30;
     private long cacheBytes = 256L << 20;
     private long keepForMs;
@@ -20,6 +23,14 @@ public final class HistoryContext extends Context<HistoryContext> {
     private LongSupplier salts = () -> new SecureRandom().nextLong();
     private Runnable writeListener = () -> {};
     private Consumer<String> damageListener = message -> {};
+
+    /**
+     * The {@link #segmentRows} that fit a ledger. At most half of the rows in its memory are then on their way to the history, so
+     * that the ledger never waits for it.
+     */
+    public static int segmentRowsFor(final LedgerContext ledger) {
+        return Math.min(USUAL_SEGMENT_ROWS, ledger.recordsInMemory() / (2 * DiskHistory.SEGMENTS));
+    }
 
     /** Sets the directory, which is created if it does not exist. Only the history may use it. */
     public HistoryContext directory(final Path value) {

@@ -20,7 +20,7 @@ final class RunHistory {
     /** Opens the history that a node uses, with its default memory. */
     static RecordHistory open(final RunSettings settings) {
         return new DiskHistory(new HistoryContext().directory(settings.historyDirectory()).filterBytes(FILTER_BYTES)
-            .cacheBytes(CACHE_BYTES));
+            .cacheBytes(CACHE_BYTES).segmentRows(HistoryContext.segmentRowsFor(settings.ledger())));
     }
 
     static long bytes(final Path directory) {

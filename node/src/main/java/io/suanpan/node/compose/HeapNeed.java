@@ -1,7 +1,6 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
 import java.util.Locale;
 
@@ -11,7 +10,6 @@ import java.util.Locale;
  * not exact; the exact size is known after the allocation.
  */
 final class HeapNeed {
-    private static final int MOST_SEGMENT_ROWS = 1 << 18;
     private static final int FILTER_SHARE = 3;
     private static final double MIB = 1 << 20;
 
@@ -20,19 +18,12 @@ final class HeapNeed {
     /** Fits a history to its ledger. Its filters only save time, so they take at most a third of the heap that the tables leave. */
     static HistoryContext fit(final HistoryContext history, final LedgerContext ledger, final long heapBytes) {
         final long spare = Math.max(0, heapBytes - bytes(ledger));
-        return history.segmentRows(segmentRows(ledger)).filterBytes(Math.min(history.filterBytes(), spare / FILTER_SHARE));
-    }
-
-    /**
-     * Number of rows that the history writes at once. At most half of the rows in memory are on their way to the
-     * history, so that the ledger never waits for it.
-     */
-    private static int segmentRows(final LedgerContext ledger) {
-        return Math.min(MOST_SEGMENT_ROWS, ledger.recordsInMemory() / (2 * DiskHistory.SEGMENTS));
+        return history.segmentRows(HistoryContext.segmentRowsFor(ledger))
+            .filterBytes(Math.min(history.filterBytes(), spare / FILTER_SHARE));
     }
 
     private static long historyBytes(final LedgerContext ledger) {
-        return ledger.remembersAll() ? (long) segmentRows(ledger) * HistoryContext.ROW_BYTES : 0;
+        return ledger.remembersAll() ? (long) HistoryContext.segmentRowsFor(ledger) * HistoryContext.ROW_BYTES : 0;
     }
 
     /** Bytes that the tables will take. */
