@@ -1,10 +1,9 @@
 package io.suanpan.history;
 
-import io.suanpan.engine.ledger.books.Postings;
+import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
@@ -12,9 +11,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Notes about rows, by time. One posting of 64 in each account's debits and credits has a note, so that a search can
- * begin near it; but the first note of each chain is omitted. Records that were appended again also have notes, because
- * their first row is out of date. A note can be wrong after a crash or a return to an earlier ordinal, so the row
+ * Notes about rows, by time. About every 128th of an account's debits has a note, and of its credits, so that a search can
+ * begin near it. Most accounts have fewer postings, and need no note. Records that were appended again also have notes,
+ * because their first row is out of date. A note can be wrong after a crash or a return to an earlier ordinal, so the row
  * itself decides. {@link ReferenceNotes} are in the same place.
  */
 final class Notes {
@@ -22,11 +21,15 @@ final class Notes {
     static final long CHANGED = 0;
     private static final int SIDES = 2;
     private static final int AT_ONCE = 64;
-    private static final int SHORT_CHAINS = 1 << 22;
+    /** One row of this many is counted. A hash selects them, so that no regular pattern of payments can avoid it. */
+    private static final int SAMPLED = 8;
+    /** Counted postings from one note of a chain to the next. */
+    private static final int DISTANCE = 16;
+    private static final int COUNTERS = 1 << 22;
 
     private final List<Note> notes = new ArrayList<>();
-    /** Chains without a note whose first posting came since the start. Chains with the same place share a bit. */
-    private final BitSet shortChains = new BitSet(SHORT_CHAINS);
+    /** Counted postings until each chain's next note; 0 = none came since the start. Chains with the same place share a counter. */
+    private final byte[] left = new byte[COUNTERS];
 
     /** Chain of an account's debits or credits. */
     static long chain(final int account, final int side) {
@@ -43,27 +46,27 @@ final class Notes {
             notes.add(new Note(CHANGED, words[at + RecordTable.TIMESTAMP], ordinal));
             return;
         }
+        final long random = Mixing.mix(ordinal);
         for (int side = 0; side < SIDES; side++) {
             final int account = (int) (words[at + RecordTable.ACCOUNTS] >>> (side * Integer.SIZE));
-            if (account == 0) {
-                continue;
-            }
             final long chain = chain(account, side);
+            final int counter = (int) chain & (COUNTERS - 1);
             if ((int) (words[at + RecordTable.LINKS] >>> (side * Integer.SIZE)) == 0) {
-                shortChains.set((int) chain & (SHORT_CHAINS - 1));
-            }
-            if (Postings.isNoted(ordinal, side) && isLong(chain)) {
+                left[counter] = DISTANCE; // the chain begins here
+            } else if (random % SAMPLED == 0 && count(counter, random)) {
                 notes.add(new Note(chain, words[at + RecordTable.TIMESTAMP], ordinal));
             }
         }
     }
 
-    /** Whether a chain needs its next note. Most accounts have few postings, and never need one. */
-    private boolean isLong(final long chain) {
-        final int place = (int) chain & (SHORT_CHAINS - 1);
-        final boolean isLong = !shortChains.get(place);
-        shortChains.clear(place);
-        return isLong;
+    /**
+     * Counts a posting, and returns whether it needs a note. After a start, a counter begins at random. If it began anew, a
+     * node that restarts often would never note a slow account.
+     */
+    private boolean count(final int counter, final long random) {
+        final int before = left[counter] == 0 ? 1 + Mixing.place(random, DISTANCE) : left[counter];
+        left[counter] = (byte) (before == 1 ? DISTANCE : before - 1);
+        return before == 1;
     }
 
     /** Writes what was taken, in the order of the keys: so RocksDB finds the place of each note next to the last. */

@@ -33,6 +33,7 @@ class DamageTest {
     private Path directory;
     private Path whole;
     private List<Path> names;
+    private long[] places;
     private int copies;
 
     @BeforeEach
@@ -50,6 +51,10 @@ class DamageTest {
         try (var files = Files.list(whole)) {
             names = files.filter(Files::isRegularFile).map(Path::getFileName).sorted().toList();
         }
+        try (DiskHistory history = continued(copy())) {
+            places = places(history);
+        }
+        assertTrue(Arrays.stream(places).anyMatch(ordinal -> ordinal > 0), "some rows have notes");
     }
 
     @Test
@@ -109,7 +114,7 @@ class DamageTest {
     /**
      * Whether the history says that it has lost something: as a whole, or when it is asked. All other answers must be right.
      */
-    private static boolean isNoticed(final Path copy) {
+    private boolean isNoticed(final Path copy) {
         final long[] row = new long[RecordHistory.ROW];
         try (DiskHistory history = continued(copy)) {
             boolean isNoticed = false;
@@ -124,20 +129,14 @@ class DamageTest {
                 }
             }
             assertEquals(isNoticed, history.lost() > 0);
-            return isNoticed || hasLostNotes(history, expected);
+            return isNoticed || !Arrays.equals(places, places(history));
         }
     }
 
-    /** Whether the history does not know the places from which readers of statements could begin. */
-    private static boolean hasLostNotes(final DiskHistory history, final List<long[]> rows) {
-        for (int i = 0; i < ROWS; i++) {
-            final long[] row = rows.get(i);
-            if (Postings.isNoted(i + 1, Postings.DEBIT)
-                && history.after((int) row[RecordTable.ACCOUNTS], Postings.DEBIT, row[RecordTable.TIMESTAMP] - 1) != i + 1) {
-                return true;
-            }
-        }
-        return false;
+    /** For each row, the place from which a reader of its account's debits could begin. */
+    private static long[] places(final DiskHistory history) {
+        return expected().stream()
+            .mapToLong(row -> history.after((int) row[RecordTable.ACCOUNTS], Postings.DEBIT, row[RecordTable.TIMESTAMP] - 1)).toArray();
     }
 
     /** Opens a history as a ledger does that has nothing in memory. */
