@@ -35,6 +35,8 @@ class RandomHistoryTest {
     private SplittableRandom random;
     private DiskHistory history;
     private HistoryContext context;
+    /** Rows on disk after a close. Rows that were cut off stay there until the next one is written. */
+    private int stored;
 
     @Test
     void shouldAnswerLikeAListOfAllRows() {
@@ -42,6 +44,7 @@ class RandomHistoryTest {
         for (int world = 0; world < WORLDS; world++) {
             random = new SplittableRandom(seed + world);
             model.clear();
+            stored = 0;
             context = new HistoryContext().directory(directory.resolve("world" + world)).cacheBytes(1 << 20).salts(random::nextLong)
                 .segmentRows(1 + random.nextInt(2 * MOST_ROWS)).filterBytes(random.nextBoolean() ? 1 << 20 : random.nextInt(5_000));
             history = new DiskHistory(context);
@@ -62,6 +65,7 @@ class RandomHistoryTest {
                 words[word] = random.nextLong() >> random.nextInt(Long.SIZE);
             }
             model.add(words);
+            stored = model.size();
             history.append(model.size(), 1, words, 0, words, RecordTable.ROW);
         }
         switch (random.nextInt(40)) {
@@ -80,8 +84,8 @@ class RandomHistoryTest {
     private void restart(final int ordinal) {
         history.close();
         history = new DiskHistory(context);
-        assertEquals(model.size(), history.durable());
-        if (ordinal < model.size()) {
+        assertEquals(stored, history.durable());
+        if (ordinal < stored) {
             history.continueAfter(ordinal);
             model.subList(ordinal, model.size()).clear();
         }
