@@ -11,8 +11,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Notes about rows, by time. About every 128th of an account's debits has a note, and of its credits, so that a search can
- * begin near it. Most accounts have fewer postings, and need no note. Records that were appended again also have notes,
+ * Notes about rows, by time. An account's debits are one chain, and its credits another. About every 128th posting of a chain
+ * has a note, so that a search can begin near it. Short chains need none. Records that were appended again also have notes,
  * because their first row is out of date. A note can be wrong after a crash or a return to an earlier ordinal, so the row
  * itself decides. {@link ReferenceNotes} are in the same place.
  */
@@ -60,8 +60,8 @@ final class Notes {
     }
 
     /**
-     * Counts a posting, and returns whether it needs a note. After a start, a counter begins at random. If it began anew, a
-     * node that restarts often would never note a slow account.
+     * Counts a posting, and returns whether it needs a note. After a restart, each counter begins at a random value. Otherwise a
+     * node that restarts often would never note an account that is seldom used.
      */
     private boolean count(final int counter, final long random) {
         final int before = left[counter] == 0 ? 1 + Mixing.place(random, DISTANCE) : left[counter];
