@@ -13,29 +13,15 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DBOptions;
-import org.rocksdb.EnvOptions;
-import org.rocksdb.IndexType;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.IngestExternalFileOptions;
-import org.rocksdb.LRUCache;
 import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
-import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 
 /**
  * Blocks on disk, in RocksDB. A key has three words: a number that names a file's contents, a hash and an ordinal. A file is
@@ -49,28 +35,11 @@ final class BlockFiles implements AutoCloseable {
 
     private static final byte[] CATALOG = {0};
     private static final byte[] NOTES = "notes".getBytes(US_ASCII);
-    private static final int LOG_BYTES = 4 << 20;
-    private static final int MOST_OPEN_FILES = 4096;
-    private static final int MERGE_READ_BYTES = 1 << 17;
-
-    /** A file that went to the disk all at once would make the journal wait for 20 ms. */
-    private static final int WRITE_STEP_BYTES = 1 << 18;
 
     private final Path directory;
     private final Path unfinished;
     private final Steps steps;
-    private final LRUCache cache;
-    private final Options options;
-    private final EnvOptions environment = new EnvOptions().setBytesPerSync(WRITE_STEP_BYTES)
-        .setWritableFileMaxBufferSize(WRITE_STEP_BYTES);
-    private final WriteOptions forced = new WriteOptions().setSync(true);
-    private final WriteOptions unforced = new WriteOptions();
-    private final ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(MERGE_READ_BYTES);
-    private final IngestExternalFileOptions move = new IngestExternalFileOptions().setMoveFiles(true);
-    private final BloomFilter filter = new BloomFilter();
-    private final DBOptions databaseOptions;
-    private final ColumnFamilyOptions blockOptions;
-    private final ColumnFamilyOptions noteOptions;
+    private final RocksSettings settings;
     private final ColumnFamilyHandle notes;
     private final RocksDB database;
     /** Keeps the database open while a thread reads it. */
@@ -81,28 +50,15 @@ final class BlockFiles implements AutoCloseable {
         this.steps = steps;
         this.directory = directory;
         this.unfinished = directory.resolve("unfinished");
-        cache = new LRUCache(cacheBytes);
-        options = new Options().setCreateIfMissing(isNew(directory))
-            .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
-                .setIndexType(IndexType.kTwoLevelIndexSearch))
-            .setCompressionType(CompressionType.NO_COMPRESSION) // the blocks are packed already
-            .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
-            .setTtl(0).setPeriodicCompactionSeconds(0).setWriteBufferSize(LOG_BYTES).setMaxOpenFiles(MOST_OPEN_FILES)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0);
-        databaseOptions = new DBOptions(options).setCreateMissingColumnFamilies(true);
-        blockOptions = new ColumnFamilyOptions(options);
-        // Partitioned, because the whole filter of a file is larger than a shard of the cache: each search would read it again.
-        noteOptions = new ColumnFamilyOptions().setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache)
-            .setCacheIndexAndFilterBlocks(true).setFilterPolicy(filter).setPartitionFilters(true)
-            .setIndexType(IndexType.kTwoLevelIndexSearch));
+        settings = new RocksSettings(cacheBytes, isNew(directory));
         final List<ColumnFamilyHandle> families = new ArrayList<>();
         try {
-            database = RocksDB.open(databaseOptions, directory.toString(), List.of(
-                new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, blockOptions), new ColumnFamilyDescriptor(NOTES, noteOptions)),
-                families);
+            database = RocksDB.open(settings.database, directory.toString(), List.of(
+                new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, settings.blocks),
+                new ColumnFamilyDescriptor(NOTES, settings.notes)), families);
             notes = families.get(1);
         } catch (final RocksDBException e) {
-            closeSettings();
+            settings.close();
             throw unopened(e);
         }
         // not before the lock: they may belong to another process
@@ -154,14 +110,14 @@ final class BlockFiles implements AutoCloseable {
 
     /** Replaces the catalog. Forces it to disk, with all notes that were written before. */
     synchronized void writeCatalog(final byte[] catalog) throws RocksDBException {
-        database.put(forced, CATALOG, catalog);
+        database.put(settings.forced, CATALOG, catalog);
     }
 
     /** Writes some notes about rows. */
     void writeNotes(final List<Notes.Note> some) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
             Notes.add(some, batch, notes);
-            database.write(unforced, batch);
+            database.write(settings.unforced, batch);
         }
         steps.between();
     }
@@ -174,14 +130,14 @@ final class BlockFiles implements AutoCloseable {
             for (final ReferenceRing.Entry entry : entries) {
                 ReferenceNotes.add(entry, batch, notes);
             }
-            database.write(unforced, batch);
+            database.write(settings.unforced, batch);
         }
         return end;
     }
 
     /** Writes one note, and forces it. */
     void writeNote(final long chain, final long timestamp, final byte[] content) throws RocksDBException {
-        database.put(notes, forced, Notes.key(chain, timestamp), content);
+        database.put(notes, settings.forced, Notes.key(chain, timestamp), content);
     }
 
     /** Forces all notes that were written. */
@@ -259,12 +215,12 @@ final class BlockFiles implements AutoCloseable {
 
     /** Creates a file. */
     BlockWriter create() throws RocksDBException {
-        return new BlockWriter(environment, options, unfinished.resolve(created++ + ".sst"), steps);
+        return new BlockWriter(settings.environment, settings.files, unfinished.resolve(created++ + ".sst"), steps);
     }
 
     /** Adds finished files to the database, all or none. */
     void add(final List<String> files) throws RocksDBException {
-        database.ingestExternalFile(files, move);
+        database.ingestExternalFile(files, settings.move);
     }
 
     /** First block of a number with this key or a later one; null = none. */
@@ -279,7 +235,7 @@ final class BlockFiles implements AutoCloseable {
 
     /** Iterator over the blocks of a number, at the first one. */
     RocksIterator blocksOf(final long number) {
-        final RocksIterator blocks = database.newIterator(once);
+        final RocksIterator blocks = database.newIterator(settings.once);
         blocks.seek(key(number, 0, 0));
         return blocks;
     }
@@ -368,23 +324,9 @@ final class BlockFiles implements AutoCloseable {
         try {
             notes.close();
             database.close();
-            closeSettings();
+            settings.close();
         } finally {
             readers.writeLock().unlock();
         }
-    }
-
-    private void closeSettings() {
-        move.close();
-        once.close();
-        forced.close();
-        unforced.close();
-        environment.close();
-        noteOptions.close();
-        blockOptions.close();
-        databaseOptions.close();
-        filter.close();
-        options.close();
-        cache.close();
     }
 }

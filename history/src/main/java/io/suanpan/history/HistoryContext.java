@@ -16,7 +16,7 @@ public final class HistoryContext extends Context<HistoryContext> {
 
     private Path directory;
     private int segmentRows = USUAL_SEGMENT_ROWS;
-    private long filterBytes = 1L << 30;
+    private long filterBytes = 256L << 20;
     private long cacheBytes = 256L << 20;
     private long keepForMs;
     private LongSupplier clockMs = System::currentTimeMillis;
@@ -70,7 +70,7 @@ public final class HistoryContext extends Context<HistoryContext> {
         return filterBytes;
     }
 
-    /** Sets the native memory in which RocksDB keeps blocks that it has read, in bytes. */
+    /** Sets the native memory of RocksDB, in bytes: for blocks that it has read, and for its write buffers. */
     public HistoryContext cacheBytes(final long value) {
         cacheBytes = checked("cache_bytes", value);
         return this;

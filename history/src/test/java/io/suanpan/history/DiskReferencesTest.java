@@ -2,6 +2,7 @@ package io.suanpan.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.ReferenceFrames;
@@ -77,6 +78,24 @@ class DiskReferencesTest {
         try (DiskHistory history = opened()) {
             append(history.references(), 5, 50, "ORDER-1");
             assertEquals(List.of(Id128.of(50)), history.references().find("ORDER-1", MOST));
+        }
+    }
+
+    /** RocksDB's own default would keep 64 MiB of them in memory, whatever the setting says. */
+    @Test
+    void shouldSaveReferencesInFilesWhenTheyOutgrowTheCache() {
+        final int cacheBytes = 1 << 20;
+        final int many = 50_000;
+        try (DiskHistory history = new DiskHistory(new HistoryContext().directory(directory).cacheBytes(cacheBytes))) {
+            for (int i = 1; i <= many; i++) {
+                append(history.references(), i, i, "ORDER-" + i);
+            }
+            history.references().force();
+            assertTrue(history.bytes() > 0, "all references are still in RocksDB's write buffer");
+            for (int i = 1; i <= many; i += 997) {
+                assertEquals("ORDER-" + i, history.references().of(i));
+                assertEquals(List.of(Id128.of(i)), history.references().find("ORDER-" + i, MOST));
+            }
         }
     }
 

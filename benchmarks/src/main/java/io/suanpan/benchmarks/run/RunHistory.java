@@ -11,16 +11,12 @@ import java.util.stream.Stream;
 
 /** Files of a run's history. */
 final class RunHistory {
-    /** The defaults of a node. */
-    private static final long FILTER_BYTES = 256L << 20;
-    private static final long CACHE_BYTES = 64L << 20;
-
     private RunHistory() {}
 
     /** Opens the history that a node uses, with its default memory. */
     static RecordHistory open(final RunSettings settings) {
-        return new DiskHistory(new HistoryContext().directory(settings.historyDirectory()).filterBytes(FILTER_BYTES)
-            .cacheBytes(CACHE_BYTES).segmentRows(HistoryContext.segmentRowsFor(settings.ledger())));
+        return new DiskHistory(new HistoryContext().directory(settings.historyDirectory())
+            .segmentRows(HistoryContext.segmentRowsFor(settings.ledger())));
     }
 
     static long bytes(final Path directory) {
