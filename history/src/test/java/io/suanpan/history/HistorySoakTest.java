@@ -19,6 +19,7 @@ import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
@@ -59,7 +60,9 @@ class HistorySoakTest {
                 memory[part] = residentBytes();
                 System.err.printf(Locale.ROOT, "HistorySoakTest: %,d payments, %,d MiB%n", paid, memory[part] >> 20);
             }
-            assertTrue(memory[PARTS] < GROWTH * memory[SETTLED], () -> memory[SETTLED] + " bytes grew to " + memory[PARTS]);
+            // A leak is in both samples. The JIT compiler can take 35 MiB for a moment.
+            final long atTheEnd = Math.min(memory[PARTS - 1], memory[PARTS]);
+            assertTrue(atTheEnd < GROWTH * memory[SETTLED], () -> "bytes after each part: " + Arrays.toString(memory));
             for (long i = 0; i < SAMPLES; i++) {
                 final Command again = payment(1 + i * (paid / SAMPLES));
                 final Result result = suanpan.execute(again);
