@@ -64,12 +64,14 @@ final class PlainClient implements AutoCloseable {
         return cluster;
     }
 
-    /** Sends one batch and waits for its answers; the last of them is the results. */
+    /** Sends one batch and waits for its answers; the last of them is the results. The attempt that is answered first counts. */
     List<UnsafeBuffer> ask(final List<Command> commands) {
         final UnsafeBuffer message = message(commands);
+        final long firstAttempt = correlationId + 1;
+        answers.clear();
         final long deadline = System.nanoTime() + GIVE_UP_NS;
         while (System.nanoTime() - deadline < 0) {
-            final List<UnsafeBuffer> heard = tryAsk(message, commands.size());
+            final List<UnsafeBuffer> heard = tryAsk(message, commands.size(), firstAttempt);
             if (heard != null) {
                 return heard;
             }
@@ -105,25 +107,24 @@ final class PlainClient implements AutoCloseable {
 
     EgressMessage askOne(final Command... commands) {
         final List<UnsafeBuffer> heard = ask(List.of(commands));
-        final UnsafeBuffer last = heard.get(heard.size() - 1);
-        return new EgressMessage().wrap(last, 0, last.capacity());
+        return read(heard.get(heard.size() - 1));
     }
 
-    private List<UnsafeBuffer> tryAsk(final UnsafeBuffer message, final int count) {
+    private List<UnsafeBuffer> tryAsk(final UnsafeBuffer message, final int count, final long firstAttempt) {
         correlationId++;
         IngressMessage.putCommandsHeader(message, 0, correlationId, count);
-        answers.clear();
-        final long deadline = System.nanoTime() + ASK_AGAIN_NS;
         try {
             if (cluster == null || cluster.isClosed()) {
                 connect();
             }
+            final long deadline = System.nanoTime() + ASK_AGAIN_NS;
             boolean sent = false;
             while (System.nanoTime() - deadline < 0 && !cluster.isClosed()) {
                 sent = sent || cluster.offer(message, 0, message.capacity()) > 0;
                 cluster.pollEgress();
-                if (!answers.isEmpty() && isLast(answers.get(answers.size() - 1))) {
-                    return List.copyOf(answers);
+                final List<UnsafeBuffer> complete = firstCompleteAnswer(firstAttempt);
+                if (complete != null) {
+                    return complete;
                 }
                 LockSupport.parkNanos(1_000);
             }
@@ -134,16 +135,19 @@ final class PlainClient implements AutoCloseable {
         return null;
     }
 
-    private boolean isLast(final UnsafeBuffer bytes) {
+    /** Messages of the first attempt whose last message has arrived; null = there is none yet. */
+    private List<UnsafeBuffer> firstCompleteAnswer(final long firstAttempt) {
+        return answers.stream().map(PlainClient::read)
+            .filter(answer -> answer.correlationId() >= firstAttempt && answer.kind() != EgressMessage.ROWS).findFirst()
+            .map(last -> answers.stream().filter(bytes -> read(bytes).correlationId() == last.correlationId()).toList()).orElse(null);
+    }
+
+    private static EgressMessage read(final UnsafeBuffer bytes) {
         final EgressMessage answer = new EgressMessage().wrap(bytes, 0, bytes.capacity());
         if (!answer.isWellFormed()) {
             throw new AssertionError("an answer that is none");
         }
-        if (answer.correlationId() != correlationId) {
-            answers.remove(answers.size() - 1);
-            return false;
-        }
-        return answer.kind() != EgressMessage.ROWS;
+        return answer;
     }
 
     private static void close(final AeronCluster cluster) {
