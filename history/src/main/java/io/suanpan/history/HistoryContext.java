@@ -17,7 +17,7 @@ public final class HistoryContext extends Context<HistoryContext> {
     private Path directory;
     private int segmentRows = USUAL_SEGMENT_ROWS;
     private long filterBytes = 256L << 20;
-    private long cacheBytes = 256L << 20;
+    private long cacheBytes = 64L << 20;
     private long keepForMs;
     private LongSupplier clockMs = System::currentTimeMillis;
     private LongSupplier salts = () -> new SecureRandom().nextLong();
@@ -70,7 +70,7 @@ public final class HistoryContext extends Context<HistoryContext> {
         return filterBytes;
     }
 
-    /** Sets the native memory of RocksDB, in bytes: for blocks that it has read, and for its write buffers. */
+    /** Sets the native memory in which RocksDB keeps blocks that it has read, in bytes. It also decides {@link #bufferBytes}. */
     public HistoryContext cacheBytes(final long value) {
         cacheBytes = checked("cache_bytes", value);
         return this;
@@ -78,6 +78,11 @@ public final class HistoryContext extends Context<HistoryContext> {
 
     public long cacheBytes() {
         return cacheBytes;
+    }
+
+    /** Most native memory of the write buffers, in bytes: about twice the cache, but at most 136 MiB. */
+    public long bufferBytes() {
+        return RocksSettings.bufferBytes(cacheBytes);
     }
 
     /**

@@ -14,17 +14,16 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.WALRecoveryMode;
-import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 
-/** Options of RocksDB for {@link BlockFiles}. The write buffers take their memory from the cache, so one setting limits both. */
+/** Options of RocksDB for {@link BlockFiles}. */
 final class RocksSettings implements AutoCloseable {
-    /** The buffer of the notes takes a quarter of the cache. A second one fills while the first is saved. */
-    private static final int BUFFERS_IN_CACHE = 4;
     private static final long SMALLEST_BUFFER_BYTES = 1 << 18;
     /** A larger buffer would delay the start, which reads its contents from RocksDB's log. */
     private static final long LARGEST_BUFFER_BYTES = 64 << 20;
     private static final long CATALOG_BUFFER_BYTES = 4 << 20;
+    /** RocksDB fills a second buffer while it saves the first. */
+    private static final int BUFFERS = 2;
     /** Saved buffers that RocksDB merges into its first level at once. */
     private static final int BUFFERS_IN_LEVEL = 4;
     private static final int MOST_OPEN_FILES = 4096;
@@ -45,22 +44,29 @@ final class RocksSettings implements AutoCloseable {
 
     private final BloomFilter filter = new BloomFilter();
     private final LRUCache cache;
-    private final WriteBufferManager buffers;
 
     RocksSettings(final long cacheBytes, final boolean isNew) {
-        final long bufferBytes = Math.min(Math.max(cacheBytes / BUFFERS_IN_CACHE, SMALLEST_BUFFER_BYTES), LARGEST_BUFFER_BYTES);
+        final long bufferBytes = noteBufferBytes(cacheBytes);
         cache = new LRUCache(cacheBytes);
-        buffers = new WriteBufferManager(0, cache); // 0: it only charges the cache, and has no limit of its own
         files = new Options().setCreateIfMissing(isNew).setTableFormatConfig(cachedTables())
             .setCompressionType(CompressionType.NO_COMPRESSION) // the blocks are packed already
             .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords).setTtl(0).setPeriodicCompactionSeconds(0)
             .setWriteBufferSize(CATALOG_BUFFER_BYTES).setMaxOpenFiles(MOST_OPEN_FILES)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0);
-        database = new DBOptions(files).setCreateMissingColumnFamilies(true).setWriteBufferManager(buffers);
+        database = new DBOptions(files).setCreateMissingColumnFamilies(true);
         blocks = new ColumnFamilyOptions(files);
         // Partitioned, because the whole filter of a file is larger than a shard of the cache: each search would read it again.
         notes = new ColumnFamilyOptions().setTableFormatConfig(cachedTables().setFilterPolicy(filter).setPartitionFilters(true))
             .setWriteBufferSize(bufferBytes).setMaxBytesForLevelBase(BUFFERS_IN_LEVEL * bufferBytes);
+    }
+
+    /** Most memory of all write buffers. */
+    static long bufferBytes(final long cacheBytes) {
+        return BUFFERS * (noteBufferBytes(cacheBytes) + CATALOG_BUFFER_BYTES);
+    }
+
+    private static long noteBufferBytes(final long cacheBytes) {
+        return Math.min(Math.max(cacheBytes, SMALLEST_BUFFER_BYTES), LARGEST_BUFFER_BYTES);
     }
 
     private BlockBasedTableConfig cachedTables() {
@@ -70,6 +76,6 @@ final class RocksSettings implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(move, once, forced, unforced, environment, notes, blocks, database, filter, files, buffers, cache);
+        CloseHelper.closeAll(move, once, forced, unforced, environment, notes, blocks, database, filter, files, cache);
     }
 }

@@ -96,9 +96,9 @@ final class StartReport {
         if (history == null) {
             return;
         }
-        line("history",
-            String.format(Locale.ROOT, "%,d records, %,.0f MiB on disk; at most %,.0f MiB of memory for filters, %,.0f for the cache",
-                history.durable(), history.bytes() / MIB, settings.filterBytes() / MIB, settings.cacheBytes() / MIB));
+        line("history", String.format(Locale.ROOT,
+            "%,d records, %,.0f MiB on disk; at most %,.0f MiB of memory for filters, %,.0f for cache and buffers", history.durable(),
+            history.bytes() / MIB, settings.filterBytes() / MIB, (settings.cacheBytes() + settings.bufferBytes()) / MIB));
         if (settings.keepForMs() > 0) {
             line("", "older files are deleted after " + text(settings.keepForMs() / MS_PER_S) + ". A retry after that PAYS AGAIN");
         }
