@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
@@ -43,6 +45,7 @@ public final class DiskHistory implements RecordHistory {
     private volatile boolean closing;
     private final int portions;
     private volatile HistoryException fault;
+    private final CompletableFuture<HistoryException> firstFault = new CompletableFuture<>();
 
     /**
      * Opens a history, or creates it if the directory is missing or empty.
@@ -297,6 +300,12 @@ public final class DiskHistory implements RecordHistory {
 
     private void stopWith(final Throwable cause) {
         fault = cause instanceof HistoryException known ? known : store.unwritable(cause);
+        firstFault.complete(fault);
+    }
+
+    @Override
+    public void onFault(final Consumer<RuntimeException> handler) {
+        final var unused = firstFault.thenAccept(handler);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.suanpan.engine.log;
 
 import io.suanpan.engine.ledger.books.RecordTable;
+import java.util.function.Consumer;
 
 /**
  * Store of every record that a ledger has made: transfers, holds, refunds and burnt ids. The ledger keeps the newest
@@ -40,6 +41,9 @@ public interface RecordHistory extends AutoCloseable {
      * thread only.
      */
     default void ledgerBusy(final boolean value) {}
+
+    /** Passes on the first fault that stops the writing of rows; at once if it has already happened. The handler runs on any thread. */
+    default void onFault(final Consumer<RuntimeException> handler) {}
 
     /**
      * Reads the memory that {@link #find} needs first for an id. Who searches many ids calls this for all of them before:

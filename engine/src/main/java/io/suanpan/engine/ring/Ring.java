@@ -65,6 +65,12 @@ public final class Ring implements AutoCloseable {
         }
         memory.slots.addGatingSequences(answered);
         threads.forEach(StageThread::start);
+        if (settings.history() != null) {
+            // The ledger would not meet the fault by itself: batches already fail in the search for their ids.
+            settings.history().onFault(cause -> onLedger(unused -> {
+                throw cause;
+            }));
+        }
     }
 
     private void shared(final EntryIntake intake) {

@@ -1,0 +1,35 @@
+package io.suanpan.history;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.ledger.LedgerContext;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A history that cannot write stops the engine. */
+class HistoryFaultTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldStopTheEngineAlthoughNoCommandReachesTheLedger() throws Exception {
+        final CompletableFuture<Throwable> fault = new CompletableFuture<>();
+        final DiskHistory history = new DiskHistory(new HistoryContext().directory(directory).segmentRows(1_000).writeListener(() -> {
+            throw new IllegalStateException("no space left");
+        }));
+        final Suanpan suanpan = Suanpan.open(new SuanpanContext().history(history).faultHandler(fault::complete)
+            .ledger(new LedgerContext().accounts(2).transfers(1_000).holds(1).remembersAll(true)));
+        history.append(1, 1, new long[DiskHistory.ROW], 0, new long[DiskHistory.ROW], 0);
+        assertThrows(HistoryException.class, history::force); // the ledger's thread is idle, so it does not meet the fault
+
+        final Throwable cause = fault.get(30, TimeUnit.SECONDS).getCause();
+        assertTrue(cause.getMessage().contains("cannot be written: no space left"), cause::toString);
+        assertThrows(HistoryException.class, suanpan::close);
+    }
+}
