@@ -61,9 +61,7 @@ class HistorySoakTest {
                 memory[part] = residentBytes();
                 System.err.printf(Locale.ROOT, "HistorySoakTest: %,d payments, %,d MiB%n", paid, memory[part] >> 20);
             }
-            // A leak is in both samples. The JIT compiler can take 35 MiB for a moment.
-            final long atTheEnd = Math.min(memory[PARTS - 1], memory[PARTS]);
-            assertTrue(atTheEnd < GROWTH * memory[SETTLED], () -> "bytes after each part: " + Arrays.toString(memory));
+            assertTrue(memory[PARTS] < GROWTH * memory[SETTLED], () -> "bytes after each part: " + Arrays.toString(memory));
             for (long i = 0; i < SAMPLES; i++) {
                 final Command again = payment(1 + i * (paid / SAMPLES));
                 final Result result = suanpan.execute(again);
