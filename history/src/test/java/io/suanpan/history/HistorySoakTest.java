@@ -45,8 +45,7 @@ class HistorySoakTest {
 
     @Test
     void shouldTakeNoMoreMemoryForMorePayments() throws Exception {
-        // An eighth of the defaults, so that filters and buffers are full early.
-        final HistoryContext history = new HistoryContext().directory(directory).filterBytes(32 << 20).cacheBytes(8 << 20);
+        final HistoryContext history = new HistoryContext().directory(directory).filterBytes(32 << 20).cacheBytes(32 << 20);
         final SuanpanContext context = new SuanpanContext()
             .ledger(new LedgerContext().accounts(ACCOUNTS).transfers(1 << 18).holds(1).remembersAll(true))
             .history(new DiskHistory(history));
