@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
 public final class ExecVerb implements Verb {
     /** Capacities for scripts: a tenth of a node's, so that a short script starts quickly. */
     private static final Map<String, String> TABLES = Map.of(
-        "accounts", "100000", "transfers", "400000", "holds", "100000", "velocities", "10000", "history", "100000");
+        "accounts", "100000", "transfers", "400000", "holds", "100000", "velocities", "10000");
 
     @Spec
     private CommandSpec spec;

@@ -28,6 +28,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Settings of a node: {@code reference.conf}, overridden by a file. Read-only; creates new contexts for the parts of
@@ -37,6 +39,7 @@ public final class NodeSettings {
     /** Key that this process sends to other nodes, from the environment; empty = none. */
     public static final String OWN_KEY = System.getenv().getOrDefault("SUANPAN_KEY", "").strip();
 
+    private static final Logger LOG = LoggerFactory.getLogger(NodeSettings.class);
     private static final Config REFERENCE = ConfigFactory.parseResources(NodeSettings.class, "/reference.conf",
         ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
 
@@ -59,7 +62,7 @@ public final class NodeSettings {
     }
 
     /**
-     * Reads a file in HOCON. Settings that it does not have keep their defaults.
+     * Reads a file in HOCON. Settings that it does not have keep their defaults. Logs a warning for each deprecated one.
      *
      * @throws SettingsException if the file cannot be read, or has an unknown or invalid setting
      */
@@ -68,8 +71,8 @@ public final class NodeSettings {
             throw new SettingsException(file + (Files.exists(file) ? ": is not a file" : ": no such file"), null);
         }
         try {
-            final Config given = ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
-                .resolve();
+            final Config written = ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false));
+            final Config given = DeprecatedSettings.remove(written.resolve(), LOG::warn);
             SettingsReader.refuseUnknown(given, REFERENCE);
             final NodeSettings settings = new NodeSettings(given);
             settings.validate();
@@ -241,7 +244,11 @@ public final class NodeSettings {
         final SuanpanContext engine = new SuanpanContext();
         final SettingsReader reader = reader();
         reader.choice("node.threading-mode", ThreadingMode.class, engine::threadingMode);
-        reader.choice("node.idle-strategy", IdleStrategyName.class, name -> engine.idleStrategy(name.strategy()));
+        if (DeprecatedSettings.parks(all)) {
+            engine.idleStrategy(DeprecatedSettings::parking);
+        } else {
+            reader.choice(DeprecatedSettings.IDLE_STRATEGY, IdleStrategyName.class, name -> engine.idleStrategy(name.strategy()));
+        }
         reader.integer("node.ring-commands", engine::ringCommands);
         reader.integer("node.entry-commands", engine::entryCommands);
         reader.time("node.entry-interval", TimeUnit.NANOSECONDS, engine::entryIntervalNs);
