@@ -14,6 +14,7 @@ import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.metrics.Durations;
@@ -44,6 +45,7 @@ final class HttpMetrics {
     private final LongAdder overloads = new LongAdder();
     private final Counter responses;
     private final Durations latency = new Durations();
+    private final DeprecatedMetrics deprecated = new DeprecatedMetrics();
 
     HttpMetrics(final HttpContext context, final SuanpanStatus status, final String durability, final Admission admission) {
         Info.builder().name("suanpan_build_info").help("Version of the running program.")
@@ -65,6 +67,7 @@ final class HttpMetrics {
         register(Meter.histograms("suanpan_request_duration_seconds",
             "Time from the submission of a request's commands to their answer at the promised durability.",
             Map.of(Labels.of("port", "http"), latency, Labels.of("port", "tcp"), context.tcpDurations())));
+        deprecated.meters(status, latency).forEach(this::register);
     }
 
     static Meter ready(final BooleanSupplier isReady) {
@@ -85,6 +88,10 @@ final class HttpMetrics {
 
     void onAnswer(final long ns) {
         latency.record(ns);
+    }
+
+    void onResults(final ResultBatch results) {
+        deprecated.onResults(results);
     }
 
     /** Current values of the metrics with some names. */

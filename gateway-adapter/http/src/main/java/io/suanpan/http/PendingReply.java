@@ -77,6 +77,7 @@ final class PendingReply implements ResultHandler {
             exchange.problem(Problem.unknownOutcome(unknown));
             return;
         }
+        metrics.onResults(results);
         final int count = results.count();
         long sequence = 0;
         for (int i = 0; i < count; i++) {

@@ -182,7 +182,8 @@ record Problem(
     }
 
     static Problem invalidHttp() {
-        return new Problem(400, "http_400", "The request was refused", "the request line, a header or a chunk is not valid HTTP/1.1",
+        return new Problem(400, "http_400", "The request was refused",
+            "the request line, a header or a chunk is not valid HTTP/1.1; each line must end with CRLF",
             Applied.NO, null, 0, null);
     }
 
