@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the lines of one export, CSV or NDJSON, exactly as {@code export} and {@code statement} write them. Single thread. */
+/**
+ * Reads the lines of one export, CSV or NDJSON, exactly as {@code export} and {@code statement} of this or an earlier build
+ * write them. Single thread.
+ */
 final class ExportLines {
     private static final List<String> COLUMNS = PostingLine.COLUMNS;
     private static final List<String> NUMBERS = List.of("sequence", "account_id", "amount", "debits_pending", "debits_posted",
         "credits_pending", "credits_posted", "version");
-    private static final String HEADER = String.join(",", COLUMNS);
     private static final Pattern LINES = Pattern.compile("[ \"]lines\"?[=:](\\d+)");
     private static final Pattern SHA_256 = Pattern.compile("[ \"]sha256\"?[=:]\"?([0-9a-f]{64})");
 
@@ -29,6 +31,7 @@ final class ExportLines {
     private final ByteArrayOutputStream raw = new ByteArrayOutputStream();
     private final MessageDigest sha256 = Sha256.start();
     private final String[] values = new String[COLUMNS.size()];
+    private int csvColumns = COLUMNS.size();
     private long number;
     private long postings;
     private String fault;
@@ -48,7 +51,9 @@ final class ExportLines {
                 return false;
             } else {
                 sha256.update(raw.toByteArray());
-                if (!isPassedOver(line) && parse(line)) {
+                if (number == 1 && isHeader(line)) {
+                    csvColumns = line.split(",", -1).length;
+                } else if (!isPassedOver(line) && parse(line)) {
                     postings++;
                     return true;
                 }
@@ -74,8 +79,13 @@ final class ExportLines {
         return raw.toString(StandardCharsets.UTF_8).stripTrailing();
     }
 
-    private boolean isPassedOver(final String line) {
-        return line.startsWith("#") || line.startsWith("{\"total\":") || (number == 1 && line.equals(HEADER));
+    private static boolean isHeader(final String line) {
+        final List<String> names = List.of(line.split(",", -1));
+        return names.equals(PostingLine.columns(names.size()));
+    }
+
+    private static boolean isPassedOver(final String line) {
+        return line.startsWith("#") || line.startsWith("{\"total\":");
     }
 
     private boolean parse(final String line) {
@@ -89,7 +99,7 @@ final class ExportLines {
 
     private boolean parseCsv(final String line) {
         final String[] parts = line.split(",", values.length); // only the last value, the reference, can contain a comma
-        if (parts.length != values.length) {
+        if (parts.length != csvColumns) {
             return false;
         }
         System.arraycopy(parts, 0, values, 0, parts.length);
@@ -107,7 +117,7 @@ final class ExportLines {
                 parser.nextToken();
                 values[column++] = parser.getText();
             }
-            return column == values.length;
+            return column >= PostingLine.LEAST_COLUMNS;
         } catch (final IOException e) {
             return false;
         }

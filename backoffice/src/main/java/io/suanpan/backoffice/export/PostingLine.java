@@ -17,6 +17,9 @@ public final class PostingLine {
         "user_data_128", "user_data_64", "user_data_32", "ledger", "code", "account_id", "counter_account_id", "side", "amount",
         "debits_pending", "debits_posted", "credits_pending", "credits_posted", "version", "reference");
 
+    /** Number of {@link #COLUMNS} that the exports of every released build have. New columns stand behind them. */
+    public static final int LEAST_COLUMNS = COLUMNS.indexOf("version") + 1;
+
     /** Kind of a line for an expired hold, which no command caused. */
     public static final String EXPIRY = "expiry";
 
@@ -25,6 +28,15 @@ public final class PostingLine {
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(NANO_DIGITS).toFormatter();
 
     private PostingLine() {}
+
+    /**
+     * Finds the columns that an export must have.
+     *
+     * @param count number of names in its header; an earlier build may have written fewer than this one
+     */
+    public static List<String> columns(final int count) {
+        return COLUMNS.subList(0, Math.min(Math.max(count, LEAST_COLUMNS), COLUMNS.size()));
+    }
 
     static void write(final Posting posting, final String reference, final boolean debit, final LineWriter out) throws IOException {
         final Balances own = debit ? posting.debit() : posting.credit();

@@ -2,7 +2,7 @@ package io.suanpan.backoffice.reconcile;
 
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvRecord;
-import io.suanpan.backoffice.export.PostingExport;
+import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.reconcile.bill.BadInputException;
 import io.suanpan.backoffice.reconcile.bill.BillText;
 import io.suanpan.backoffice.reconcile.bill.Cells;
@@ -13,6 +13,7 @@ import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Reads one of our exports and selects the lines of the channel's account that a bill can contain. A debit of the
@@ -40,6 +41,7 @@ final class OurExport {
     private final Listener listener;
     private final Cells cells;
     private final BillText text;
+    private final boolean usesReferences;
     private long notCompared;
 
     /** Receiver of rows, each with the id of its transfer. */
@@ -48,15 +50,17 @@ final class OurExport {
         void onRow(Id128 transferId, Row row) throws IOException;
     }
 
-    private OurExport(final ReconcileContext context, final BillText text, final Listener listener) {
+    private OurExport(final ReconcileContext context, final BillText text, final List<String> header, final Listener listener) {
         this.context = context;
         this.listener = listener;
         this.text = text;
-        this.cells = new Cells(text.name(), PostingExport.COLUMNS);
+        this.cells = new Cells(text.name(), PostingLine.columns(header.size()));
+        this.usesReferences = context.comparesReferences() && REFERENCE < header.size();
+        cells.requireHeader(1, header);
     }
 
     private static int column(final String name) {
-        return PostingExport.COLUMNS.indexOf(name);
+        return PostingLine.COLUMNS.indexOf(name);
     }
 
     /** Reads an export to its end. Returns how many lines of the account were left out. */
@@ -64,17 +68,16 @@ final class OurExport {
         throws IOException {
         try (BillText text = BillText.open(file, StandardCharsets.UTF_8);
             CsvRecords records = CsvRecords.open(text, ',', '"', CommentStrategy.SKIP)) {
-            final OurExport export = new OurExport(context, text, listener);
+            if (!records.next()) {
+                throw new BadInputException(text.name() + ": has no header");
+            }
+            final OurExport export = new OurExport(context, text, records.record().getFields(), listener);
             export.readAll(records, progress);
             return export.notCompared;
         }
     }
 
     private void readAll(final CsvRecords records, final ReconcileProgress progress) throws IOException {
-        if (!records.next()) {
-            throw new BadInputException(text.name() + ": has no header");
-        }
-        cells.requireHeader(1, records.record().getFields());
         for (long rows = 0; records.next(); rows++) {
             final CsvRecord record = records.record();
             cells.at(record.getStartingLineNumber(), record.getFields());
@@ -126,7 +129,7 @@ final class OurExport {
 
     /** The number as the posting's reference has it; empty = the posting has none, or another number is compared. */
     private String reference() {
-        return context.comparesReferences() ? cells.text(REFERENCE) : "";
+        return usesReferences ? cells.text(REFERENCE) : "";
     }
 
     private Id128 id(final int column) {
