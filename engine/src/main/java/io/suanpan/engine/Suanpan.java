@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.PaymentResult;
 import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
@@ -195,6 +196,17 @@ public final class Suanpan implements AutoCloseable {
             throw new IllegalArgumentException(obstacle);
         }
         execute(Command.of(Operation.GROW).sizes(wanted).build());
+    }
+
+    /**
+     * Switches the ledger to the newest rules of this build, and returns when it is done. A new ledger has them already. An
+     * older one keeps its rules until this call; afterwards, builds that lack the new rules cannot open its log. Throws the same
+     * exceptions as {@link #execute(Command)}.
+     */
+    public void upgrade() {
+        if (status.ledger().rules() != RulesVersion.NEWEST) {
+            execute(Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number()).build());
+        }
     }
 
     /**

@@ -21,7 +21,7 @@ public final class JournalVerifier {
     private final PublicKey key;
     private final DigestReplay replay;
     private final JournalProgress progress;
-    private final DigestTrail digests;
+    private DigestTrail digests;
     private long compared;
     private int archives;
     private String fault;
@@ -40,7 +40,6 @@ public final class JournalVerifier {
         this.files = files;
         this.key = key;
         this.replay = replay;
-        this.digests = replay == null ? null : new DigestTrail(0, replay.digest());
         this.progress = progress;
     }
 
@@ -97,6 +96,10 @@ public final class JournalVerifier {
             return;
         }
         final EntryView entry = reader.entry();
+        if (digests == null) {
+            replay.begin(entry.digest());
+            digests = new DigestTrail(0, replay.digest());
+        }
         fault = digests.fault(entry.lastSequence(), entry.digestSequence(), entry.digest());
         if (fault != null) {
             place = reader.place();

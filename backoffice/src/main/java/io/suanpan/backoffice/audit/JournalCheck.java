@@ -4,6 +4,7 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.journal.DigestReplay;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
@@ -52,6 +53,11 @@ public final class JournalCheck {
 
         private Replay(final Ledger ledger) {
             this.ledger = ledger;
+        }
+
+        @Override
+        public void begin(final long firstDigest) {
+            LedgerReplay.begin(ledger, firstDigest);
         }
 
         @Override

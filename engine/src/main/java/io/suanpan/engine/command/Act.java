@@ -20,7 +20,9 @@ public enum Act {
     /** A node refuses the key from now on. */
     KEY_REVOKED(6),
     /** The key has asked to release a hold. The command follows; it has no room for a key. */
-    RELEASE(7);
+    RELEASE(7),
+    /** The key has asked for newer rules. */
+    UPGRADE(8);
 
     private final int number;
 

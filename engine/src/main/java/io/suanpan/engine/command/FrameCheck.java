@@ -200,7 +200,8 @@ public final class FrameCheck {
         if ((CommandFrame.flags(buffer, offset) & ~(Operation.isRead(operation.number()) ? TransferFlags.LINKED : 0)) != 0) {
             return FrameFault.UNKNOWN_FLAG;
         }
-        if ((operation == Operation.LOOKUP_ACCOUNT || operation == Operation.RECALL) && CommandFrame.idHi(buffer, offset) != 0) {
+        final boolean hasShortId = operation == Operation.LOOKUP_ACCOUNT || operation == Operation.RECALL || operation == Operation.UPGRADE;
+        if (hasShortId && CommandFrame.idHi(buffer, offset) != 0) {
             return FrameFault.ID_HI_NOT_OF_OPERATION;
         }
         long reserved = buffer.getInt(offset + CommandFrame.CODE, ORDER);

@@ -4,7 +4,9 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.rules.Lookahead;
@@ -113,6 +115,9 @@ final class Chains {
                 rows.giveBack(firstRow);
                 if (code.isTransient()) {
                     judge.burn(buffer, offset, code);
+                } else if (code == ResultCode.EXISTS && books.rules().has(RuleChange.UNDONE_DOES_NOT_EXIST)
+                    && isFirstUseIn(commands, first, results, i)) {
+                    decline(commands, results, i, ResultCode.EXISTS_WITH_DIFFERENT_FLAGS);
                 }
                 fail(commands, results, first, last, i, open);
                 return;
@@ -150,6 +155,12 @@ final class Chains {
     private void decline(
         final FrameWindow commands, final FrameWindow results, final int index, final ResultCode code) {
         judge.decline(commands.buffer(), commands.offset(index), results.buffer(), results.offset(index), code);
+    }
+
+    /** Whether a repeated command was first applied in its own chain. Its result has the sequence of that first use. */
+    private static boolean isFirstUseIn(final FrameWindow commands, final int first, final FrameWindow results, final int repeated) {
+        return ResultFrame.sequence(results.buffer(), results.offset(repeated))
+            >= CommandFrame.sequence(commands.buffer(), commands.offset(first));
     }
 
     private static boolean isLinked(final UnsafeBuffer buffer, final int offset) {

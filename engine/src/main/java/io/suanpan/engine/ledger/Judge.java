@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.answers.Reads;
 import io.suanpan.engine.ledger.answers.ResultWriter;
@@ -39,13 +40,12 @@ final class Judge {
     private static final int INCREMENT = Operation.INCREMENT.number();
     private static final int REFUND = Operation.REFUND.number();
     private static final int REVERSE = Operation.REVERSE.number();
-    private static final int SET_LIMIT = Operation.SET_LIMIT.number();
     private static final int OPEN_ACCOUNT = Operation.OPEN_ACCOUNT.number();
-    private static final int DAY_CUT = Operation.DAY_CUT.number();
     private static final int CHECKPOINT = Operation.CHECKPOINT.number();
     private static final int RECALL = Operation.RECALL.number();
     private static final int RECORD = Operation.RECORD.number();
     private static final int GROW = Operation.GROW.number();
+    private static final int UPGRADE = Operation.UPGRADE.number();
     private static final int ACT = Operation.ACT.number();
     private static final int REFERENCE = Operation.REFERENCE.number();
 
@@ -154,7 +154,7 @@ final class Judge {
         if (operation == OPEN_ACCOUNT) {
             return openAccount(commands, command, results, result);
         }
-        if (operation >= SET_LIMIT && operation <= DAY_CUT) {
+        if (Operation.isOfOperators(operation)) {
             return answer(commands, command, results, result, controlRules.apply(commands, command));
         }
         if (operation == CHECKPOINT) {
@@ -167,10 +167,15 @@ final class Judge {
             books.grow(TableRows.decode(commands, command));
             return answer(commands, command, results, result, ResultCode.OK);
         }
+        if (operation == UPGRADE) {
+            final long wanted = CommandFrame.idLo(commands, command);
+            books.rules(RulesVersion.of(Math.max(books.rules().number(), wanted)));
+            return answer(commands, command, results, result, ResultCode.OK);
+        }
         if (operation == ACT) {
             return answer(commands, command, results, result, ResultCode.OK);
         }
-        if (Reads.has(operation)) {
+        if (Operation.isRead(operation)) {
             reads.read(commands, command, results, result, rows);
             return ResultCode.OK;
         }

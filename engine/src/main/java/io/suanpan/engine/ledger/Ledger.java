@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
@@ -271,6 +272,19 @@ public final class Ledger {
     /** Current book date: epoch day; 0 before the first day-cut. */
     public int bookDate() {
         return books.bookDate();
+    }
+
+    /** Version of the rules that the ledger follows now. */
+    public RulesVersion rules() {
+        return books.rules();
+    }
+
+    /**
+     * Sets the rules without a command: those with which an empty ledger begins, or others for a replay that tries them. A new
+     * ledger has the newest; a replay and a restore set them. Between two entries.
+     */
+    public void rules(final RulesVersion value) {
+        books.rules(value);
     }
 
     /** Sizes of the tables. They can grow, see {@link io.suanpan.engine.command.Operation#GROW}. */

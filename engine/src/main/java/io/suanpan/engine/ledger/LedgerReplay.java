@@ -3,6 +3,8 @@ package io.suanpan.engine.ledger;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.books.StateDigest;
 import io.suanpan.engine.log.DigestTrail;
 import io.suanpan.engine.log.EntryHandler;
 import org.agrona.BufferUtil;
@@ -10,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Applies the entries of a log to a ledger. Checks that sequences have no gap, that timestamps rise, and that the
- * ledger has the digest that each entry names.
+ * ledger has the digest that each entry names. Each command is applied by the rules of its own time.
  *
  * <p>Not thread-safe. Throws {@link ReplayException} at the first entry that does not fit; do not use the ledger after
  * that.
@@ -18,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class LedgerReplay implements EntryHandler {
     private final Ledger ledger;
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
-    private final DigestTrail digests;
+    private DigestTrail digests;
     private UnsafeBuffer resultMemory = new UnsafeBuffer(new byte[0]);
 
     /**
@@ -31,12 +33,35 @@ public final class LedgerReplay implements EntryHandler {
         this.digests = new DigestTrail(ledger.sequence(), ledger.digest());
     }
 
+    /**
+     * Gives an empty ledger the rules with which its log began.
+     *
+     * @param ledger      ledger before its first command
+     * @param firstDigest digest in the first entry of the log. If no empty ledger has it, the ledger stays as it is
+     * @throws io.suanpan.engine.command.UnknownRulesException if this build does not support these rules
+     */
+    public static void begin(final Ledger ledger, final long firstDigest) {
+        final int number = StateDigest.rulesOfEmpty(firstDigest);
+        if (number != 0 && ledger.digest() != firstDigest) {
+            ledger.rules(RulesVersion.of(number));
+        }
+    }
+
+    /** Results of the last entry; valid until the next one. The rows of its pages are gone. */
+    public FrameWindow results() {
+        return results;
+    }
+
     @Override
     public void onEntry(final FrameWindow frames, final long digestSequence, final long digest, final int bookDate) {
         final UnsafeBuffer buffer = frames.buffer();
         final long first = CommandFrame.sequence(buffer, frames.offset(0));
         if (first != ledger.sequence() + 1) {
             throw new ReplayException("sequence: expected " + (ledger.sequence() + 1) + ", found " + first, first);
+        }
+        if (first == 1) {
+            begin(ledger, digest);
+            digests = new DigestTrail(0, ledger.digest());
         }
         final String fault = digests.fault(first + frames.count() - 1, digestSequence, digest);
         if (fault != null) {

@@ -6,6 +6,8 @@ import static io.suanpan.engine.ledger.books.HoldTable.REMAINING;
 import static io.suanpan.engine.ledger.books.HoldTable.TOTAL;
 
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  */
 final class LedgerState {
     private static final int BALANCES = 4;
+    private static final String RULES = "rules";
     private static final LedgerTable[] TABLES = LedgerTable.values();
     private static final String[] SIZES = Stream.of(TABLES).map(table -> "sizes." + table.text()).toArray(String[]::new);
 
@@ -55,8 +58,9 @@ final class LedgerState {
         return tables;
     }
 
-    /** Gives empty books the sizes that the tables of a state have. */
+    /** Gives empty books the rules and the sizes of a state. */
     void size(final StateScalars scalars) {
+        books.rules(rules(scalars));
         books.grow(TableRows.of(table -> (int) scalars.getOrZero(SIZES[table.ordinal()])));
     }
 
@@ -73,6 +77,9 @@ final class LedgerState {
         books.retention.note(scalars);
         books.recordBooks.note(scalars);
         checkpoints.note(scalars);
+        if (books.rules().has(RuleChange.VERSION_IN_STATE)) {
+            scalars.put(RULES, books.rules().number());
+        }
         for (int table = 0; table < SIZES.length; table++) {
             scalars.put(SIZES[table], books.sizes().of(TABLES[table]));
         }
@@ -80,6 +87,7 @@ final class LedgerState {
 
     /** Restores the books from the tables and the numbers, and checks them. */
     void restore(final StateScalars scalars) {
+        books.rules(rules(scalars));
         books.accounts.restore(scalars);
         books.groups.restore(scalars);
         books.records.restore(scalars);
@@ -96,6 +104,11 @@ final class LedgerState {
         requireSums();
         books.restoreDigest(
             accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes() + books.closings.hashes());
+    }
+
+    private static RulesVersion rules(final StateScalars scalars) {
+        final long number = scalars.getOrZero(RULES);
+        return number == 0 ? RulesVersion.V2 : RulesVersion.of(number);
     }
 
     private long accountHashes() {

@@ -5,9 +5,12 @@ import com.lmax.disruptor.RingBuffer;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameCheck;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.RulesVersion;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -16,15 +19,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class Ingress {
     private static final int SPINS_BETWEEN_CLAIMS = 64;
+    private static final int UPGRADE = 1 << Operation.UPGRADE.number();
 
     private final RingMemory memory;
     private final Gate gate;
+    private final Supplier<RulesVersion> rules;
     private final long claimTimeoutNs;
     private final LongAdder overloaded = new LongAdder();
 
-    Ingress(final RingMemory memory, final Gate gate, final long claimTimeoutNs) {
+    Ingress(final RingMemory memory, final Gate gate, final Supplier<RulesVersion> rules, final long claimTimeoutNs) {
         this.memory = memory;
         this.gate = gate;
+        this.rules = rules;
         this.claimTimeoutNs = claimTimeoutNs;
     }
 
@@ -78,13 +84,21 @@ final class Ingress {
         return Submission.OVERLOADED;
     }
 
-    private static boolean isWellFormed(final CommandBatch batch) {
+    private boolean isWellFormed(final CommandBatch batch) {
         final UnsafeBuffer buffer = batch.buffer();
         final int bytes = batch.count() * CommandFrame.BYTES;
+        int operations = 0;
         for (int offset = 0; offset < bytes; offset += CommandFrame.BYTES) {
             if (FrameCheck.fault(buffer, offset, bytes - offset) != null) {
                 return false;
             }
+            operations |= 1 << CommandFrame.operation(buffer, offset);
+        }
+        if ((operations & UPGRADE) != 0) { // alone, and never beyond this build: the journal would stop every later start
+            return batch.count() == 1 && RulesVersion.isSupported(CommandFrame.idLo(buffer, 0));
+        }
+        if ((operations & ~RulesVersion.OLDEST.operations()) != 0 && (operations & ~rules.get().operations()) != 0) {
+            return false;
         }
         return bytes > 0 && ReferenceFrames.fit(buffer, 0, bytes, batch.references());
     }

@@ -3,6 +3,7 @@ package io.suanpan.engine.ring;
 import com.lmax.disruptor.Sequence;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.RulesVersion;
 
 /**
  * Queue of batches from many threads for one consumer. It gives all batches one order. Frames stay in place until the
@@ -33,7 +34,7 @@ public final class Intake implements Submitter {
         }
         memory = new RingMemory(capacity, () -> {});
         memory.slots.addGatingSequences(freed);
-        ingress = new Ingress(memory, gate, claimTimeoutNs);
+        ingress = new Ingress(memory, gate, () -> RulesVersion.NEWEST, claimTimeoutNs); // the cluster knows its rules, and refuses
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.suanpan.engine.ring;
 
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
@@ -13,7 +14,7 @@ import java.lang.invoke.VarHandle;
  */
 public final class LedgerProgress {
     /** Number of values in a {@link #copyTo copy}. */
-    public static final int VALUES = 17;
+    public static final int VALUES = 18;
     /** Index of the last applied sequence in a copy. */
     public static final int SEQUENCE = 0;
     /** Index of the digest after that sequence in a copy. */
@@ -36,6 +37,7 @@ public final class LedgerProgress {
     private static final int CLOSINGS = 14;
     private static final int VELOCITIES = 15;
     private static final int CHECKPOINT_DIGEST = 16;
+    private static final int RULES = 17;
     /** In the order of {@link LedgerTable}. */
     private static final int[] USED = {ACCOUNTS, TRANSFERS, HOLDS, GROUPS, CLOSINGS, VELOCITIES};
     private static final VarHandle VERSION;
@@ -70,10 +72,20 @@ public final class LedgerProgress {
      * @param checkedSequence  last command before the newest check that debits equal credits; 0 = none yet
      * @param checkedTimestamp time of that check, nanoseconds since 1970
      * @param checkpointDigest digest at the last checkpoint; 0 = none
+     * @param rules            version of the rules that the ledger follows
      */
     public record Reading(
         long sequence, long digest, int bookDate, long logPosition, long checkpoint, TableRows used, TableRows sizes, long declined,
-        long timestamp, long checkedSequence, long checkedTimestamp, long checkpointDigest) {
+        long timestamp, long checkedSequence, long checkedTimestamp, long checkpointDigest, RulesVersion rules) {
+
+        /** Creates a reading of a ledger that follows the newest rules. */
+        public Reading(
+            final long sequence, final long digest, final int bookDate, final long logPosition, final long checkpoint, final TableRows used,
+            final TableRows sizes, final long declined, final long timestamp, final long checkedSequence, final long checkedTimestamp,
+            final long checkpointDigest) {
+            this(sequence, digest, bookDate, logPosition, checkpoint, used, sizes, declined, timestamp, checkedSequence, checkedTimestamp,
+                checkpointDigest, RulesVersion.NEWEST);
+        }
 
         /**
          * Creates a reading with only these counts. All other values are 0.
@@ -132,6 +144,7 @@ public final class LedgerProgress {
         values[GROUPS] = ledger.groups();
         values[CLOSINGS] = ledger.closings();
         values[VELOCITIES] = ledger.velocities();
+        values[RULES] = ledger.rules().number();
         VERSION.setRelease(this, before + 2);
         if (!sizes.equals(ledger.sizes())) {
             memory = ledger.memory();
@@ -162,6 +175,12 @@ public final class LedgerProgress {
         return values[PAST_NS];
     }
 
+    /** Version of the rules, as it was a moment ago. Any thread; allocates nothing. */
+    RulesVersion rules() {
+        VarHandle.acquireFence();
+        return rules(values[RULES]);
+    }
+
     /** Memory of the ledger's tables. Any thread. */
     LedgerMemory memory() {
         return memory;
@@ -173,6 +192,10 @@ public final class LedgerProgress {
         copyTo(copy);
         return new Reading(copy[SEQUENCE], copy[DIGEST], (int) copy[BOOK_DATE], copy[LOG_POSITION], copy[CHECKPOINT],
             TableRows.of(table -> (int) copy[USED[table.ordinal()]]), sizes, copy[DECLINED], copy[TIMESTAMP], copy[CHECKED_SEQUENCE],
-            copy[CHECKED_TIMESTAMP], copy[CHECKPOINT_DIGEST]);
+            copy[CHECKED_TIMESTAMP], copy[CHECKPOINT_DIGEST], rules(copy[RULES]));
+    }
+
+    private static RulesVersion rules(final long published) {
+        return published == 0 ? RulesVersion.NEWEST : RulesVersion.of(published);
     }
 }

@@ -53,7 +53,7 @@ public final class Ring implements AutoCloseable {
         this.settings = settings;
         final Runnable ringFirst = () -> threads.get(0).wake();
         this.memory = new RingMemory(settings.commands(), ringFirst);
-        this.ingress = new Ingress(memory, gate, settings.claimTimeoutNs());
+        this.ingress = new Ingress(memory, gate, progress::rules, settings.claimTimeoutNs());
         this.recaller = settings.history() == null ? null : new Recaller(settings.history(), progress, ingress, this::awaitLedger);
         this.egress = new Egress(memory, ledger.rows(), recaller);
         progress.publish(ledger, 0);

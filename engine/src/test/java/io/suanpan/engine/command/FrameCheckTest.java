@@ -86,7 +86,7 @@ class FrameCheckTest {
             case RELEASE, INCREMENT, REFUND, REVERSE -> 0b100_0001;
             case FREEZE, UNFREEZE -> 0b110_0001;
             case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> 0b1111;
-            case CHECKPOINT, RECALL, GROW, ACT -> 0;
+            case CHECKPOINT, RECALL, GROW, ACT, UPGRADE -> 0;
             default -> 0b1;
         };
         for (int bit = 0; bit < Short.SIZE; bit++) {

@@ -67,6 +67,7 @@ public final class WildCommands {
                 .fromTimestamp(word() >>> 1).toTimestamp(word() >>> 1).rowLimit((int) word()).build();
             case LOOKUP_ACCOUNT -> Command.of(operation).id(word()).flags(random.nextInt(2)).build();
             case CHECKPOINT, ACT -> Command.of(operation).id(id()).build();
+            case UPGRADE -> Command.of(operation).id(word()).build();
             case RECALL -> Command.of(operation).id(word()).build();
             case LOOKUP_TRANSFER -> Command.of(operation).id(id()).flags(random.nextInt(2)).build();
             case GROW -> Command.of(operation).sizes(TableRows.of(table -> random.nextInt(table.most() + 1))).build();

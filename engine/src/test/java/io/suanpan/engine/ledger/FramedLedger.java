@@ -6,6 +6,7 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.PostingListener;
 import io.suanpan.engine.model.LedgerUnderTest;
 import io.suanpan.engine.model.Stamped;
@@ -131,6 +132,11 @@ final class FramedLedger implements LedgerUnderTest {
     /** Cost of statement reads. */
     long visited() {
         return ledger.visited();
+    }
+
+    @Override
+    public void rules(final RulesVersion first) {
+        ledger.rules(first);
     }
 
     @Override

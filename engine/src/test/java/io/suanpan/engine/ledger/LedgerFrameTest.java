@@ -8,6 +8,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.WildCommands;
 import io.suanpan.engine.model.LedgerUnderTest;
@@ -79,6 +80,8 @@ class LedgerFrameTest {
             // Parts of other commands, which no client can send alone.
             case RECORD, REFERENCE -> command;
             case GROW -> result.toBuilder().sizes(TableRows.of(table -> result.sizes().of(table) % MOST_ROWS)).build();
+            // Rules beyond this build stop the ledger too.
+            case UPGRADE -> result.toBuilder().id(RulesVersion.NEWEST.number()).build();
             default -> result;
         };
     }

@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.model.LedgerUnderTest;
 import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.model.Stamped;
@@ -36,9 +37,11 @@ final class LedgerOracle {
     private static final int DIGEST_EVERY = 7;
 
     private final LedgerContext context;
+    private final RulesVersion rules;
     private final Coverage coverage;
 
-    LedgerOracle(final LedgerContext context, final Coverage coverage) {
+    LedgerOracle(final LedgerContext context, final RulesVersion rules, final Coverage coverage) {
+        this.rules = rules;
         this.context = context;
         this.coverage = coverage;
     }
@@ -59,7 +62,7 @@ final class LedgerOracle {
     private String report(
         final long seed, final List<List<Stamped>> batches, final Cut cut, final String divergence) {
         final List<List<Stamped>> shortest = StreamShrinker.shrink(batches, part -> divergence(new Expected(part), part, cut) != null);
-        final StringBuilder report = new StringBuilder("-Dsuanpan.seed=" + seed + ", " + context.parameters()
+        final StringBuilder report = new StringBuilder("-Dsuanpan.seed=" + seed + ", " + rules + ", " + context.parameters()
             + ", cut into " + cut + ": " + divergence + "\nshortest failing part:\n");
         for (final List<Stamped> batch : shortest) {
             report.append("batch\n");
@@ -70,6 +73,7 @@ final class LedgerOracle {
 
     private String divergence(final Expected expected, final List<List<Stamped>> batches, final Cut cut) {
         final FramedLedger ledger = new FramedLedger(context, SMALL_RING);
+        ledger.rules(rules);
         final RandomGenerator random = new SplittableRandom(batches.size());
         int first = 0;
         while (first < batches.size()) {
@@ -122,6 +126,7 @@ final class LedgerOracle {
         Expected(final List<List<Stamped>> batches) {
             this.batches = batches;
             final ModelLedger model = new ModelLedger(context);
+            model.rules(rules);
             for (int i = 0; i < batches.size(); i++) {
                 results.add(model.apply(batches.get(i)));
                 if (i % DIGEST_EVERY == 0 || i == batches.size() - 1) {

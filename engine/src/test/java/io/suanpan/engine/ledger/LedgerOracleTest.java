@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.CommandStream;
 import io.suanpan.engine.stream.Coverage;
@@ -37,7 +38,8 @@ class LedgerOracleTest {
     private static void run(final long first, final int worlds, final Coverage coverage) {
         for (long seed = first; seed < first + worlds; seed++) {
             final CommandStream stream = seed % 2 == 0 ? new CommandStream(seed).growing() : new CommandStream(seed);
-            new LedgerOracle(stream.world().context(), coverage)
+            final RulesVersion rules = seed % 5 == 0 ? RulesVersion.V2 : RulesVersion.NEWEST;
+            new LedgerOracle(stream.world().context(), rules, coverage)
                 .requireAgreement(seed, stream.batches(COMMANDS_A_WORLD));
         }
     }

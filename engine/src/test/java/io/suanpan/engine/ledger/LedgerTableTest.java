@@ -41,6 +41,7 @@ class LedgerTableTest {
         final Map<Operation, Set<ResultCode>> shown = new EnumMap<>(Operation.class);
         files().flatMap(file -> tables(file).stream()).flatMap(table -> table.steps().stream())
             .forEach(step -> addResults(step, shown));
+        shown.remove(Operation.UPGRADE); // no client can send it
         final Map<Operation, Set<ResultCode>> told = RulesPage.read().results();
         told.values().forEach(codes -> codes.remove(ResultCode.PAGES_EXHAUSTED));
         assertEquals(lines(told), lines(shown));

@@ -1,6 +1,7 @@
 package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.RulesVersion;
 import java.util.List;
 
 /** Ledger as tests see it: the real one or the model. */
@@ -12,6 +13,13 @@ public interface LedgerUnderTest {
      * @return one result for each command
      */
     List<Result> apply(List<Stamped> batch);
+
+    /**
+     * Sets the rules with which the ledger begins, instead of the newest.
+     *
+     * @param first before the first command
+     */
+    void rules(RulesVersion first);
 
     /**
      * The hash of all state after the last applied command.

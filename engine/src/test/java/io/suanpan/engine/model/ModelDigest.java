@@ -23,6 +23,7 @@ final class ModelDigest {
     private static final int TIMESTAMP = 41;
     private static final int BOOK_DATE = 42;
     private static final int HORIZON = 43;
+    private static final int RULES = 44;
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
     private final ModelState state;
@@ -34,7 +35,8 @@ final class ModelDigest {
     static long of(final ModelState state, final long sequence, final long timestamp) {
         return mix(new ModelDigest(state).rows()
             + sequence * constant(SEQUENCE) + timestamp * constant(TIMESTAMP)
-            + state.bookDate() * constant(BOOK_DATE) + state.records().horizonNs() * constant(HORIZON));
+            + state.bookDate() * constant(BOOK_DATE) + state.records().horizonNs() * constant(HORIZON)
+            + (state.rules() == 2 ? 0 : state.rules() * constant(RULES)));
     }
 
     private long rows() {

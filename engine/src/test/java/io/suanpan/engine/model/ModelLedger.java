@@ -5,6 +5,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -205,7 +206,8 @@ public final class ModelLedger implements LedgerUnderTest {
         for (final Stamped stamped : chain) {
             results.add(stamped.decline(ResultCode.LINKED_EVENT_FAILED));
         }
-        results.set(breaker, reason);
+        final boolean isUndone = reason.code() == ResultCode.EXISTS && reason.sequence() >= chain.get(0).sequence();
+        results.set(breaker, isUndone && state.rules() >= 3 ? chain.get(breaker).decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : reason);
         return results;
     }
 
@@ -220,6 +222,11 @@ public final class ModelLedger implements LedgerUnderTest {
     }
 
     // What can be seen from outside
+
+    @Override
+    public void rules(final RulesVersion first) {
+        state.rules(first.number());
+    }
 
     @Override
     public long digest() {

@@ -35,6 +35,10 @@ final class ModelRules {
             case DAY_CUT -> dayCut(stamped);
             case CHECKPOINT -> checkpoint(stamped);
             case RECALL, ACT -> stamped.done();
+            case UPGRADE -> {
+                state.rules(Math.max(state.rules(), stamped.command().id().lo()));
+                yield stamped.done();
+            }
             case GROW -> {
                 state.enlarge(stamped.command().sizes());
                 yield stamped.done();

@@ -7,6 +7,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -17,6 +18,7 @@ final class ModelState {
     private final ModelBooks books;
     private final ModelRecords records;
     private final ModelVelocities velocities;
+    private long rules = RulesVersion.NEWEST.number();
 
     ModelState(final LedgerContext context) {
         books = new ModelBooks(context, undo);
@@ -29,6 +31,15 @@ final class ModelState {
         books.enlarge(wanted);
         records.enlarge(wanted);
         velocities.enlarge(wanted);
+    }
+
+    /** Number of the version of the rules. */
+    long rules() {
+        return rules;
+    }
+
+    void rules(final long number) {
+        rules = number;
     }
 
     ModelBooks books() {

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,14 @@ import java.util.Map;
  */
 public record LedgerTable(String name, String place, LedgerContext context, List<Step> steps) {
     /** Step of a table. */
-    public sealed interface Step permits Clock, Batch, Look, Page, Counts {}
+    public sealed interface Step permits Rules, Clock, Batch, Look, Page, Counts {}
+
+    /**
+     * Sets the rules with which the ledger begins.
+     *
+     * @param first instead of the newest
+     */
+    public record Rules(RulesVersion first) implements Step {}
 
     /**
      * Moves the clock. Commands take the timestamp max(clock, last + 1).

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Map;
  * <pre>
  * table NAME                        starts a table: a fresh ledger, then the lines above the file's first table
  * context NAME=VALUE...             settings of its LedgerContext
+ * rules N                           version of the rules with which it begins, instead of the newest
  * columns NAME...                   what the cells of the following rows mean: components of the record Command
  * defaults OP NAME=VALUE...         what OP takes for a cell that is left out or "_" (0 otherwise)
  * clock N[ns|ms|s]                  sets the clock; with + it is moved on from the last command
@@ -124,6 +126,7 @@ public final class TableReader {
         switch (kind) {
             case "table" -> startTable(String.join(" ", rest));
             case "context" -> named(rest).forEach((name, value) -> TableValues.configure(context, name, value));
+            case "rules" -> steps.add(new LedgerTable.Rules(RulesVersion.of(Long.parseLong(rest.get(0)))));
             case "columns" -> columns = checkedNames(rest);
             case "defaults" -> defaults.put(operation(rest.get(0)), checked(named(rest.subList(1, rest.size()))));
             case "clock" -> steps.add(clock(rest.get(0)));

@@ -65,7 +65,9 @@ public final class TableRun {
     }
 
     private void step(final LedgerTable.Step step) {
-        if (step instanceof LedgerTable.Clock moved) {
+        if (step instanceof LedgerTable.Rules rules) {
+            ledger.rules(rules.first());
+        } else if (step instanceof LedgerTable.Clock moved) {
             clock = moved.relative() ? ledger.timestamp() + moved.ns() : moved.ns();
         } else if (step instanceof LedgerTable.Batch batch) {
             apply(batch.rows());

@@ -46,7 +46,7 @@ class HttpFuzzTest {
 
     /** Operations without a text form. */
     private static final Set<Operation> OF_THE_NODE = EnumSet.of(Operation.CHECKPOINT, Operation.RECALL, Operation.RECORD,
-        Operation.GROW, Operation.ACT);
+        Operation.GROW, Operation.ACT, Operation.UPGRADE);
 
     private final long seed = Long.getLong("suanpan.seed", System.nanoTime());
     private final Random random = new Random(seed);

@@ -48,6 +48,8 @@ public final class CommandWriter {
             out.name(ResultFormatter.keyMember(operation)).unsigned(CommandFrame.idLo(buffer, offset));
         } else if (operation == Operation.ACT) {
             out.name("act").text(Act.text(CommandFrame.idLo(buffer, offset))).name("key").unsigned(CommandFrame.idHi(buffer, offset));
+        } else if (operation == Operation.UPGRADE) {
+            out.name("rules").unsigned(CommandFrame.idLo(buffer, offset));
         } else if (operation.layout() != Operation.Layout.BOOK && operation.layout() != Operation.Layout.SIZES) {
             out.name("id").id(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset));
         }

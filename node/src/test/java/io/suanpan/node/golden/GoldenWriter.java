@@ -44,7 +44,8 @@ public final class GoldenWriter {
         final CommandStream stream = new CommandStream(SEED);
         final NodeSettings settings = DataDirectory.settings(golden, stream.world().context());
         // Two operations need a history, a growth comes only from operators, and a reference has no result.
-        final Set<Operation> done = EnumSet.of(Operation.RECALL, Operation.RECORD, Operation.GROW, Operation.REFERENCE, Operation.ACT);
+        final Set<Operation> done = EnumSet.of(Operation.RECALL, Operation.RECORD, Operation.GROW, Operation.REFERENCE, Operation.ACT,
+            Operation.UPGRADE);
         final AtomicLong clock = new AtomicLong();
         try (NodeEngine node = opening(settings, data).clock(clock::get).takingSnapshots().open()) {
             final List<List<Stamped>> batches = stream.batches(COMMANDS);

@@ -13,8 +13,6 @@ import io.suanpan.engine.ring.Intake;
  * thread only; allocates nothing.
  */
 final class Packing {
-    private static final int FIRST_CONTROL = Operation.SET_LIMIT.number();
-    private static final int LAST_CONTROL = Operation.DAY_CUT.number();
     private static final int ACCOUNT_TRANSFERS = Operation.ACCOUNT_TRANSFERS.number();
     private static final int ACCOUNT_BALANCES = Operation.ACCOUNT_BALANCES.number();
     private static final int TRIAL_BALANCE = Operation.TRIAL_BALANCE.number();
@@ -71,7 +69,7 @@ final class Packing {
     }
 
     static boolean isControl(final int operation) {
-        return operation >= FIRST_CONTROL && operation <= LAST_CONTROL;
+        return Operation.isOfOperators(operation);
     }
 
     private void look(final int count) {

@@ -5,10 +5,10 @@ import io.suanpan.journal.JournalContext;
 import io.suanpan.replication.service.LedgerServiceContext;
 import io.suanpan.replication.upkeep.OutOfReachException;
 import io.suanpan.replication.upkeep.UpkeepContext;
+import io.suanpan.replication.wire.LogVersion;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import org.agrona.SemanticVersion;
 
 /**
  * Settings of a member. Set them, then pass the context to {@link ClusterMember#launch}, which concludes it; later
@@ -19,7 +19,7 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
      * Version of this build's interpretation of the log. The major number changes when a message gets another effect on
      * state, digest, answer or journal, because all members must interpret a log alike.
      */
-    public static final int LOG_VERSION = SemanticVersion.compose(1, 0, 0);
+    public static final int LOG_VERSION = LogVersion.OWN;
 
     private int memberId;
     private List<MemberAddress> members = MemberAddress.local(1, 9_100);
@@ -137,7 +137,8 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
     /**
      * Sets the version of this build's interpretation of the log. Only for builds that must differ, such as in tests.
      *
-     * @param value version in Agrona's encoding; members with different major numbers refuse each other's log
+     * @param value version in Agrona's encoding; members with different major numbers refuse each other's log. A new
+     *              cluster takes its rules from the minor number, see {@link LogVersion}
      */
     public ClusterMemberContext logVersion(final int value) {
         logVersion = value;

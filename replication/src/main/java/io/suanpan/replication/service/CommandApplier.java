@@ -15,6 +15,7 @@ import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.PastStatements;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
+import io.suanpan.replication.wire.LogVersion;
 import io.suanpan.replication.wire.MessageRefusal;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -35,6 +36,7 @@ public final class CommandApplier {
     private static final int ALIGNMENT = 64;
     private static final int PAGES = 1 << Operation.ACCOUNT_TRANSFERS.number() | 1 << Operation.ACCOUNT_BALANCES.number()
         | 1 << Operation.TRIAL_BALANCE.number();
+    private static final int UPGRADE = 1 << Operation.UPGRADE.number();
     private static final int REFERENCE = Operation.REFERENCE.number();
 
     private final Ledger ledger;
@@ -89,7 +91,9 @@ public final class CommandApplier {
         final MessageSender caller) {
         message.wrap(buffer, offset, length);
         final MessageRefusal refusal = receive(caller.principal());
-        if (refusal == null) {
+        if (refusal == null && operations == UPGRADE && CommandFrame.idLo(commands, 0) <= ledger.rules().number()) {
+            progress.publish(ledger, logPosition); // only for builds that lack these rules: they stop here
+        } else if (refusal == null) {
             apply(timestampNs, logPosition, caller);
         } else if (caller.principal() == Principal.NODE) {
             throw new IllegalStateException("log position " + logPosition + ": a message from another member is " + refusal
@@ -98,6 +102,23 @@ public final class CommandApplier {
             progress.publish(ledger, logPosition);
             caller.onAnswer(answer, 0, EgressMessage.putRefused(answer, 0, message.correlationId(), refusal));
         }
+    }
+
+    /**
+     * Handles the beginning of a term. A cluster begins with the newest rules of its first leader.
+     *
+     * @param basePosition position in the log at which the term begins
+     * @param logVersion   version that the leader has written there, see {@link LogVersion}
+     * @return whether this is the first term
+     * @throws io.suanpan.engine.command.UnknownRulesException if this build does not support these rules
+     */
+    public boolean onTerm(final long basePosition, final int logVersion) {
+        final boolean isFirst = basePosition == 0 && ledger.sequence() == 0;
+        if (isFirst) {
+            ledger.rules(LogVersion.rules(logVersion));
+            progress.publish(ledger, 0);
+        }
+        return isFirst;
     }
 
     /** Ledger to which the commands are applied. Only the owner's thread may use it. */
@@ -118,10 +139,15 @@ public final class CommandApplier {
         }
         message.copyFrames(commands);
         operations = checkFrames(message.count() << CommandFrame.SHIFT);
-        if (operations == 0) {
+        if (operations == 0 || (principal != Principal.NODE && !isAccepted(operations))) {
             return MessageRefusal.MALFORMED;
         }
         return Principal.allows(principal, operations) ? null : MessageRefusal.NOT_AUTHORISED;
+    }
+
+    /** Whether the active rules know these operations. Members of another build decide alike, because the build does not count. */
+    private boolean isAccepted(final int bits) {
+        return (bits & ~ledger.rules().operations()) == 0;
     }
 
     /**

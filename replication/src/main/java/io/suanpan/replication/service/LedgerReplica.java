@@ -67,6 +67,11 @@ public final class LedgerReplica {
         return applier.counts();
     }
 
+    /** Handles the beginning of a term, see {@link CommandApplier#onTerm}. */
+    public void onTerm(final long basePosition, final int logVersion) {
+        applier.onTerm(basePosition, logVersion);
+    }
+
     /** Notes the principal of a session that was opened. */
     public void onSessionOpen(final long id, final byte[] principal) {
         principals.put(id, Principal.decode(principal));

@@ -8,6 +8,9 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.suanpan.access.Role;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.RecordHistory;
@@ -46,13 +49,15 @@ public final class LedgerService implements ClusteredService {
     private final EgressHeader egressHeader = new EgressHeader();
     private final SessionTable sessions;
     private final MessageSender node = new NodeCaller();
-    private final CheckpointMessage checkpoint = new CheckpointMessage();
+    private final MemberMessage own = new MemberMessage();
     private Cluster cluster;
     private Ledger ledger;
     private volatile RecordHistory history;
     private HistoryExpiry expiry;
     private CommandApplier applier;
     private TimeUnit timeUnit;
+    private boolean upgrades;
+    private volatile boolean wantsUpgrade;
     private volatile ResultCounts results = new ResultCounts();
     private volatile long startedFrom;
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
@@ -123,6 +128,14 @@ public final class LedgerService implements ClusteredService {
         return System.nanoTime() - fullAtNs < DiskNotice.VALID_NS ? fullMember : DiskNotice.NONE;
     }
 
+    /**
+     * Asks this node to switch the cluster to the newest rules of this build, right after the next command. Only the leader does
+     * it; the request ends with its term. <b>Members and standbys that lack these rules stop.</b> Any thread.
+     */
+    public void upgrade() {
+        wantsUpgrade = true;
+    }
+
     @Override
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         cluster = startedCluster;
@@ -171,6 +184,13 @@ public final class LedgerService implements ClusteredService {
                 RestingIdleStrategy.wake();
                 sessions.note(answers);
             }
+            if (wantsUpgrade) {
+                wantsUpgrade = false;
+                upgrades = role == Cluster.Role.LEADER;
+                if (upgrades) {
+                    scheduleTimer(timestamp);
+                }
+            }
             if (sessions.hasLost()) {
                 sessions.closeLost();
             }
@@ -216,24 +236,32 @@ public final class LedgerService implements ClusteredService {
      * Sends a checkpoint if one is due. Every node does this, but only the leader's enters the log. All nodes must
      * send the same number; otherwise a later leader would send old ones. So only the ledger's state decides whether
      * one is due. After the last command there are two checkpoints: the second compares the state after the first.
-     * Then there are none until new commands come.
+     * Then there are none until new commands come. The leader's {@code upgrade} takes the place of a checkpoint, so the numbers
+     * stay equal.
      */
     private void sendCheckpoint(final long now) {
         if (ledger.checkpoints().isDue(ledger.sequence())) {
-            final UnsafeBuffer message = checkpoint.naming(ledger.checkpoints());
-            while (cluster.offer(message, 0, CheckpointMessage.BYTES) < 0) {
-                cluster.idleStrategy().idle();
-            }
+            offer(upgrades && role == Cluster.Role.LEADER ? own.upgrade(RulesVersion.NEWEST) : own.checkpoint(ledger.checkpoints()));
+            upgrades = false;
         }
         scheduleCheckpoint(now);
     }
 
+    private void offer(final UnsafeBuffer message) {
+        while (cluster.offer(message, 0, MemberMessage.BYTES) < 0) {
+            cluster.idleStrategy().idle();
+        }
+    }
+
     private void scheduleCheckpoint(final long now) {
         if (context.checkpointIntervalNs() > 0) {
-            final long deadline = now + timeUnit.convert(context.checkpointIntervalNs(), TimeUnit.NANOSECONDS);
-            while (!cluster.scheduleTimer(CHECKPOINT_TIMER, deadline)) {
-                cluster.idleStrategy().idle();
-            }
+            scheduleTimer(now + timeUnit.convert(context.checkpointIntervalNs(), TimeUnit.NANOSECONDS));
+        }
+    }
+
+    private void scheduleTimer(final long deadline) {
+        while (!cluster.scheduleTimer(CHECKPOINT_TIMER, deadline)) {
+            cluster.idleStrategy().idle();
         }
     }
 
@@ -276,6 +304,15 @@ public final class LedgerService implements ClusteredService {
         egressHeader.term(leadershipTermId);
         leaderMemberId = leader;
         term = leadershipTermId;
+        upgrades = false;
+        try {
+            if (applier.onTerm(termBaseLogPosition, appVersion) && ledger.rules().has(RuleChange.VERSION_IN_STATE)) {
+                offer(own.upgrade(ledger.rules())); // stops members that know no versions
+            }
+        } catch (final UnknownRulesException e) {
+            context.faultHandler().onFault("first term of the cluster", e);
+            throw e;
+        }
         scheduleCheckpoint(timestamp);
     }
 

@@ -12,14 +12,14 @@ public final class Principal {
     /** Session of a cluster without keys. */
     public static final long ANYONE = of(0, Role.OPERATE);
 
-    /** The members themselves. No session can be this, because a wrong checkpoint would stop all members. */
-    static final long NODE = ANYONE | 1 << Operation.CHECKPOINT.number();
+    /** The members themselves. No session can be this, because a wrong checkpoint or upgrade would stop all members. */
+    static final long NODE = ANYONE | 1 << Operation.CHECKPOINT.number() | 1 << Operation.UPGRADE.number();
 
     private Principal() {}
 
     /** Principal of the key with this number and role. */
     public static long of(final int key, final Role role) {
-        return (long) key << Integer.SIZE | role.operations();
+        return (long) key << Integer.SIZE | Integer.toUnsignedLong(role.operations());
     }
 
     /** Bytes of a principal in the log. */

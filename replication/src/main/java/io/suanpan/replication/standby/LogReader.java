@@ -13,12 +13,13 @@ import io.aeron.logbuffer.Header;
 import io.suanpan.replication.service.LedgerReplica;
 import org.agrona.DirectBuffer;
 
-/** Passes the messages of the cluster's log on to a replica. Ignores entries about terms, timers and snapshots. */
+/** Passes the messages of the cluster's log on to a replica. Ignores entries about timers and snapshots. */
 final class LogReader implements FragmentHandler {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SessionMessageHeaderDecoder message = new SessionMessageHeaderDecoder();
     private final SessionOpenEventDecoder opened = new SessionOpenEventDecoder();
     private final SessionCloseEventDecoder closed = new SessionCloseEventDecoder();
+    private final NewLeadershipTermEventDecoder term = new NewLeadershipTermEventDecoder();
     private final LedgerReplica replica;
 
     LogReader(final LedgerReplica replica) {
@@ -48,7 +49,11 @@ final class LogReader implements FragmentHandler {
             }
             case SessionCloseEventDecoder.TEMPLATE_ID ->
                 replica.onSessionClose(closed.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
-            case TimerEventDecoder.TEMPLATE_ID, ClusterActionRequestDecoder.TEMPLATE_ID, NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
+            case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
+                term.wrapAndApplyHeader(buffer, offset, messageHeader);
+                replica.onTerm(term.termBaseLogPosition(), term.appVersion());
+            }
+            case TimerEventDecoder.TEMPLATE_ID, ClusterActionRequestDecoder.TEMPLATE_ID -> {
                 // The ledger does not use this message.
             }
             default -> throw new IllegalStateException("position " + header.position() + " of the log has a message of the unknown type "

@@ -342,19 +342,19 @@ class CommandApplierTest {
     void shouldStopAtTheCheckpointBehindAMessageThatItAloneRefused() {
         final Hearing node = new Hearing(Principal.NODE);
         final CommandApplier other = applier(0);
-        final CheckpointMessage message = new CheckpointMessage();
+        final MemberMessage message = new MemberMessage();
         final UnsafeBuffer opening = Messages.of(1, open(1));
         other.onMessage(opening, 0, opening.capacity(), 1, 1, node);
         opening.putByte(0, (byte) 0);
         send(opening, 1, new Hearing(Principal.ANYONE));
         for (int i = 0; i < 2; i++) {
-            final UnsafeBuffer naming = message.naming(other.ledger().checkpoints());
+            final UnsafeBuffer naming = message.checkpoint(other.ledger().checkpoints());
             if (i == 0) {
-                applier.onMessage(naming, 0, CheckpointMessage.BYTES, 2, 2, node);
+                applier.onMessage(naming, 0, MemberMessage.BYTES, 2, 2, node);
             } else {
-                assertThrows(DivergenceException.class, () -> applier.onMessage(naming, 0, CheckpointMessage.BYTES, 3, 3, node));
+                assertThrows(DivergenceException.class, () -> applier.onMessage(naming, 0, MemberMessage.BYTES, 3, 3, node));
             }
-            other.onMessage(naming, 0, CheckpointMessage.BYTES, 2 + i, 2 + i, node);
+            other.onMessage(naming, 0, MemberMessage.BYTES, 2 + i, 2 + i, node);
         }
     }
 
@@ -372,9 +372,9 @@ class CommandApplierTest {
     @Test
     void shouldMakeTheMessageThatNodesSend() {
         final Hearing node = new Hearing(Principal.NODE);
-        final CheckpointMessage message = new CheckpointMessage();
+        final MemberMessage message = new MemberMessage();
         for (int i = 1; i <= 3; i++) {
-            applier.onMessage(message.naming(applier.ledger().checkpoints()), 0, CheckpointMessage.BYTES, i, 4_096, node);
+            applier.onMessage(message.checkpoint(applier.ledger().checkpoints()), 0, MemberMessage.BYTES, i, 4_096, node);
             assertEquals(EgressMessage.RESULTS, node.takeOne().kind());
             assertEquals(i, applier.ledger().checkpoints().lastSequence());
         }

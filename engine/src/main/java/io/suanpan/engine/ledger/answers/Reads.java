@@ -11,9 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Operations that only read. They change only the results and the row memory. */
 public final class Reads {
-    private static final int LOOKUP_ACCOUNT = Operation.LOOKUP_ACCOUNT.number();
     private static final int LOOKUP_TRANSFER = Operation.LOOKUP_TRANSFER.number();
-    private static final int TRIAL_BALANCE = Operation.TRIAL_BALANCE.number();
 
     private final Lookups lookups;
     private final BookReads bookReads;
@@ -21,10 +19,6 @@ public final class Reads {
     public Reads(final Books books, final Idempotency idempotency, final ResultWriter writer) {
         lookups = new Lookups(books, idempotency, writer);
         bookReads = new BookReads(books, writer);
-    }
-
-    public static boolean has(final int operation) {
-        return operation >= LOOKUP_ACCOUNT && operation <= TRIAL_BALANCE;
     }
 
     /** Sets the history, where reads that are in no order of commands find old transfers. */

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.state.HeapLimit;
 import io.suanpan.engine.state.StateCapture;
@@ -32,6 +33,7 @@ public final class Books {
     private final UndoLog undo = new UndoLog();
     private BookSizes sizes;
     private TableRows tableRows;
+    private RulesVersion rules = RulesVersion.NEWEST;
 
     private long sumAtBegin;
     private int unindexedAtBegin;
@@ -130,7 +132,17 @@ public final class Books {
     }
 
     public long digest(final long sequence, final long timestamp) {
-        return digest.of(sequence, timestamp, dates.current(), retention.forgottenUpTo());
+        return digest.of(sequence, timestamp, dates.current(), retention.forgottenUpTo(), rules);
+    }
+
+    /** Version of the rules that the books follow. */
+    public RulesVersion rules() {
+        return rules;
+    }
+
+    /** Sets the version of the rules. Never inside a chain, because it cannot be undone. */
+    public void rules(final RulesVersion value) {
+        rules = value;
     }
 
     // Accounts

@@ -1,5 +1,8 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
+
 /**
  * Hash of the whole state, updated record by record. It is a sum over the hashes of all records. So the order and place
  * of records do not matter, and adding or removing one takes constant time.
@@ -35,7 +38,9 @@ public final class StateDigest {
     private static final long TIMESTAMP = Mixing.key(41);
     private static final long BOOK_DATE = Mixing.key(42);
     private static final long HORIZON = Mixing.key(43);
+    private static final long RULES = Mixing.key(44);
 
+    private static final int MOST_RULES = 255;
     private static final long RECORD_KIND = ~(RecordTable.CHANGED_BIT | RecordTable.AGAIN_BIT);
 
     private long sum;
@@ -49,8 +54,24 @@ public final class StateDigest {
     }
 
     /** The digest of the whole state, scalars included. */
-    public long of(final long sequence, final long timestamp, final long bookDate, final long horizon) {
-        return Mixing.mix(sum + sequence * SEQUENCE + timestamp * TIMESTAMP + bookDate * BOOK_DATE + horizon * HORIZON);
+    public long of(final long sequence, final long timestamp, final long bookDate, final long horizon, final RulesVersion rules) {
+        return Mixing.mix(sum + sequence * SEQUENCE + timestamp * TIMESTAMP + bookDate * BOOK_DATE + horizon * HORIZON
+            + (rules.has(RuleChange.VERSION_IN_STATE) ? rules.number() * RULES : 0));
+    }
+
+    /**
+     * Number of the rules under which an empty ledger has a digest, even if this build does not support them. Nothing else is
+     * in that digest, so the first entry of a journal says with which rules its ledger began.
+     *
+     * @return 0 = no empty ledger has this digest
+     */
+    public static int rulesOfEmpty(final long digest) {
+        for (int number = RuleChange.VERSION_IN_STATE.since(); number <= MOST_RULES; number++) {
+            if (digest == Mixing.mix(number * RULES)) {
+                return number;
+            }
+        }
+        return digest == Mixing.mix(0) ? RulesVersion.V2.number() : 0;
     }
 
     public void enter(final long hash) {

@@ -1,0 +1,41 @@
+package io.suanpan.engine.command;
+
+import java.util.List;
+
+/**
+ * All differences between the versions of the rules. Code that differs between two versions asks
+ * {@link RulesVersion#has} for one of these constants, and never compares numbers.
+ *
+ * <p>A released version never changes: journals of its time must replay with the same results and digests.
+ */
+public enum RuleChange {
+    /** The digest covers the version, snapshots name it, and the operation {@code upgrade} raises it. */
+    VERSION_IN_STATE(3, null, Operation.UPGRADE),
+    /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */
+    UNDONE_DOES_NOT_EXIST(3, "a chain that uses an id twice answers exists for a payment that it has undone");
+
+    private final int since;
+    private final String fault;
+    private final int operations;
+
+    RuleChange(final int since, final String fault, final Operation... added) {
+        this.since = since;
+        this.fault = fault;
+        this.operations = Operation.bits(List.of(added)::contains);
+    }
+
+    /** Number of the first version that has this change. */
+    public int since() {
+        return since;
+    }
+
+    /** Fault of earlier versions that this change mends, for operators; null = it mends none. */
+    public String fault() {
+        return fault;
+    }
+
+    /** Operations that earlier versions refuse, as bits. */
+    int operations() {
+        return operations;
+    }
+}

@@ -1,0 +1,73 @@
+package io.suanpan.engine.command;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Version of the rules and formats that a ledger follows. It is a part of the ledger's state, and only the journaled
+ * operation {@link Operation#UPGRADE} raises it. The constants are the range that this build supports, the oldest first.
+ * {@link RuleChange} lists their differences.
+ */
+public enum RulesVersion {
+    /** Rules of the release 0a681893. A state that names no version has this one. */
+    V2(2),
+    /** Rules that are not released yet, and may still change. */
+    V3(3);
+
+    /** Oldest version that this build supports. */
+    public static final RulesVersion OLDEST = values()[0];
+    /** Newest version that this build supports. A new ledger begins with it. */
+    public static final RulesVersion NEWEST = values()[values().length - 1];
+
+    private static final RulesVersion[] ALL = values();
+
+    private final int number;
+    private final int operations;
+
+    RulesVersion(final int number) {
+        this.number = number;
+        int known = Operation.bits(operation -> true);
+        for (final RuleChange change : RuleChange.values()) {
+            known &= change.since() <= number ? known : ~change.operations();
+        }
+        this.operations = known;
+    }
+
+    /**
+     * Finds a version by its number.
+     *
+     * @throws UnknownRulesException if this build does not support it
+     */
+    public static RulesVersion of(final long number) {
+        if (!isSupported(number)) {
+            throw new UnknownRulesException(number);
+        }
+        return ALL[(int) number - OLDEST.number];
+    }
+
+    /** Whether this build can follow the rules with a number. */
+    public static boolean isSupported(final long number) {
+        return number >= OLDEST.number && number <= NEWEST.number;
+    }
+
+    /** Number of this version in journals, snapshots and messages. */
+    public int number() {
+        return number;
+    }
+
+    /** Whether a change applies under this version. */
+    public boolean has(final RuleChange change) {
+        return number >= change.since();
+    }
+
+    /** Operations that a node accepts under this version: one bit for each, 1 shifted by its number. */
+    public int operations() {
+        return operations;
+    }
+
+    /** Known faults of this version that {@link #NEWEST} mends. */
+    public List<String> faults() {
+        return Stream.of(RuleChange.values()).filter(change -> !has(change)).map(RuleChange::fault).filter(Objects::nonNull).toList();
+    }
+}
