@@ -645,10 +645,11 @@
                                 <arg>-Xdoclint/package:-io.suanpan.engine.sbe</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
-                                <!-- Its warnings fail the build too. Off: DoNotCallSuggester asks for an annotation library that nothing else
-                                     here needs; EnumOrdinal, because bit sets and tables by ordinal are what fixed layouts are made of (a number
-                                     that is kept or sent has a code of its own); ThreadPriorityCheck, because a thread that waits for a ring may well yield. -->
-                                <arg>-Xplugin:ErrorProne -Xep:DoNotCallSuggester:OFF -Xep:EnumOrdinal:OFF -Xep:ThreadPriorityCheck:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
+                                <!-- Its warnings fail the build too. Off: DoNotCallSuggester and InlineMeSuggester ask for an annotation
+                                     library that nothing else here needs; EnumOrdinal, because bit sets and tables by ordinal are what fixed
+                                     layouts are made of (a number that is kept or sent has a code of its own); ThreadPriorityCheck, because a thread
+                                     that waits for a ring may well yield. -->
+                                <arg>-Xplugin:ErrorProne -Xep:DoNotCallSuggester:OFF -Xep:InlineMeSuggester:OFF -Xep:EnumOrdinal:OFF -Xep:ThreadPriorityCheck:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
                             </compilerArgs>
                             <annotationProcessorPaths>
                                 <path>
@@ -783,10 +784,31 @@
                         </executions>
                     </plugin>
                     <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>exec-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>api-sources</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <configuration>
+                                    <executable>sh</executable>
+                                    <arguments>
+                                        <argument>${house}/config/api-sources</argument>
+                                        <argument>${project.build.directory}</argument>
+                                    </arguments>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <version>3.12.0</version>
                         <configuration>
+                            <sourcepath>${project.build.directory}/api-sources</sourcepath>
                             <!-- The profile gates checks the comments. -->
                             <doclint>none</doclint>
                             <quiet>true</quiet>

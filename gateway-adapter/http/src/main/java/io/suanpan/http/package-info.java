@@ -6,4 +6,7 @@
  * of a batch and passes them back to the event loop, which writes the response. The number and bytes of requests in
  * progress are limited; further requests are refused. Uses the engine and the text format.
  */
+@Internal
 package io.suanpan.http;
+
+import io.suanpan.engine.api.Internal;

@@ -6,4 +6,7 @@
  * {@link io.suanpan.text.CommandWriter} a command back into text. Objects belong to the thread that uses them; there
  * are no threads, files or clocks here. Uses only the engine.
  */
+@Internal
 package io.suanpan.text;
+
+import io.suanpan.engine.api.Internal;

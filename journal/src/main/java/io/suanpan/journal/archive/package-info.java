@@ -3,4 +3,7 @@
  * read them in place. Works beside a node or without one; each object belongs to one thread. Uses {@code entry} and
  * {@code file}.
  */
+@Internal
 package io.suanpan.journal.archive;
+
+import io.suanpan.engine.api.Internal;

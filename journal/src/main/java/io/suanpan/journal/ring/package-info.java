@@ -3,4 +3,7 @@
  * has forced them too. Written by the journal stage's thread, read by the opening thread; uses {@code entry} and
  * {@code file}.
  */
+@Internal
 package io.suanpan.journal.ring;
+
+import io.suanpan.engine.api.Internal;

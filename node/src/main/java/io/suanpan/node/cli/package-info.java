@@ -4,4 +4,7 @@
  * Another module adds its own by naming a {@link io.suanpan.node.cli.Verb} under {@code META-INF/services}. Everything
  * runs on the main thread.
  */
+@Internal
 package io.suanpan.node.cli;
+
+import io.suanpan.engine.api.Internal;

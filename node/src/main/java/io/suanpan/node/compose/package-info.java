@@ -1,2 +1,5 @@
 /** Creates an engine from settings, journal and clock, and recovers its state from the journal. Main thread. */
+@Internal
 package io.suanpan.node.compose;
+
+import io.suanpan.engine.api.Internal;

@@ -3,4 +3,7 @@
  * {@code ClusterBackup} copies, on the threads of archive, media driver and backup agent. The caller's thread opens,
  * closes and reads the status.
  */
+@Internal
 package io.suanpan.replication.backup;
+
+import io.suanpan.engine.api.Internal;

@@ -3,4 +3,7 @@
  * the cluster delivers it. {@link io.suanpan.replication.service.CommandApplier} makes all decisions, and does not
  * depend on Aeron.
  */
+@Internal
 package io.suanpan.replication.service;
+
+import io.suanpan.engine.api.Internal;

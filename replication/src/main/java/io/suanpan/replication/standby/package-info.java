@@ -3,4 +3,7 @@
  * One thread of this package follows the log on this machine's disk and owns the ledger; it publishes its progress for
  * all others.
  */
+@Internal
 package io.suanpan.replication.standby;
+
+import io.suanpan.engine.api.Internal;

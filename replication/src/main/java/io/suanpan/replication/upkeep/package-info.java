@@ -3,4 +3,7 @@
  * that no member needs. Runs on its own thread, beside those of {@code member}, which starts it. Knows the member only
  * as {@link UpkeptMember}.
  */
+@Internal
 package io.suanpan.replication.upkeep;
+
+import io.suanpan.engine.api.Internal;

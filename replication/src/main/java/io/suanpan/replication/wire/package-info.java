@@ -6,4 +6,7 @@
  * {@link io.suanpan.engine.command.CommandFrame} and {@link io.suanpan.engine.command.ResultFrame}, as in the ring and
  * in the journal.
  */
+@Internal(except = MessageRefusal.class)
 package io.suanpan.replication.wire;
+
+import io.suanpan.engine.api.Internal;

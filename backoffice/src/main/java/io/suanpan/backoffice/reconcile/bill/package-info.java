@@ -3,4 +3,7 @@
  * a column map describes. Strict: unreadable input is refused with file, line and column. Main thread; independent of
  * the rest of the program.
  */
+@Internal
 package io.suanpan.backoffice.reconcile.bill;
+
+import io.suanpan.engine.api.Internal;

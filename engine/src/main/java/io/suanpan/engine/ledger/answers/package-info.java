@@ -3,4 +3,7 @@
  *
  * <p>Owned by the ledger's thread. Allocates nothing after construction.
  */
+@Internal
 package io.suanpan.engine.ledger.answers;
+
+import io.suanpan.engine.api.Internal;

@@ -4,4 +4,7 @@
  *
  * <p>Owned by the ledger's thread. Allocates nothing after construction.
  */
+@Internal
 package io.suanpan.engine.ledger.rules;
+
+import io.suanpan.engine.api.Internal;

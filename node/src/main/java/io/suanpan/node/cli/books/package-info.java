@@ -1,2 +1,5 @@
 /** Subcommands that read the books from the files of a node: audit, export, statement and reconcile. */
+@Internal
 package io.suanpan.node.cli.books;
+
+import io.suanpan.engine.api.Internal;

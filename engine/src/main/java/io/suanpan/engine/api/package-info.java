@@ -1,0 +1,3 @@
+/** Annotation that separates the internals from the API. Uses nothing. */
+@Internal
+package io.suanpan.engine.api;
