@@ -15,15 +15,27 @@ public final class JvmFlags {
     private JvmFlags() {}
 
     /**
-     * Checks that this JVM was started with all flags.
+     * Checks that this JVM has the flags for an engine with a journal. Only members of a cluster also need {@code java.util.zip}.
      *
-     * @throws IllegalStateException if a flag is missing; names all flags that are missing
+     * @throws IllegalStateException if one of them is missing; names all flags that are missing
      */
     public static void require() {
-        final List<String> missing = missing(flags());
-        if (!missing.isEmpty()) {
+        require(flags().stream().filter(flag -> !flag.contains("/java.util.zip=") && !flag.contains("/jdk.internal.misc=")).toList());
+    }
+
+    /**
+     * Checks that this JVM has the flag for an engine in memory, or for a client of a cluster.
+     *
+     * @throws IllegalStateException if it is missing; names all flags that are missing
+     */
+    public static void requireWithoutJournal() {
+        require(List.of());
+    }
+
+    private static void require(final List<String> besideAgronas) {
+        if (!isGiven("exports", "java.base", "jdk.internal.misc") || !missing(besideAgronas).isEmpty()) {
             throw new IllegalStateException("Java was started without flags that Suanpan needs. Add them to the java command: "
-                + String.join(" ", missing) + ". An executable jar can name them in its manifest, as Add-Opens and Add-Exports");
+                + String.join(" ", missing(flags())) + ". An executable jar can name them in its manifest, as Add-Opens and Add-Exports");
         }
     }
 

@@ -3,6 +3,8 @@ package io.suanpan.engine;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Entry;
+import io.suanpan.engine.command.EntryResult;
 import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.FrameFault;
 import io.suanpan.engine.command.Operation;
@@ -69,7 +71,7 @@ public final class Suanpan implements AutoCloseable {
     public static Suanpan open(final SuanpanContext context) {
         final CommandLog log = context.commandLog() == null ? new NoLog() : context.commandLog();
         try {
-            JvmFlags.require();
+            JvmFlags.requireWithoutJournal();
             return open(context.conclude(), log);
         } catch (final RuntimeException | Error e) {
             close(log, e);
@@ -96,7 +98,11 @@ public final class Suanpan implements AutoCloseable {
         if (context.history() != null) {
             ledger.history(context.history());
         }
-        log.replay(ledger.sequence(), new LedgerReplay(ledger));
+        final LedgerReplay replay = new LedgerReplay(ledger);
+        log.replay(ledger.sequence(), (frames, digestSequence, digest, bookDate) -> {
+            replay.onEntry(frames, digestSequence, digest, bookDate);
+            context.replayProgress.accept(ledger.sequence());
+        });
         final long sequence = ledger.sequence();
         final long declined = ledger.declined();
         final EpochNanoClock clock = context.clock() == null ? SteadyClock.ofMachine(ledger.timestamp()) : context.clock();
@@ -180,6 +186,16 @@ public final class Suanpan implements AutoCloseable {
      */
     public PaymentResult execute(final Payment payment) {
         return PaymentResult.of(execute(payment.commands()));
+    }
+
+    /**
+     * Executes one payment with legs, and waits for its answer.
+     *
+     * @deprecated use {@link #execute(Payment)}
+     */
+    @Deprecated
+    public EntryResult execute(final Entry entry) {
+        return EntryResult.of(execute(entry.commands()));
     }
 
     /**

@@ -11,6 +11,7 @@ import io.suanpan.engine.settings.Context;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
@@ -20,6 +21,7 @@ import org.agrona.concurrent.IdleStrategy;
  * have no effect.
  */
 public final class SuanpanContext extends Context<SuanpanContext> {
+    LongConsumer replayProgress = sequence -> {};
     private LedgerContext ledger = new LedgerContext();
     private CommandLog commandLog;
     private RecordHistory history;
@@ -247,6 +249,23 @@ public final class SuanpanContext extends Context<SuanpanContext> {
 
     public Consumer<Ledger> onDrained() {
         return onDrained;
+    }
+
+    /**
+     * Sets the receiver of the last applied sequence after each replayed journal entry.
+     *
+     * @deprecated use {@code JournalContext.progress}
+     */
+    @Deprecated
+    public SuanpanContext replayProgress(final LongConsumer value) {
+        replayProgress = value;
+        return this;
+    }
+
+    /** @deprecated see {@link #replayProgress(LongConsumer)} */
+    @Deprecated
+    public LongConsumer replayProgress() {
+        return replayProgress;
     }
 
     @Override

@@ -17,8 +17,14 @@ public interface SuanpanStatus {
     /** Fault that stopped the engine; null = none. */
     Throwable fault();
 
-    /** State of the ledger after one of the last commands. All values belong together. */
-    LedgerProgress.Reading ledger();
+    /**
+     * State of the ledger after one of the last commands. All values belong together.
+     *
+     * @throws UnsupportedOperationException if this status is not Suanpan's own, and implements only the single values
+     */
+    default LedgerProgress.Reading ledger() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement ledger()");
+    }
 
     /** Sequence of the last applied command; 0 before the first command. */
     default long sequence() {

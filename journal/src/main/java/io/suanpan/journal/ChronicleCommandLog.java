@@ -152,6 +152,13 @@ public final class ChronicleCommandLog implements CommandLog {
         }
     }
 
+    /** @deprecated use {@link #doDeferredWork} */
+    @Deprecated
+    @Override
+    public int settle() {
+        return doDeferredWork();
+    }
+
     @Override
     public int doDeferredWork() {
         requireWritable();

@@ -266,6 +266,12 @@ public final class JournalContext extends Context<JournalContext> {
         return rollListener;
     }
 
+    /** Declared here because compiled programs link to it with this return type. */
+    @Override
+    public JournalContext conclude() {
+        return super.conclude();
+    }
+
     @Override
     protected JournalContext complete() {
         queueSettings();

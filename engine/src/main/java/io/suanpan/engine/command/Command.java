@@ -59,6 +59,23 @@ public record Command(
     String merchantReference) {
 
     /**
+     * Creates a command without sizes and without an order number.
+     *
+     * @deprecated use {@link #of}
+     */
+    @Deprecated
+    public Command(
+        final Operation operation, final Id128 id, final int flags, final long debitAccountId, final long creditAccountId,
+        final long amount, final Id128 reference, final Id128 userData128, final long userData64, final int userData32,
+        final int timeoutS, final int ledger, final int code, final long creditLimit, final int overcaptureBps,
+        final long maxDebitAmount, final int maxDebitCount, final long fromTimestamp, final long toTimestamp, final int rowLimit,
+        final int bookDate) {
+        this(operation, id, flags, debitAccountId, creditAccountId, amount, reference, userData128, userData64, userData32, timeoutS,
+            ledger, code, creditLimit, overcaptureBps, maxDebitAmount, maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate,
+            TableRows.NONE, "");
+    }
+
+    /**
      * Creates a builder for a command.
      *
      * @param operation operation of the command

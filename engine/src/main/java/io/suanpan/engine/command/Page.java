@@ -19,4 +19,17 @@ public record Page(
     List<TrialBalanceRecord> trialBalance,
     long truncatedAt,
     int bookDate,
-    Command next) {}
+    Command next) {
+
+    /**
+     * Creates a last page.
+     *
+     * @deprecated pass all components
+     */
+    @Deprecated
+    public Page(
+        final List<TransferRecord> transfers, final List<BalanceRecord> balances, final List<TrialBalanceRecord> trialBalance,
+        final long truncatedAt, final int bookDate) {
+        this(transfers, balances, trialBalance, truncatedAt, bookDate, null);
+    }
+}

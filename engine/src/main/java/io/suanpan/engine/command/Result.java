@@ -41,4 +41,19 @@ public record Result(
     ResultCode reason,
     Long debitAvailable,
     Long creditAvailable,
-    Figures figures) {}
+    Figures figures) {
+
+    /**
+     * Creates a result without a reason, available amounts or figures.
+     *
+     * @deprecated pass all components
+     */
+    @Deprecated
+    public Result(
+        final Operation operation, final ResultCode code, final long sequence, final long timestamp, final boolean replayed,
+        final Id128 id, final long amount, final Balances debit, final Balances credit, final AccountRecord account,
+        final TransferRecord transfer, final Reversed reversed, final ClosingBalances closing, final Page page) {
+        this(operation, code, sequence, timestamp, replayed, id, amount, debit, credit, account, transfer, reversed, closing, page,
+            null, null, null, null);
+    }
+}

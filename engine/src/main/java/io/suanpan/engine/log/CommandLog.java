@@ -42,7 +42,19 @@ public interface CommandLog extends AutoCloseable {
      *
      * @return units of work done; 0 = none
      */
-    int doDeferredWork();
+    default int doDeferredWork() {
+        return settle();
+    }
+
+    /**
+     * Does work that no answer waits for.
+     *
+     * @deprecated call and implement {@link #doDeferredWork}
+     */
+    @Deprecated
+    default int settle() {
+        return 0;
+    }
 
     /** Guarantee of {@link #commit}. */
     Durability durability();

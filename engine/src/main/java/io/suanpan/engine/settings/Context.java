@@ -14,7 +14,7 @@ public abstract class Context<T extends Context<T>> implements Cloneable {
      * @throws IllegalArgumentException if settings do not fit together; names a setting and the rule
      */
     @SuppressWarnings("unchecked")
-    public final T conclude() {
+    public T conclude() {
         try {
             return ((T) clone()).complete();
         } catch (final CloneNotSupportedException e) {

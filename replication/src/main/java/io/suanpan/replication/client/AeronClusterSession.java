@@ -46,7 +46,7 @@ final class AeronClusterSession implements ClusterSession, EgressListener {
                 + " bytes must fit, but only " + longest + " bytes do");
         }
         onConnected.run();
-        events.onConnected(cluster.leaderMemberId());
+        events.onConnected(cluster.leaderMemberId(), cluster.leadershipTermId());
         return 1;
     }
 
@@ -107,6 +107,6 @@ final class AeronClusterSession implements ClusterSession, EgressListener {
     @Override
     public void onNewLeader(
         final long clusterSessionId, final long leadershipTermId, final int leaderMemberId, final String ingressEndpoints) {
-        events.onNewLeader(leaderMemberId);
+        events.onNewLeader(leaderMemberId, leadershipTermId);
     }
 }

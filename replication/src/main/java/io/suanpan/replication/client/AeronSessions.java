@@ -22,7 +22,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class AeronSessions implements ClusterSession.Opener, AutoCloseable {
     private static final int ATTEMPTS_AT_ALL = 2;
-    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     /** Aeron's default is ten seconds; until then a session does not notice that its leader is gone. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final ErrorHandler ERRORS = new AeronErrors("client of the cluster");
@@ -41,7 +40,7 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
      * @throws IllegalStateException if the JVM was started without flags that Aeron needs
      */
     public AeronSessions(final AeronSessionContext context) {
-        JvmFlags.require();
+        JvmFlags.requireWithoutJournal();
         this.context = context.conclude();
         this.endpoints = context.ingressEndpoints() == null ? new String[0] : context.ingressEndpoints().split(",");
         this.clock = context.aeronDirectory() == null ? DriverClock.ofThisProcess() : context.driverClock();
@@ -70,12 +69,16 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
             .ownsAeronClient(false)
             .ingressChannel(context.ingressChannel())
             .ingressEndpoints(nextEndpoints())
+            .ingressStreamId(context.ingressStreamId)
             .egressChannel(context.egressChannel())
             .egressStreamId(context.egressStream())
             .isIngressExclusive(true)
-            .messageTimeoutNs(CONNECT_TIMEOUT_NS)
+            .messageTimeoutNs(context.connectTimeoutNs)
             .errorHandler(ERRORS)
             .credentialsSupplier(new SessionKey(context.key(), notice -> events.onMessage(new UnsafeBuffer(notice), 0, notice.length)));
+        if (context.newLeaderTimeoutNs != null) {
+            cluster.newLeaderTimeoutNs(context.newLeaderTimeoutNs);
+        }
         return new AeronClusterSession(cluster, events, () -> attempts = 0);
     }
 

@@ -51,10 +51,11 @@ final class AnswerDelivery {
         this.results = new ResultBatch(collector.rows());
     }
 
-    Verdict onMessage(final DirectBuffer buffer, final int offset, final int length) {
+    Verdict onMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         message.wrap(buffer, offset, length);
         final long correlationId = message.isWellFormed() ? message.correlationId() : 0;
         if (correlationId < inFlight.oldest() || correlationId >= inFlight.next()) {
+            ClusterClientStatus.add(status.unexpectedAnswers, 1);
             return Verdict.TAKEN;
         }
         if (message.kind() == EgressMessage.ROWS) {
@@ -64,15 +65,16 @@ final class AnswerDelivery {
         if (correlationId > inFlight.oldest()) {
             return Verdict.GAP;
         }
-        return message.kind() == EgressMessage.REFUSED ? onRefused(correlationId) : onResults(buffer, correlationId);
+        return message.kind() == EgressMessage.REFUSED ? onRefused(correlationId) : onResults(buffer, correlationId, nowNs);
     }
 
     private Verdict onRefused(final long correlationId) {
+        ClusterClientStatus.add(status.refused, 1);
         giveUp(new RefusedException(message.refusal(), inFlight.is(correlationId, InFlight.RESENT)));
         return Verdict.TAKEN;
     }
 
-    private Verdict onResults(final DirectBuffer buffer, final long correlationId) {
+    private Verdict onResults(final DirectBuffer buffer, final long correlationId, final long nowNs) {
         final int count = inFlight.count(correlationId);
         if (message.count() != count) {
             return Verdict.GAP;
@@ -93,7 +95,7 @@ final class AnswerDelivery {
                 "unknown: the command was sent twice, and the second answer does not show the result of the first", true, null));
             return Verdict.TAKEN;
         }
-        status.onAnswered(message.firstSequence() + count - 1, count);
+        status.onAnswered(message.firstSequence() + count - 1, count, nowNs - inFlight.madeNs(correlationId));
         handOver(buffer, message.framesOffset(), inFlight.first(correlationId), count);
         return Verdict.TAKEN;
     }

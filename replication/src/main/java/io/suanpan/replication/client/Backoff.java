@@ -1,15 +1,19 @@
 package io.suanpan.replication.client;
 
-import java.util.concurrent.TimeUnit;
-
 /** Pauses between attempts to open a session: none after a session that was open, then each twice as long. */
 final class Backoff {
-    private static final long SHORTEST_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(1);
+    private final long shortestNs;
+    private final long longestNs;
 
-    private long pauseNs = SHORTEST_NS;
+    private long pauseNs;
     private long notBeforeNs;
     private boolean hasTried;
+
+    Backoff(final long shortestNs, final long longestNs) {
+        this.shortestNs = shortestNs;
+        this.longestNs = Math.max(shortestNs, longestNs);
+        this.pauseNs = shortestNs;
+    }
 
     boolean isOver(final long nowNs) {
         return !hasTried || nowNs - notBeforeNs >= 0;
@@ -18,10 +22,10 @@ final class Backoff {
     void onAttempt(final long nowNs) {
         hasTried = true;
         notBeforeNs = nowNs + pauseNs;
-        pauseNs = Math.min(2 * pauseNs, LONGEST_NS);
+        pauseNs = Math.min(2 * pauseNs, longestNs);
     }
 
     void onConnected() {
-        pauseNs = SHORTEST_NS;
+        pauseNs = shortestNs;
     }
 }

@@ -19,8 +19,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ClientAgent implements ClusterSession.Events {
     private static final int MESSAGES_A_CYCLE = 16;
-    /** Must be well below the cluster's session timeout. */
-    private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long KEEP_ALIVE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int ALIGNMENT = 64;
 
@@ -30,7 +28,8 @@ final class ClientAgent implements ClusterSession.Events {
     private final ClusterClientStatus status;
     private final NanoClock clock;
     private final long deadlineNs;
-    private final Backoff backoff = new Backoff();
+    private final long keepAliveNs;
+    private final Backoff backoff;
     private final InFlight inFlight;
     private final Packing packing;
     private final RowCollector collector;
@@ -57,6 +56,8 @@ final class ClientAgent implements ClusterSession.Events {
         this.clock = context.clock();
         this.disks = new FullDisks(clock.nanoTime());
         this.deadlineNs = context.deadlineNs();
+        this.keepAliveNs = context.keepAliveNs;
+        this.backoff = new Backoff(context.shortestBackoffNs, context.longestBackoffNs);
         this.inFlight = new InFlight(context.messagesInFlight());
         this.packing = new Packing(intake, inFlight, context.messageCommands(), context.pageRows());
         this.collector = new RowCollector(context.pageRows());
@@ -82,6 +83,7 @@ final class ClientAgent implements ClusterSession.Events {
             int workCount = session == null ? open() : poll();
             workCount += expire();
             workCount += send();
+            status.messagesInFlight.lazySet(inFlight.next() - inFlight.oldest());
             close();
             return workCount;
         } catch (final Throwable e) { // also an Error: nothing that happens here may leave a batch without an answer
@@ -176,6 +178,7 @@ final class ClientAgent implements ClusterSession.Events {
                     sent++;
                 }
                 case BACK_PRESSURED -> {
+                    ClusterClientStatus.add(status.backPressured, 1);
                     return sent;
                 }
                 case DISCONNECTED -> {
@@ -202,7 +205,7 @@ final class ClientAgent implements ClusterSession.Events {
             ClusterClientStatus.add(status.resent, inFlight.count(correlationId));
         }
         status.state = ClientState.CONNECTED;
-        keepAliveDueNs = nowNs + KEEP_ALIVE_NS;
+        keepAliveDueNs = nowNs + keepAliveNs;
     }
 
     private int sendKeepAlive() {
@@ -214,7 +217,7 @@ final class ClientAgent implements ClusterSession.Events {
             return 0;
         }
         status.state = ClientState.CONNECTED;
-        keepAliveDueNs = nowNs + KEEP_ALIVE_NS;
+        keepAliveDueNs = nowNs + keepAliveNs;
         return 1;
     }
 
@@ -238,6 +241,7 @@ final class ClientAgent implements ClusterSession.Events {
             }
         }
         endSession();
+        status.messagesInFlight.lazySet(0);
         status.state = ClientState.CLOSED;
         isOver = true;
     }
@@ -254,19 +258,30 @@ final class ClientAgent implements ClusterSession.Events {
 
     @Override
     public void onConnected(final int leaderMemberId) {
+        onConnected(leaderMemberId, ClusterClientStatus.NO_TERM);
+    }
+
+    @Override
+    public void onConnected(final int leaderMemberId, final long leadershipTermId) {
         ClusterClientStatus.add(status.sessions, 1);
         backoff.onConnected();
         collector.reset();
-        follow(leaderMemberId);
+        follow(leaderMemberId, leadershipTermId);
     }
 
     @Override
     public void onNewLeader(final int leaderMemberId) {
-        ClusterClientStatus.add(status.elections, 1);
-        follow(leaderMemberId);
+        onNewLeader(leaderMemberId, ClusterClientStatus.NO_TERM);
     }
 
-    private void follow(final int leaderMemberId) {
+    @Override
+    public void onNewLeader(final int leaderMemberId, final long leadershipTermId) {
+        ClusterClientStatus.add(status.elections, 1);
+        follow(leaderMemberId, leadershipTermId);
+    }
+
+    private void follow(final int leaderMemberId, final long leadershipTermId) {
+        status.leadershipTermId = leadershipTermId;
         status.leaderMemberId = leaderMemberId;
         status.state = ClientState.CONNECTED;
         inFlight.rewind();
@@ -284,7 +299,7 @@ final class ClientAgent implements ClusterSession.Events {
             final int fullMember = DiskNotice.member(buffer, offset, length);
             if (fullMember != DiskNotice.NONE) {
                 disks.onNotice(fullMember, nowNs);
-            } else if (answers.onMessage(buffer, offset, length) == AnswerDelivery.Verdict.GAP) {
+            } else if (answers.onMessage(buffer, offset, length, nowNs) == AnswerDelivery.Verdict.GAP) {
                 sendAgain();
             }
         } catch (final Throwable e) { // also an Error: poll() throws it again, outside of the session

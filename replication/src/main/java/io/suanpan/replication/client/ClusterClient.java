@@ -7,11 +7,8 @@ import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.engine.ring.ThreadEnd;
-import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.wire.DiskNotice;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -37,7 +34,7 @@ public final class ClusterClient implements Submitter, AutoCloseable {
     private final Intake intake;
     private final ClusterClientStatus status;
     private final ClientAgent agent;
-    private final long deadlineNs;
+    private final long closeWaitNs;
     private final CountDownLatch working = new CountDownLatch(1);
     private final Thread thread;
 
@@ -51,11 +48,12 @@ public final class ClusterClient implements Submitter, AutoCloseable {
         intake = new Intake(context.ringCommands(), context.claimTimeoutNs());
         status = new ClusterClientStatus(intake);
         agent = new ClientAgent(context, opener, intake, status);
-        deadlineNs = context.deadlineNs();
+        closeWaitNs = context.closeWaitNs();
         if (context.useInvoker()) {
             thread = null;
         } else {
-            thread = new Thread(this::run, "suanpan-cluster-client");
+            final IdleStrategy idle = context.idleStrategy.get();
+            thread = new Thread(() -> run(idle), "suanpan-cluster-client");
             thread.setDaemon(true);
             thread.start();
         }
@@ -119,15 +117,13 @@ public final class ClusterClient implements Submitter, AutoCloseable {
             doWork();
             return;
         }
-        agent.startClosing(deadlineNs);
+        agent.startClosing(closeWaitNs);
         if (thread != Thread.currentThread()) {
             ThreadEnd.await(working);
         }
     }
 
-    private void run() {
-        final IdleStrategy idle = new RestingIdleStrategy(
-            new BackoffIdleStrategy(100, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(50)));
+    private void run(final IdleStrategy idle) {
         try {
             while (!agent.isOver()) {
                 idle.idle(agent.doWork());

@@ -26,14 +26,24 @@ public interface ClusterSession extends AutoCloseable {
          *
          * @param leaderMemberId member id of the leader
          */
-        void onConnected(int leaderMemberId);
+        default void onConnected(final int leaderMemberId) {}
+
+        /** The same event with the leader's term. Sessions that know the term call this one. */
+        default void onConnected(final int leaderMemberId, final long leadershipTermId) {
+            onConnected(leaderMemberId);
+        }
 
         /**
          * Called when a leader was elected, maybe the same one again. Messages without an answer may be lost.
          *
          * @param leaderMemberId member id of the leader
          */
-        void onNewLeader(int leaderMemberId);
+        default void onNewLeader(final int leaderMemberId) {}
+
+        /** The same event with the leader's term. Sessions that know the term call this one. */
+        default void onNewLeader(final int leaderMemberId, final long leadershipTermId) {
+            onNewLeader(leaderMemberId);
+        }
 
         /**
          * Called for an answer of the cluster.

@@ -1,10 +1,9 @@
 package io.suanpan.replication.client;
 
 /** Thrown when no reliable answer came: the batch was either applied or not, unless the message says otherwise. */
-public final class DeadlineException extends RuntimeException {
+@SuppressWarnings("deprecation") // programs may test for the superclass
+public final class DeadlineException extends UnansweredException {
     private static final long serialVersionUID = 1L;
-
-    private final boolean wasSent;
 
     /**
      * Creates the exception.
@@ -14,8 +13,7 @@ public final class DeadlineException extends RuntimeException {
      * @param cause   reason why the last session ended; null = none
      */
     public DeadlineException(final String why, final boolean wasSent, final Throwable cause) {
-        super(why + (wasSent ? "; send it again with the same ids" : "; it was never sent"), cause);
-        this.wasSent = wasSent;
+        super(why, wasSent, cause);
     }
 
     /**
@@ -23,7 +21,8 @@ public final class DeadlineException extends RuntimeException {
      *
      * @return false = the batch was not applied
      */
+    @Override
     public boolean wasSent() {
-        return wasSent;
+        return super.wasSent();
     }
 }
