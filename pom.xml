@@ -809,6 +809,14 @@
                         <version>3.12.0</version>
                         <configuration>
                             <sourcepath>${project.build.directory}/api-sources</sourcepath>
+                            <!-- The module's own jar has the internal types that these sources use. -->
+                            <additionalDependencies>
+                                <additionalDependency>
+                                    <groupId>${project.groupId}</groupId>
+                                    <artifactId>${project.artifactId}</artifactId>
+                                    <version>${project.version}</version>
+                                </additionalDependency>
+                            </additionalDependencies>
                             <!-- The profile gates checks the comments. -->
                             <doclint>none</doclint>
                             <quiet>true</quiet>
