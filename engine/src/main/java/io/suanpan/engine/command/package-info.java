@@ -9,7 +9,7 @@
     CommandBatch.class, CommandBuilder.class, Entry.class, EntryIds.class, EntryResult.class, Figures.class, FrameWindow.class,
     HoldStatus.class, Id128.class, LedgerTable.class, LegIds.class, Operation.class, Page.class, PageFlags.class, Payment.class,
     PaymentResult.class, ReferenceIds.class, Result.class, ResultBatch.class, ResultCode.class, Reversed.class, RowPage.class,
-    TableRows.class, TransferFlags.class, TransferRecord.class, TrialBalanceRecord.class})
+    RulesVersion.class, TableRows.class, TransferFlags.class, TransferRecord.class, TrialBalanceRecord.class})
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.api.Internal;
