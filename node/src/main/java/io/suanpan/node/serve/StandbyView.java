@@ -102,6 +102,9 @@ final class StandbyView implements ClusterStanding, HttpResource, SuanpanStatus 
         known(json, "source", status.source());
         known(json, "lag_bytes", lagBytes());
         known(json, "snapshot_position", status.snapshot());
+        if (status.lastFailure() != null) { // the cause can name addresses and files, so only the log has it
+            json.name("last_failure").text("see the node's log for the cause");
+        }
         json.endObject().newLine();
         return HttpAnswer.of(200, json);
     }
