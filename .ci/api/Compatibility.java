@@ -49,7 +49,7 @@ public final class Compatibility {
             .filter(line -> line.startsWith(check.commit + " ")).toList();
         final List<String> faults = Stream.concat(
             check.breaks.stream().filter(found -> allowed.stream().noneMatch(line -> matches(line, found)))
-                .map(found -> found + ": restore it, and deprecate it"),
+                .map(found -> found + ": breaks programs. Undo it; add and deprecate instead"),
             allowed.stream().filter(line -> check.breaks.stream().noneMatch(found -> matches(line, found)))
                 .map(line -> line + ": is no break; remove it from contradictions.txt"))
             .toList();

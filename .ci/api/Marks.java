@@ -23,7 +23,7 @@ import javassist.bytecode.AnnotationsAttribute;
 import javassist.bytecode.ExceptionsAttribute;
 import javassist.bytecode.annotation.Annotation;
 import javassist.bytecode.annotation.ArrayMemberValue;
-import javassist.bytecode.annotation.ClassMemberValue;
+import javassist.bytecode.annotation.StringMemberValue;
 
 /** Compares today's jars with the page: each public type is API or marked, and the API's signatures have only listed types. */
 public final class Marks {
@@ -93,11 +93,11 @@ public final class Marks {
             return "no @Internal";
         }
         return mark(internal.getMemberValue("except") instanceof ArrayMemberValue except
-            ? Arrays.stream(except.getValue()).map(type -> ((ClassMemberValue) type).getValue()) : Stream.empty());
+            ? Arrays.stream(except.getValue()).map(type -> ((StringMemberValue) type).getValue()) : Stream.empty());
     }
 
     private static String mark(final Stream<String> api) {
-        final String except = api.map(type -> type.substring(type.lastIndexOf('.') + 1) + ".class").sorted()
+        final String except = api.map(type -> "\"" + type.substring(type.lastIndexOf('.') + 1) + "\"").sorted()
             .collect(Collectors.joining(", "));
         return except.isEmpty() ? "@Internal" : "@Internal(except = {" + except + "})";
     }

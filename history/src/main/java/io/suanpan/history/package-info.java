@@ -6,7 +6,7 @@
  * common, so that a search for a new id need not ask each run. RocksDB stores the blocks with checksums, finds
  * them by key and caches them; its files are written once and never rewritten. Uses only the engine.
  */
-@Internal(except = {DamagedHistoryException.class, DiskHistory.class, HistoryContext.class, HistoryException.class})
+@Internal(except = {"DamagedHistoryException", "DiskHistory", "HistoryContext", "HistoryException"})
 package io.suanpan.history;
 
 import io.suanpan.engine.api.Internal;

@@ -1,7 +1,7 @@
 /** Durable log of command batches on Chronicle Queue. Uses only the engine. */
 @Internal(except = {
-    ChronicleCommandLog.class, CommitStatus.class, JournalContext.class, JournalFiles.class, JournalProgress.class, JournalReader.class,
-    ParametersMismatchException.class})
+    "ChronicleCommandLog", "CommitStatus", "JournalContext", "JournalFiles", "JournalProgress", "JournalReader",
+    "ParametersMismatchException"})
 package io.suanpan.journal;
 
 import io.suanpan.engine.api.Internal;

@@ -3,7 +3,7 @@
  * one pass, so that memory does not grow with the bill. Applies nothing: possible corrections are written to a file for
  * a person to approve. Main thread; uses {@code reconcile.bill}, {@code export} and the text format.
  */
-@Internal(except = OrderNumber.class)
+@Internal(except = "OrderNumber")
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.engine.api.Internal;

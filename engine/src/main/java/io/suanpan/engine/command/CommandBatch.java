@@ -1,5 +1,6 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.sbe.AccountCommandEncoder;
 import io.suanpan.engine.sbe.BookCommandEncoder;
 import io.suanpan.engine.sbe.LookupCommandEncoder;
@@ -70,6 +71,7 @@ public final class CommandBatch {
      * @param historyRecord last record up to which the history was read
      * @return the batch
      */
+    @Internal
     public static CommandBatch recall(final int commands, final long historyRecord) {
         final CommandBatch batch = new CommandBatch(new byte[(commands + 1) << CommandFrame.SHIFT]);
         batch.lookup(Operation.RECALL).idLo(historyRecord);
@@ -152,6 +154,7 @@ public final class CommandBatch {
      *
      * @param record words of the record
      */
+    @Internal
     public void record(final long[] record) {
         for (int half = 0; half < RecordFrames.FRAMES; half++) {
             final int offset = next(Operation.RECORD, Operation.Layout.RECORD);
@@ -291,6 +294,7 @@ public final class CommandBatch {
      *
      * @param key number of the key; 0 = none
      */
+    @Internal
     public void askedBy(final int key) {
         for (int i = 0; i < count; i++) {
             CommandFrame.key(buffer, i << CommandFrame.SHIFT, key);
@@ -298,6 +302,7 @@ public final class CommandBatch {
     }
 
     /** Operations that occur in the batch: one bit for each, 1 shifted by its number. */
+    @Internal
     public int operations() {
         int operations = 0;
         for (int i = 0; i < count; i++) {
@@ -311,6 +316,7 @@ public final class CommandBatch {
      *
      * @return rows of all page reads together, according to their limits; the real number is often much smaller
      */
+    @Internal
     public long mostRows() {
         long rows = 0;
         for (int i = 0; i < count; i++) {

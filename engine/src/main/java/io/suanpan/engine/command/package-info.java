@@ -5,11 +5,10 @@
  * may use this one. Flyweights are not thread-safe and belong to one thread at a time; enums and records are immutable.
  */
 @Internal(except = {
-    AccountFlags.class, AccountRecord.class, BalanceRecord.class, Balances.class, ClosingBalances.class, Command.class,
-    CommandBatch.class, CommandBuilder.class, Entry.class, EntryIds.class, EntryResult.class, Figures.class, FrameWindow.class,
-    HoldStatus.class, Id128.class, LedgerTable.class, LegIds.class, Operation.class, Page.class, PageFlags.class, Payment.class,
-    PaymentResult.class, ReferenceIds.class, Result.class, ResultBatch.class, ResultCode.class, Reversed.class, RowPage.class,
-    RulesVersion.class, TableRows.class, TransferFlags.class, TransferRecord.class, TrialBalanceRecord.class})
+    "AccountFlags", "AccountRecord", "BalanceRecord", "Balances", "ClosingBalances", "Command", "CommandBatch", "CommandBuilder", "Entry",
+    "EntryIds", "EntryResult", "Figures", "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Operation", "Page", "PageFlags",
+    "Payment", "PaymentResult", "ReferenceIds", "Result", "ResultBatch", "ResultCode", "Reversed", "RowPage", "RulesVersion", "TableRows",
+    "TransferFlags", "TransferRecord", "TrialBalanceRecord"})
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.api.Internal;

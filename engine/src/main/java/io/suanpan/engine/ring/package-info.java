@@ -3,7 +3,7 @@
  *
  * <p>Owns the stage threads. Knows the ledger and the log's interface, but no files or networks.
  */
-@Internal(except = {LedgerProgress.class, OperatorLists.class, ResultHandler.class, Submission.class, Submitter.class, ThreadingMode.class})
+@Internal(except = {"LedgerProgress", "OperatorLists", "ResultHandler", "Submission", "Submitter", "ThreadingMode"})
 package io.suanpan.engine.ring;
 
 import io.suanpan.engine.api.Internal;

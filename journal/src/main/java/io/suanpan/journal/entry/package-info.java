@@ -2,7 +2,7 @@
  * Journal entry: its layout, its checksums, the hash chain, and places in the journal. Pure: no files, no threads; each
  * object belongs to the thread that uses it. All other packages of the journal use this one.
  */
-@Internal(except = {DamagedJournalException.class, EntryView.class, JournalPlace.class, JournalPoint.class})
+@Internal(except = {"DamagedJournalException", "EntryView", "JournalPlace", "JournalPoint"})
 package io.suanpan.journal.entry;
 
 import io.suanpan.engine.api.Internal;

@@ -1,5 +1,6 @@
 package io.suanpan.replication.client;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ring.Intake;
@@ -84,6 +85,7 @@ public final class ClusterClient implements Submitter, AutoCloseable {
     }
 
     /** Says whether the disk of this process's member is almost full. While it is, the whole cluster is read-only. Any thread. */
+    @Internal
     public void reportDisk(final int memberId, final boolean isFull) {
         agent.disks.own(isFull ? memberId : DiskNotice.NONE);
     }

@@ -6,7 +6,7 @@
  * {@link io.suanpan.engine.command.CommandFrame} and {@link io.suanpan.engine.command.ResultFrame}, as in the ring and
  * in the journal.
  */
-@Internal(except = MessageRefusal.class)
+@Internal(except = "MessageRefusal")
 package io.suanpan.replication.wire;
 
 import io.suanpan.engine.api.Internal;

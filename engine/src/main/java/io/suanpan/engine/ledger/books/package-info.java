@@ -4,7 +4,7 @@
  *
  * <p>Owned by the ledger's thread. Allocates nothing after construction.
  */
-@Internal(except = IdTime.class)
+@Internal(except = "IdTime")
 package io.suanpan.engine.ledger.books;
 
 import io.suanpan.engine.api.Internal;
