@@ -23,7 +23,7 @@ final class ExportLines {
     private static final List<String> COLUMNS = PostingLine.COLUMNS;
     private static final List<String> NUMBERS = List.of("sequence", "account_id", "amount", "debits_pending", "debits_posted",
         "credits_pending", "credits_posted", "version");
-    private static final Pattern LINES = Pattern.compile("[ \"]lines\"?[=:](\\d+)");
+    private static final Pattern LINES = Pattern.compile("[ \"]lines\"?[=:](\\d{1,18})");
     private static final Pattern SHA_256 = Pattern.compile("[ \"]sha256\"?[=:]\"?([0-9a-f]{64})");
 
     private final InputStream in;
@@ -90,11 +90,12 @@ final class ExportLines {
 
     private boolean parse(final String line) {
         final boolean whole = line.startsWith("{") ? parseJson(line) : parseCsv(line);
-        if (!whole || !NUMBERS.stream().allMatch(name -> isNumber(text(name)))) {
-            fault = "this is not a line of an export";
-            return false;
+        final String why = !whole ? "it does not have the columns sequence, book_date, timestamp and so on"
+            : NUMBERS.stream().filter(name -> !isNumber(text(name))).map(name -> name + " must be a whole number").findFirst().orElse(null);
+        if (why != null) {
+            fault = "this is not a line of an export: " + why + PostingLine.IF_CHANGED;
         }
-        return true;
+        return why == null;
     }
 
     private boolean parseCsv(final String line) {
@@ -132,7 +133,7 @@ final class ExportLines {
         }
     }
 
-    private void checkFooter(final String line) {
+    private void checkFooter(final String line) throws IOException {
         final Matcher lines = LINES.matcher(line);
         final Matcher sum = SHA_256.matcher(line);
         if (!lines.find() || !sum.find()) {
@@ -140,7 +141,20 @@ final class ExportLines {
         } else if (Long.parseLong(lines.group(1)) != postings) {
             fault = "the footer says " + lines.group(1) + " lines, but there are " + postings;
         } else if (!sum.group(1).equals(HexFormat.of().formatHex(sha256.digest()))) {
-            fault = "the lines were changed: their SHA-256 differs from the one in the footer";
+            fault = "the lines were changed: their SHA-256 differs from the one in the footer" + PostingLine.IF_CHANGED;
+        } else {
+            checkEnd();
+        }
+    }
+
+    /** The footer's SHA-256 does not cover what stands behind it, so only blank lines may. */
+    private void checkEnd() throws IOException {
+        String line = "";
+        while (line != null && line.isEmpty()) {
+            line = read();
+        }
+        if (line != null) {
+            fault = "this line stands behind the footer; name several exports as several files";
         }
     }
 

@@ -23,6 +23,10 @@ public final class PostingLine {
     /** Kind of a line for an expired hold, which no command caused. */
     public static final String EXPIRY = "expiry";
 
+    /** End of a message about a file that is not as it was exported. */
+    public static final String IF_CHANGED = ". Editors and spreadsheets change a file when they save it: "
+        + "use the original, or export it again";
+
     private static final long NS_PER_S = 1_000_000_000L;
     private static final int NANO_DIGITS = 9;
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(NANO_DIGITS).toFormatter();

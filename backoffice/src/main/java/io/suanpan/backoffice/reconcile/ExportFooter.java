@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.export.Sha256;
 import io.suanpan.backoffice.reconcile.bill.BadInputException;
 import java.io.IOException;
@@ -17,9 +18,8 @@ import java.util.Map;
  *
  * @param bookDate book date as text; empty before the first day-cut
  * @param complete whether no later posting can belong to that date
- * @param lines    number of posting lines
  */
-record ExportFooter(String bookDate, boolean complete, long lines) {
+record ExportFooter(String bookDate, boolean complete) {
     private static final String PREFIX = "#footer ";
     private static final int MOST_BYTES = 1 << 12;
     private static final int BUFFER_BYTES = 1 << 16;
@@ -30,7 +30,7 @@ record ExportFooter(String bookDate, boolean complete, long lines) {
         }
         final String line = lastLine(file);
         if (!line.startsWith(PREFIX)) {
-            throw new BadInputException(file + ": has no footer: it is not a CSV export, or it is incomplete");
+            throw new BadInputException(file + ": has no footer: it is not a CSV export, or it is incomplete" + PostingLine.IF_CHANGED);
         }
         final Map<String, String> members = new HashMap<>();
         for (final String member : line.strip().substring(PREFIX.length()).split(" ", -1)) {
@@ -38,13 +38,12 @@ record ExportFooter(String bookDate, boolean complete, long lines) {
         }
         final long before = Files.size(file) - line.getBytes(StandardCharsets.UTF_8).length;
         if (!sha256(file, before).equals(members.get("sha256"))) {
-            throw new BadInputException(file + ": was changed: its SHA-256 differs from the one in its footer");
+            throw new BadInputException(file + ": was changed: its SHA-256 differs from the one in its footer" + PostingLine.IF_CHANGED);
         }
         if (!members.containsKey("book_date")) {
             throw new BadInputException(file + ": is not an export of a book date");
         }
-        return new ExportFooter(members.get("book_date"), Boolean.parseBoolean(members.get("complete")),
-            Long.parseLong(members.get("lines")));
+        return new ExportFooter(members.get("book_date"), Boolean.parseBoolean(members.get("complete")));
     }
 
     /** Last line of a file, with its line end. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
+import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.export.WrittenJournal;
 import io.suanpan.engine.command.Command;
@@ -120,7 +121,25 @@ class ExportCheckTest {
     @Test
     void shouldSayThatALineIsNoneOfAnExport() throws IOException {
         final Path file = Files.writeString(directory.resolve("odd"), "a,b,c\n");
-        assertBroken(check(file), "this is not a line of an export", 1);
+        assertBroken(check(file), "this is not a line of an export: it does not have the columns sequence, book_date, timestamp and so on"
+            + PostingLine.IF_CHANGED, 1);
+    }
+
+    @Test
+    void shouldNameTheColumnThatASpreadsheetHasChanged() throws IOException {
+        final Path file = export("all", Selection.ofBookDate(0), LineFormat.CSV);
+        edit(file, LineFormat.CSV, lines -> lines.set(1, lines.get(1).replace(",debit,7,", ",debit,7.00,")));
+        assertBroken(check(file), "this is not a line of an export: amount must be a whole number" + PostingLine.IF_CHANGED, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotPassOverLinesBehindTheFooter(final LineFormat format) throws IOException {
+        final Path file = export("all", Selection.ofBookDate(0), format);
+        edit(file, format, lines -> lines.add(""));
+        assertNull(check(file).fault());
+        final int at = edit(file, format, lines -> lines.add(lines.get(1)));
+        assertBroken(check(file), "this line stands behind the footer; name several exports as several files", at + 12);
     }
 
     private static void assertBroken(final ExportReport report, final String fault, final long line) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.backoffice.reconcile.bill.BadInputException;
 import io.suanpan.backoffice.reconcile.bill.BillWriter;
@@ -271,9 +272,11 @@ class ReconciliationTest {
     void shouldRefuseExportsThatAreNotWholeOrOfAnotherDateOrLedger() throws IOException {
         final Path ours = new WrittenExport().line("transfer", "debit", "A", 5).write(directory.resolve("ours.csv"));
         final String text = Files.readString(ours);
-        assertRefused(text.replace(",debit,5,", ",debit,6,"), "was changed: its SHA-256 differs from the one in its footer");
-        assertRefused(text.substring(0, text.indexOf("#footer")), "has no footer: it is not a CSV export, or it is incomplete");
-        assertRefused("", "has no footer: it is not a CSV export, or it is incomplete");
+        assertRefused(text.replace(",debit,5,", ",debit,6,"),
+            "was changed: its SHA-256 differs from the one in its footer" + PostingLine.IF_CHANGED);
+        assertRefused(text.substring(0, text.indexOf("#footer")),
+            "has no footer: it is not a CSV export, or it is incomplete" + PostingLine.IF_CHANGED);
+        assertRefused("", "has no footer: it is not a CSV export, or it is incomplete" + PostingLine.IF_CHANGED);
         context.bookDate(LocalDate.parse("2026-11-25"));
         assertRefused(text, "is of book date 2026-11-24, not 2026-11-25");
         context.bookDate(LocalDate.parse("2026-11-24")).ledger(840);
