@@ -27,8 +27,13 @@ public final class ActJournal {
      * @param whenDone called once, usually on the engine's thread; with false if the journal may not have the act
      */
     public void add(final Act act, final AccessKey key, final Consumer<Boolean> whenDone) {
+        add(act, key.number(), whenDone);
+    }
+
+    /** As {@link #add(Act, AccessKey, Consumer)}, with the number of a key; 0 = the node itself. */
+    public void add(final Act act, final int key, final Consumer<Boolean> whenDone) {
         final CommandBatch batch = new CommandBatch(1);
-        act.encode(key.number(), batch);
+        act.encode(key, batch);
         final Submission submission = engine.submit(batch, new ResultHandler() {
             @Override
             public void onResults(final ResultBatch results) {

@@ -1,5 +1,6 @@
 package io.suanpan.node;
 
+import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.node.cli.BackupVerb;
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExecVerb;
@@ -11,6 +12,7 @@ import io.suanpan.node.cli.NodeUrl;
 import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
 import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.cli.UpgradeVerb;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
@@ -28,13 +30,13 @@ import io.suanpan.node.cluster.NoAnswerException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.ServiceLoader;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine;
 
 /**
  * Root of the command line. The node's own subcommands are classes in {@code subcommands}; {@link ServiceLoader} adds
@@ -59,6 +61,7 @@ import picocli.CommandLine;
         SnapshotVerb.class,
         BackupVerb.class,
         GrowVerb.class,
+        UpgradeVerb.class,
         KeysVerb.class,
         ClusterVerb.class,
         AuditVerb.class,
@@ -143,7 +146,7 @@ public final class SuanpanCommand implements Terminal.Owner {
             err.println(nameOf(line) + ": " + end.getMessage());
             return end.exitCode();
         }
-        if (failure instanceof NoAnswerException) {
+        if (failure instanceof NoAnswerException || failure instanceof UnknownRulesException) {
             err.println(nameOf(line) + ": " + failure.getMessage());
             return ExitCode.FAILED;
         }

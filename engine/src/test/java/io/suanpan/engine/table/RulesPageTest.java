@@ -4,8 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Table of result codes in docs/money-rules.md. */
@@ -30,6 +36,16 @@ class RulesPageTest {
         final List<String> approved = page.codes().stream().filter(code -> code.cells().get(2).equals("00")).map(RulesPage.Code::name)
             .toList();
         assertEquals(List.of("ok", "exists"), approved);
+    }
+
+    @Test
+    void shouldNameEveryFaultThatALaterVersionMends() throws IOException {
+        final String text = Files.readString(Path.of("../docs/money-rules.md"));
+        assertEquals(
+            Stream.of(RuleChange.values()).filter(change -> change.fault() != null)
+                .map(change -> (change.since() - 1) + " | " + change.fault()).toList(),
+            Pattern.compile("(?m)^\\| (\\d+ \\| [^|]+) \\|").matcher(text.substring(text.indexOf("\n## 15."))).results()
+                .map(row -> row.group(1)).toList());
     }
 
     private static String row(final int number, final String name, final boolean burnsId) {

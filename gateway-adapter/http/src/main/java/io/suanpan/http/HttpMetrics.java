@@ -15,6 +15,7 @@ import io.suanpan.access.Refusal;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.metrics.Durations;
@@ -122,6 +123,8 @@ final class HttpMetrics {
         gauge("suanpan_accounts", "Open accounts.", status::accounts);
         gauge("suanpan_transfers_retained", "Remembered transfers and failed ids.", status::transfers);
         gauge("suanpan_holds_live", "Open holds.", status::holds);
+        gauge("suanpan_rules_version", "Version of the rules that the ledger follows.", () -> status.ledger().rules().number());
+        gauge("suanpan_rules_newest_version", "Newest version of the rules that this build supports.", RulesVersion.NEWEST::number);
         table("suanpan_table_size", "Rows that a table of the ledger can have.", LedgerProgress.Reading::sizes, status);
         table("suanpan_table_used", "Rows of a table of the ledger that are in use.", LedgerProgress.Reading::used, status);
     }

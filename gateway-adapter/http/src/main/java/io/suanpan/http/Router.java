@@ -3,6 +3,7 @@ package io.suanpan.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
@@ -213,6 +214,17 @@ final class Router implements Listener.Handler {
         }
     }
 
+    /** Writes the version of the rules, and what a newer one mends. */
+    private void writeRules(final JsonBytes body) {
+        final RulesVersion rules = status.ledger().rules();
+        body.name("rules").plain(rules.number());
+        if (rules != RulesVersion.NEWEST) {
+            body.name("newest_rules").plain(RulesVersion.NEWEST.number()).name("known_faults").startArray();
+            rules.faults().forEach(body::escaped);
+            body.endArray();
+        }
+    }
+
     private void sendHealth(final Exchange exchange, final String state, final boolean amongOthers) {
         final JsonBytes body = new JsonBytes(HEALTH_BYTES);
         body.startObject()
@@ -220,6 +232,7 @@ final class Router implements Listener.Handler {
             .name("sequence").plain(status.sequence())
             .name("durability").text(durability);
         writeBooks(body);
+        writeRules(body);
         if (amongOthers) {
             standing.write(body);
         }

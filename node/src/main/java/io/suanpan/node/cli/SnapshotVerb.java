@@ -1,14 +1,7 @@
 package io.suanpan.node.cli;
 
-import io.suanpan.engine.log.Durability;
-import io.suanpan.journal.JournaledParameters;
 import io.suanpan.node.cluster.NodeClient;
-import io.suanpan.node.compose.EngineOpening;
 import io.suanpan.node.compose.NodeEngine;
-import io.suanpan.node.compose.OpeningException;
-import io.suanpan.node.compose.ProgressReport;
-import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import io.suanpan.node.snapshots.SnapshotJson;
 import io.suanpan.node.snapshots.SnapshotResource;
 import io.suanpan.snapshot.SnapshotOutcome;
@@ -58,25 +51,10 @@ public final class SnapshotVerb implements Verb {
     }
 
     private int ofDirectory() {
-        if (!JournaledParameters.hasJournal(data)) {
-            throw VerbException.badInput(data + ": has no journal");
-        }
-        try (NodeEngine engine = open()) {
+        try (NodeEngine engine = StoppedNode.open(spec, data, config)) {
             final SnapshotOutcome outcome = engine.snapshotter().request().join();
             print(SnapshotJson.outcome(outcome, true));
             return outcome.kind() == Kind.TAKEN || outcome.kind() == Kind.SKIPPED ? ExitCode.OK : ExitCode.FAILED;
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
-        } catch (final OpeningException e) {
-            throw VerbException.failed(e.getMessage(), e);
-        }
-    }
-
-    private NodeEngine open() {
-        final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
-        final Durability durability = settings.durability() == Durability.MEMORY ? Durability.DISK : settings.durability();
-        try (ProgressReport progress = ProgressReport.onStandardError("recovering", Terminal.of(spec).errInteractive())) {
-            return new EngineOpening(settings).keptIn(data, durability).takingSnapshots().progress(progress).open();
         }
     }
 

@@ -7,16 +7,10 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
-import io.suanpan.http.Incident;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,9 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  * enlarges them on all members at the same place.
  */
 public final class ClusterGrowth implements SizesResource.Growth {
-    private static final Duration ATTEMPT = Duration.ofSeconds(5);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final int OK = 200;
 
     private final MemberNode node;
     private final List<String> addresses;
@@ -65,42 +57,9 @@ public final class ClusterGrowth implements SizesResource.Growth {
 
     /** Asks all other members whether they can enlarge their tables. */
     static void requireOthers(final List<String> addresses, final int own, final SizesRequest request) {
-        final NodeClient client = new NodeClient();
-        final List<CompletableFuture<String>> answers = new ArrayList<>();
-        for (int id = 0; id < addresses.size(); id++) {
-            if (id != own) {
-                answers.add(ask(client, id, URI.create(addresses.get(id)), request));
-            }
-        }
-        final List<String> obstacles = answers.stream().map(CompletableFuture::join).filter(obstacle -> obstacle != null).toList();
-        if (!obstacles.isEmpty()) {
-            throw new GrowthRefusedException(String.join(". ", obstacles) + ". Nothing has changed on any member");
-        }
-    }
-
-    /** Asks one member; completes with null if it can enlarge its tables. */
-    private static CompletableFuture<String> ask(final NodeClient client, final int id, final URI address, final SizesRequest request) {
-        return client.post(address, request.path(true), ATTEMPT).handle((response, failure) -> {
-            final String obstacle = failure == null ? obstacle(response) : complaint(failure);
-            return obstacle == null ? null : "Member " + id + " (" + address + ") " + obstacle;
-        });
-    }
-
-    /** A client reads this, so only the log gets the message of an exception. */
-    private static String complaint(final Throwable failure) {
-        final String complaint = NodeClient.complaint(failure);
-        return complaint.equals(NodeClient.LATE) || complaint.equals(NodeClient.DOWN) ? complaint
-            : "cannot be asked: " + Incident.describe(failure);
-    }
-
-    private static String obstacle(final HttpResponse<String> response) {
-        if (response.statusCode() == OK) {
-            return null;
-        }
-        try {
-            return "refuses: " + MemberReport.values(response.body()).get("reason");
-        } catch (final IOException e) {
-            return "answers " + response.statusCode();
+        final String obstacles = OtherMembers.obstacles(addresses, own, request.path(true));
+        if (obstacles != null) {
+            throw new GrowthRefusedException(obstacles);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.suanpan.node.cluster;
 
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.node.rules.RulesResource;
 import io.suanpan.text.JsonBytes;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +53,20 @@ public record ClusterReport(List<MemberReport> nodes) {
             .map(node -> "member " + node.member() + " is not ready: " + node.obstacle()).orElse(null);
     }
 
+    /** Message about newer rules that a member supports; null = none wait. It is no fault. */
+    private String waitingRules() {
+        final int rules = nodes.stream().mapToInt(MemberReport::rules).max().orElse(0);
+        final int newest = nodes.stream().mapToInt(MemberReport::newest).max().orElse(0);
+        if (newest <= rules) {
+            return null;
+        }
+        final String older = nodes.stream().filter(node -> node.fault() == null && node.newest() < newest)
+            .map(node -> "member " + node.member()).collect(Collectors.joining(", "));
+        final String waiting = newest == RulesVersion.NEWEST.number() && RulesVersion.isSupported(rules)
+            ? RulesResource.describe(RulesVersion.of(rules)) : "version " + rules + ". Version " + newest + " waits for `suanpan upgrade`";
+        return "The cluster follows the rules of " + waiting + (older.isEmpty() ? "" : ". First install the new build on " + older);
+    }
+
     /** Status as a table, with the fault if there is one. */
     public String text() {
         final String format = "%-6s  %-9s  %5s  %14s  %8s  %14s  %9s  %-16s  %s%n";
@@ -66,6 +82,9 @@ public record ClusterReport(List<MemberReport> nodes) {
                     node.node() + (node.obstacle() == null ? "" : " (not ready)")));
             }
         }
+        if (waitingRules() != null) {
+            text.append(waitingRules()).append(System.lineSeparator());
+        }
         if (fault() != null) {
             text.append("NOT WELL: ").append(fault()).append(System.lineSeparator());
         }
@@ -78,6 +97,9 @@ public record ClusterReport(List<MemberReport> nodes) {
         json.startObject().name("healthy").bool(fault() == null);
         if (fault() != null) {
             json.name("fault").escaped(fault());
+        }
+        if (waitingRules() != null) {
+            json.name("waiting_rules").escaped(waitingRules());
         }
         json.name("nodes").startArray();
         nodes.forEach(node -> write(node, json));
@@ -101,7 +123,8 @@ public record ClusterReport(List<MemberReport> nodes) {
         }
         json.name("lag_bytes").plain(node.lagBytes()).name("journal_sequence").plain(node.journaled())
             .name("snapshots").plain(node.snapshots()).name("log_start").plain(node.logStart()).name("digest").text(node.digest())
-            .name("durability").text(node.durability()).endObject();
+            .name("durability").text(node.durability()).name("rules").plain(node.rules()).name("newest_rules").plain(node.newest())
+            .endObject();
     }
 
     /** Number of commands behind the leader; negative = unknown. The leader may have answered a moment earlier. */

@@ -3,6 +3,7 @@ package io.suanpan.node.cluster;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.suanpan.engine.command.RulesVersion;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
@@ -25,6 +26,8 @@ import java.util.Map;
  * @param logStart   position at which its log begins
  * @param durability durability of its answers
  * @param obstacle   reason why it is not ready; null = it is ready
+ * @param rules      version of the rules that its ledger follows
+ * @param newest     newest version that its build supports
  */
 public record MemberReport(
     URI node,
@@ -40,13 +43,15 @@ public record MemberReport(
     long snapshots,
     long logStart,
     String durability,
-    String obstacle) {
+    String obstacle,
+    int rules,
+    int newest) {
 
     private static final JsonFactory JSON = new JsonFactory();
 
     /** Report of a node that did not answer. */
     static MemberReport silent(final URI node, final String fault) {
-        return new MemberReport(node, fault, -1, "", -1, false, 0, "", 0, 0, 0, 0, "", null);
+        return new MemberReport(node, fault, -1, "", -1, false, 0, "", 0, 0, 0, 0, "", null, 0, 0);
     }
 
     /** Reads what {@link MemberView} writes. */
@@ -57,10 +62,16 @@ public record MemberReport(
                 Long.parseLong(values.get("term")), Boolean.parseBoolean(values.get("has_leader")),
                 Long.parseLong(values.get("sequence")), values.get("digest"), Long.parseLong(values.get("lag_bytes")),
                 Long.parseLong(values.get("journal_sequence")), Long.parseLong(values.get("snapshots")),
-                Long.parseLong(values.getOrDefault("log_start", "0")), values.get("durability"), values.get("obstacle"));
+                Long.parseLong(values.getOrDefault("log_start", "0")), values.get("durability"), values.get("obstacle"),
+                version(values, "rules"), version(values, "newest_rules"));
         } catch (final IOException | NumberFormatException e) {
             return silent(node, "sent an answer that is not that of a cluster member: " + e.getMessage());
         }
+    }
+
+    /** The release with version 2 of the rules names no version. */
+    private static int version(final Map<String, String> values, final String name) {
+        return values.containsKey(name) ? Integer.parseInt(values.get(name)) : RulesVersion.V2.number();
     }
 
     /** The scalar members of an object. */

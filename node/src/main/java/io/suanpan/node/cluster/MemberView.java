@@ -1,6 +1,7 @@
 package io.suanpan.node.cluster;
 
 import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.Submitter;
@@ -146,7 +147,8 @@ public final class MemberView implements ClusterStanding, HttpResource, SuanpanS
             .name("log_start").plain(node.member().upkeep().logStart())
             .name("refused").plain(node.member().refused()).name("errors").plain(node.member().errors())
             .name("accounts").plain(progress.accounts()).name("transfers").plain(progress.transfers()).name("holds").plain(progress.holds())
-            .name("durability").text(durability());
+            .name("durability").text(durability())
+            .name("rules").plain(progress.rules().number()).name("newest_rules").plain(RulesVersion.NEWEST.number());
         final String obstacle = obstacle();
         if (obstacle != null) {
             json.name("obstacle").escaped(obstacle);

@@ -7,6 +7,7 @@ import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.node.cluster.BackupReports;
 import io.suanpan.node.cluster.ClusterGrowth;
+import io.suanpan.node.cluster.ClusterUpgrade;
 import io.suanpan.node.cluster.HistoryCopy;
 import io.suanpan.node.cluster.MemberList;
 import io.suanpan.node.cluster.MemberMeters;
@@ -17,6 +18,8 @@ import io.suanpan.node.cluster.SnapshotRequests;
 import io.suanpan.node.cluster.StepDownRequests;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.rules.RulesResource;
+import io.suanpan.node.rules.RulesWatch;
 import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
@@ -50,6 +53,7 @@ final class MemberStay {
     private final ShutdownSignal shutdown;
     private final ListeningAddress address;
     private final long startNs = System.nanoTime();
+    private final RulesWatch rules = new RulesWatch();
     private int port;
     private boolean ready;
     private MemberPlace place;
@@ -126,7 +130,8 @@ final class MemberStay {
             .resource(PurgeRequests.FORCED_PATH, new PurgeRequests(node, true))
             .resource(StepDownRequests.PATH, new StepDownRequests(node, () -> leaves = true));
         final SizesResource sizes = new SizesResource(view, node.ledger(), new ClusterGrowth(node, settings.cluster().httpAddresses()));
-        http.resource(SizesResource.PATH, sizes);
+        http.resource(SizesResource.PATH, sizes).resource(RulesResource.PATH,
+            new RulesResource(view, node.member()::copies, new ClusterUpgrade(node, view, settings.cluster().httpAddresses())));
         http.resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
             node.ledger().remembersAll() ? data.resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot));
         addMeters(node, view);
@@ -188,6 +193,9 @@ final class MemberStay {
             final Thread thread = new Thread(() -> grow(settings.sizes(ledger.parameters()), view, sizes), "suanpan-grow");
             thread.setDaemon(true);
             thread.start();
+        }
+        if (ready) { // before that, it replays commands of earlier rules
+            rules.look(view.ledger().rules());
         }
         final MemberPlace now = view.place();
         if (now != null && !now.equals(place)) {

@@ -15,6 +15,8 @@ import io.suanpan.node.compose.EngineOpening;
 import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.rules.RulesResource;
+import io.suanpan.node.rules.RulesWatch;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.sizes.TableWatch;
 import io.suanpan.node.snapshots.SnapshotMeters;
@@ -95,6 +97,7 @@ public final class Server {
         try {
             try (NodeEngine engine = open(progress)) {
                 final TableRows sizes = engine.engine().status().ledger().sizes();
+                report.rules(engine.engine().status().ledger().rules());
                 report.ledger(engine, sizes);
                 report.books(sizes);
                 report.sizes(settings.sizes(engine.ledger().parameters()), sizes);
@@ -134,6 +137,7 @@ public final class Server {
         final SuanpanStatus status = engine.engine().status();
         http.resource(SizesResource.PATH,
             new SizesResource(status, engine.ledger(), request -> engine.engine().grow(request.sizes())));
+        http.resource(RulesResource.PATH, new RulesResource(status, List::of, request -> engine.engine().upgrade()));
         final DiskWatch disk = engine.recovery() == null ? null : DiskWatch.begin(data, settings.disk(), http);
         final BooleanSupplier isReadOnly = () -> disk != null && disk.isBelowReserve();
         try (ReadOnlyGate gate = new ReadOnlyGate(engine, isReadOnly)) {
@@ -160,6 +164,7 @@ public final class Server {
             final TableWatch tables = new TableWatch(engine.ledger().remembersAll(), LOG::warn);
             final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
             final ActJournal acts = new ActJournal(engine.engine()::submit);
+            final RulesWatch rules = new RulesWatch();
             do {
                 Protection.look(http);
                 acts.addChangesOf(http.keys());
@@ -169,6 +174,7 @@ public final class Server {
                 service.look(disk != null && disk.isBelowReserve() ? data.toString() : null, status, door, binary);
                 clock.look();
                 tables.look(status.ledger());
+                rules.look(status.ledger().rules());
             } while (!shutdown.await(LOOK_MS));
             LOG.info("Shutting down at sequence {}", status.sequence());
         }

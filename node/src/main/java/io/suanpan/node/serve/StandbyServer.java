@@ -7,6 +7,9 @@ import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.config.DiskLimits;
+import io.suanpan.node.rules.RulesResource;
+import io.suanpan.node.rules.RulesWatch;
+import io.suanpan.node.rules.UpgradeRefusedException;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.standby.Standby;
 import io.suanpan.replication.standby.StandbyContext;
@@ -14,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,6 +86,9 @@ public final class StandbyServer {
     private boolean serve(final Standby standby) throws IOException, InterruptedException {
         final StandbyView view = new StandbyView(standby);
         http.standing(view).history(standby::history).lists(standby.reads()::lists).resource(StandbyView.PATH, view)
+            .resource(RulesResource.PATH, new RulesResource(view, List::of, request -> {
+                throw new UpgradeRefusedException("a standby takes its rules from its cluster. Ask a member");
+            }))
             .meter(gauge("suanpan_standby_live", "1 while the standby receives the cluster's log.", () -> live ? 1 : 0))
             .meter(
                 gauge("suanpan_standby_lag_bytes", "Bytes of the log that the standby has not applied yet; -1 = unknown.", view::lagBytes))
@@ -96,10 +103,12 @@ public final class StandbyServer {
             shutdown.install();
             out.println("standby at " + address.url(door.port()));
             out.flush();
+            final RulesWatch rules = new RulesWatch();
             while (!standby.isEnded() && !shutdown.await(LOOK_MS)) {
                 Protection.look(http);
                 disk.look();
                 tell(view.lookAnew());
+                rules.look(view.ledger().rules());
             }
             LOG.info("Shutting down at sequence {}", view.sequence());
         }

@@ -1,6 +1,7 @@
 package io.suanpan.node.serve;
 
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.books.IdTime;
@@ -9,6 +10,7 @@ import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
 import io.suanpan.journal.recovery.RecoveryReport;
 import io.suanpan.node.compose.NodeEngine;
+import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
@@ -131,6 +133,10 @@ final class StartReport {
             snapshot.sequence(), text(Math.max(0, nowMs - snapshot.takenAtMs()) / MS_PER_S));
         line("recovered", String.format(Locale.ROOT, "sequence %d from %s%,d journal entries, %,.1f MiB, in %,.1f s",
             recovery.lastSequence(), from, recovery.entries(), recovery.bytes() / MIB, tookMs / 1e3));
+    }
+
+    void rules(final RulesVersion rules) {
+        line("rules", RulesResource.describe(rules));
     }
 
     void tcp(final String host, final int port) {

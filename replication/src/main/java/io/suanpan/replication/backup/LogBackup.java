@@ -8,6 +8,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.replication.driver.DriverCounters;
+import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
@@ -112,6 +113,7 @@ public final class LogBackup implements AutoCloseable {
             .clusterConsensusEndpoints(context.members().stream().map(MemberAddress::consensus).collect(Collectors.joining(",")))
             .consensusChannel("aeron:udp?endpoint=" + address.consensus())
             .catchupEndpoint(address.catchUp())
+            .catchupChannel(LogCopy.CHANNEL)
             .epochClock(parts.driverClock().epochClock())
             .archiveContext(parts.archiveClient())
             .clusterArchiveContext(new AeronArchive.Context().controlRequestChannel("aeron:udp")

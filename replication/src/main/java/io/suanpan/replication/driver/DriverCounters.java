@@ -3,9 +3,12 @@ package io.suanpan.replication.driver;
 import io.aeron.CncFileDescriptor;
 import java.io.File;
 import java.nio.MappedByteBuffer;
+import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Counters of a media driver, in memory that stays readable as long as a thread holds one of them.
@@ -17,12 +20,20 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class DriverCounters {
     private final AtomicBuffer values;
+    private final CountersReader all;
 
     /** Maps the counters of the media driver in a directory. The driver must be running. */
     public DriverCounters(final String aeronDirectory) {
         final MappedByteBuffer file = IoUtil.mapExistingFile(
             new File(aeronDirectory, CncFileDescriptor.CNC_FILE), CncFileDescriptor.CNC_FILE);
-        this.values = CncFileDescriptor.createCountersValuesBuffer(file, CncFileDescriptor.createMetaDataBuffer(file));
+        final DirectBuffer layout = CncFileDescriptor.createMetaDataBuffer(file);
+        this.values = CncFileDescriptor.createCountersValuesBuffer(file, layout);
+        this.all = new CountersReader(CncFileDescriptor.createCountersMetaDataBuffer(file, layout), values);
+    }
+
+    /** Standbys and backups to which the driver sends a log now. Any thread. */
+    public List<LogCopy> copies() {
+        return LogCopy.of(all);
     }
 
     /**

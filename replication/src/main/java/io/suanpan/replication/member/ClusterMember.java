@@ -8,12 +8,14 @@ import io.aeron.driver.MediaDriver;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.replication.driver.DriverClock;
+import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.feed.JournalFeed;
 import io.suanpan.replication.read.LocalReads;
 import io.suanpan.replication.service.LedgerService;
 import io.suanpan.replication.service.LedgerServiceContext;
 import io.suanpan.replication.upkeep.Upkeep;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
@@ -118,6 +120,11 @@ public final class ClusterMember implements AutoCloseable {
     /** Reads that this member answers from its own state, in any role. Any thread. */
     public LocalReads reads() {
         return reads;
+    }
+
+    /** Standbys and backups that receive the log from this member now. Any thread. */
+    public List<LogCopy> copies() {
+        return counters.driver().copies();
     }
 
     /** Role of this member in the cluster: {@code leader}, {@code follower} or {@code candidate}. Any thread. */

@@ -17,17 +17,18 @@ import org.agrona.concurrent.status.AtomicCounter;
  * @param nodeControl    receives requests to this member
  * @param writeNs        time that the archive has spent writing
  * @param longestWriteNs longest of these writes
+ * @param driver         all counters of the media driver
  */
 record MemberCounters(
     AtomicCounter election, AtomicCounter term, AtomicCounter commitPosition, AtomicCounter snapshots, AtomicCounter control,
-    AtomicCounter nodeControl, AtomicCounter writeNs, AtomicCounter longestWriteNs) {
+    AtomicCounter nodeControl, AtomicCounter writeNs, AtomicCounter longestWriteNs, DriverCounters driver) {
 
     static MemberCounters of(final ConsensusModule.Context consensus, final Archive.Context archive) {
         final DriverCounters counters = new DriverCounters(consensus.aeronDirectoryName());
         return new MemberCounters(counters.of(consensus.electionStateCounter()), counters.of(consensus.leadershipTermIdCounter()),
             counters.of(consensus.commitPositionCounter()), counters.of(consensus.snapshotCounter()),
             counters.of(consensus.controlToggleCounter()), counters.of(consensus.nodeControlToggleCounter()),
-            counters.of(archive.totalWriteTimeCounter()), counters.of(archive.maxWriteTimeCounter()));
+            counters.of(archive.totalWriteTimeCounter()), counters.of(archive.maxWriteTimeCounter()), counters);
     }
 
     /** Whether no election is running. */

@@ -56,8 +56,9 @@ public final class LedgerService implements ClusteredService {
     private HistoryExpiry expiry;
     private CommandApplier applier;
     private TimeUnit timeUnit;
-    private boolean upgrades;
-    private volatile boolean wantsUpgrade;
+    /** Rules that the leader puts into the log instead of its next checkpoint; null = none. */
+    private RulesVersion nextRules;
+    private volatile RulesVersion wantedRules;
     private volatile ResultCounts results = new ResultCounts();
     private volatile long startedFrom;
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
@@ -129,11 +130,11 @@ public final class LedgerService implements ClusteredService {
     }
 
     /**
-     * Asks this node to switch the cluster to the newest rules of this build, right after the next command. Only the leader does
+     * Asks this node to switch the cluster to newer rules, right after the next command. Only the leader does
      * it; the request ends with its term. <b>Members and standbys that lack these rules stop.</b> Any thread.
      */
-    public void upgrade() {
-        wantsUpgrade = true;
+    public void upgrade(final RulesVersion rules) {
+        wantedRules = rules;
     }
 
     @Override
@@ -184,12 +185,10 @@ public final class LedgerService implements ClusteredService {
                 RestingIdleStrategy.wake();
                 sessions.note(answers);
             }
-            if (wantsUpgrade) {
-                wantsUpgrade = false;
-                upgrades = role == Cluster.Role.LEADER;
-                if (upgrades) {
-                    scheduleTimer(timestamp);
-                }
+            if (wantedRules != null && role == Cluster.Role.LEADER) {
+                nextRules = wantedRules;
+                wantedRules = null;
+                scheduleTimer(timestamp);
             }
             if (sessions.hasLost()) {
                 sessions.closeLost();
@@ -241,8 +240,8 @@ public final class LedgerService implements ClusteredService {
      */
     private void sendCheckpoint(final long now) {
         if (ledger.checkpoints().isDue(ledger.sequence())) {
-            offer(upgrades && role == Cluster.Role.LEADER ? own.upgrade(RulesVersion.NEWEST) : own.checkpoint(ledger.checkpoints()));
-            upgrades = false;
+            offer(nextRules == null ? own.checkpoint(ledger.checkpoints()) : own.upgrade(nextRules));
+            nextRules = null;
         }
         scheduleCheckpoint(now);
     }
@@ -304,7 +303,6 @@ public final class LedgerService implements ClusteredService {
         egressHeader.term(leadershipTermId);
         leaderMemberId = leader;
         term = leadershipTermId;
-        upgrades = false;
         try {
             if (applier.onTerm(termBaseLogPosition, appVersion) && ledger.rules().has(RuleChange.VERSION_IN_STATE)) {
                 offer(own.upgrade(ledger.rules())); // stops members that know no versions
@@ -319,6 +317,8 @@ public final class LedgerService implements ClusteredService {
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
         role = newRole;
+        nextRules = null;
+        wantedRules = null;
         if (newRole == Cluster.Role.LEADER) {
             sessions.lead(cluster.aeron());
         } else {

@@ -1,6 +1,7 @@
 package io.suanpan.replication.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,8 @@ import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.ledger.DivergenceException;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -22,10 +25,12 @@ import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
+import io.suanpan.replication.wire.LogVersion;
 import io.suanpan.replication.wire.MessageRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -367,6 +372,33 @@ class CommandApplierTest {
         final UnsafeBuffer wrong = Messages.checkpoint(3, 1, 99);
         tolerant.onMessage(wrong, 0, wrong.capacity(), 3, 3, node);
         assertEquals(2, node.take().size());
+    }
+
+    @Test
+    void shouldTakeItsFirstRulesFromTheFirstTermOnly() {
+        assertTrue(applier.onTerm(0, SemanticVersion.compose(1, 0, 0)));
+        assertFalse(applier.onTerm(96, LogVersion.OWN));
+        assertEquals(RulesVersion.V2, position.read().rules());
+        assertThrows(UnknownRulesException.class, () -> applier.onTerm(0, SemanticVersion.compose(1, RulesVersion.NEWEST.number() + 1, 0)));
+    }
+
+    /** The release 0a681893 refuses the same message as malformed, and must agree. */
+    @Test
+    void shouldSwitchItsRulesOnlyForAMember() {
+        applier.onTerm(0, SemanticVersion.compose(1, 0, 0));
+        final UnsafeBuffer upgrade = new MemberMessage().upgrade(RulesVersion.NEWEST);
+        assertEquals(MessageRefusal.MALFORMED, send(upgrade, 1).refusal());
+        assertEquals(RulesVersion.V2, position.read().rules());
+
+        final Hearing node = new Hearing(Principal.NODE);
+        for (int i = 0; i < 2; i++) { // the second one takes no sequence
+            applier.onMessage(upgrade, 0, MemberMessage.BYTES, 2, 4_096, node);
+            assertEquals(List.of("0+1@4096"), applied);
+            assertEquals(RulesVersion.NEWEST, position.read().rules());
+        }
+        assertEquals(MessageRefusal.NOT_AUTHORISED, send(upgrade, 3).refusal());
+        final UnsafeBuffer beyond = Messages.of(1, Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number() + 1).build());
+        assertThrows(UnknownRulesException.class, () -> applier.onMessage(beyond, 0, beyond.capacity(), 4, 4_096, node));
     }
 
     @Test

@@ -154,11 +154,13 @@ class OldRecordsTest {
         send(List.of(List.of(refund(8, 7, 3)), List.of(transfer(9))));
         assertEquals(one.journal.size(), other.journal.size());
         final Ledger reader = new Ledger(Member.context());
+        final long empty = reader.digest();
         final LedgerReplay replay = new LedgerReplay(reader);
         for (int i = 0; i < one.journal.size(); i++) {
             final byte[] entry = one.journal.get(i);
             assertArrayEquals(entry, other.journal.get(i));
-            replay.onEntry(new FrameWindow(CommandFrame.BYTES).wrap(new UnsafeBuffer(entry), entry.length / CommandFrame.BYTES), 0, 0, 0);
+            final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(new UnsafeBuffer(entry), entry.length / CommandFrame.BYTES);
+            replay.onEntry(frames, 0, empty, 0);
         }
         assertTrue(reader.sequence() > MANY);
         assertEquals(one.ledger.sequence(), reader.sequence());

@@ -1,6 +1,6 @@
 // Frame of the console. A page is a function from the node and the address to elements; it runs after each change.
 import { account } from './account.js';
-import { isDue, refresh, sweep } from './api.js';
+import { isDue, refresh, sweep, use } from './api.js';
 import { books } from './books.js';
 import { h, patch, redraw } from './dom.js';
 import { members } from './members.js';
@@ -96,8 +96,18 @@ function trouble({ stop, error, obstacle, metrics }) {
       error.status ? error.message : t('Check the network, the process and its log.')];
   }
   if (obstacle) return ['warn', t('The node is not ready'), obstacle];
-  return metrics?.get('suanpan_read_only') > 0
-    && ['bad', t('The node refuses payments'), t('A disk is nearly full. Payments continue when there is room.')];
+  if (metrics?.get('suanpan_read_only') > 0) {
+    return ['bad', t('The node refuses payments'), t('A disk is nearly full. Payments continue when there is room.')];
+  }
+  return metrics && waitingRules(metrics);
+}
+
+function waitingRules(metrics) {
+  const [rules, newest] = ['suanpan_rules_version', 'suanpan_rules_newest_version'].map(name => metrics.get(name));
+  const faults = rules < newest && use('/v1/rules', 60000).data?.known_faults;
+  return faults && ['warn', t('Newer rules wait'), [
+    t('The ledger follows version {0}. Run “suanpan upgrade” for version {1}.', rules, newest),
+    faults.length > 0 && [' ', t('It mends: {0}.', faults.join('; '))]]];
 }
 
 function banner(node) {

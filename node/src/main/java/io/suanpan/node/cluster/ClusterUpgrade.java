@@ -1,0 +1,95 @@
+package io.suanpan.node.cluster;
+
+import io.suanpan.access.ActJournal;
+import io.suanpan.engine.command.Act;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.node.compose.MemberNode;
+import io.suanpan.node.rules.RulesRequest;
+import io.suanpan.node.rules.RulesResource;
+import io.suanpan.node.rules.UpgradeRefusedException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Switches a cluster to newer rules. The leader asks each member whether it and its standbys can follow them. Then one command in
+ * the cluster's log switches all of them at the same place. A follower passes the request on to the leader.
+ */
+public final class ClusterUpgrade implements RulesResource.Upgrade {
+    /** With the check of the others, less than a connection may rest. */
+    private static final Duration SWITCH = Duration.ofSeconds(10);
+    private static final Duration FORWARD = Duration.ofSeconds(18);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final MemberNode node;
+    private final MemberView view;
+    private final List<String> addresses;
+
+    /**
+     * Creates the way for one member.
+     *
+     * @param node      the member
+     * @param view      its status
+     * @param addresses HTTP addresses of all members, by member id
+     */
+    public ClusterUpgrade(final MemberNode node, final MemberView view, final List<String> addresses) {
+        this.node = node;
+        this.view = view;
+        this.addresses = addresses;
+    }
+
+    @Override
+    public void requireReady() {
+        final String obstacle = view.obstacle();
+        if (obstacle != null) {
+            throw new UpgradeRefusedException("this member is not ready: " + obstacle + ". Try again");
+        }
+    }
+
+    @Override
+    public void upgrade(final RulesRequest request) {
+        final int members = node.context().members().size();
+        if (members > 1 && addresses.size() != members) {
+            throw new UpgradeRefusedException("cluster.http-addresses is not set: this member cannot ask the others for their builds."
+                + " Set it on all members");
+        }
+        if (view.leads()) {
+            lead(request.rules());
+        } else {
+            forward(request);
+        }
+        final long deadlineNs = System.nanoTime() + SWITCH.toNanos();
+        while (view.ledger().rules().number() < request.rules()) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IllegalStateException("this member has not seen the switch yet; the leader may have changed");
+            }
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+
+    private void lead(final int rules) {
+        final String check = new RulesRequest(rules, RulesRequest.Step.CHECK).path();
+        final String obstacles = OtherMembers.obstacles(addresses, node.context().memberId(), check);
+        if (obstacles != null) {
+            throw new UpgradeRefusedException(obstacles);
+        }
+        node.member().service().upgrade(RulesVersion.of(rules));
+        new ActJournal(node.commands()).add(Act.UPGRADE, 0, isJournaled -> {}); // the switch follows the next command
+    }
+
+    private void forward(final RulesRequest request) {
+        final String leader = view.leader();
+        if (leader == null || request.step() == RulesRequest.Step.FORWARDED) {
+            throw new UpgradeRefusedException("an election is in progress, or the leader cannot be reached. Try again");
+        }
+        final String path = new RulesRequest(request.rules(), RulesRequest.Step.FORWARDED).path();
+        final HttpResponse<String> answer = new NodeClient().post(URI.create(leader), path, FORWARD).join();
+        final String obstacle = OtherMembers.obstacle(answer);
+        if (obstacle != null && !answer.body().contains(RulesResource.UNKNOWN)) { // otherwise the switch may still come
+            throw new UpgradeRefusedException("The leader (" + leader + ") " + obstacle);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.suanpan.node.rules;
+
+import io.suanpan.engine.command.RulesVersion;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs when newer rules wait, and when the version changes. Owned by the thread of a server's loop. */
+public final class RulesWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(RulesWatch.class);
+
+    private RulesVersion told = RulesVersion.NEWEST;
+
+    /** Looks at the rules that the ledger follows now. */
+    public void look(final RulesVersion rules) {
+        if (rules != told) {
+            told = rules;
+            LOG.info("The ledger follows the rules of {}", RulesResource.describe(rules));
+        }
+    }
+}

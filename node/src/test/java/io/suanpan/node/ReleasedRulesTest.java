@@ -1,0 +1,92 @@
+package io.suanpan.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.model.Stamped;
+import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.CommandStream;
+import io.suanpan.engine.stream.Seeds;
+import io.suanpan.node.Program.Ended;
+import io.suanpan.node.damage.DataDirectory;
+import io.suanpan.text.CommandWriter;
+import io.suanpan.text.JsonBytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Comparison of this build with the release 0a681893, on a standalone node that has not switched its rules. The two take turns in
+ * one directory, and must answer random commands exactly as that release does alone.
+ */
+@Tag(Campaign.LONG)
+class ReleasedRulesTest {
+    private static final int COMMANDS_A_TURN = Campaign.size(1_000, 5_000);
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldAnswerAsTheReleaseDoesAndLetItComeBackUntilTheSwitch() throws IOException, InterruptedException {
+        final Build old = Build.released("0a681893");
+        final CommandStream stream = new CommandStream(Seeds.next(ReleasedRulesTest.class));
+        DataDirectory.settings(home, stream.world().context());
+        for (final Build turn : List.of(old, Build.THIS, old, Build.THIS)) {
+            final String script = Files.writeString(home.resolve("script"), script(stream.batches(COMMANDS_A_TURN))).toString();
+            final Ended expected = run(old, "exec", "alone", script);
+            final Ended actual = run(turn, "exec", "shared", script);
+            assertEquals(List.of(0, 0), List.of(expected.exitCode(), actual.exitCode()), expected.err() + actual.err());
+            final List<String> lines = actual.out().lines().toList();
+            final List<String> expectedLines = expected.out().lines().toList();
+            assertEquals(expectedLines.size(), lines.size());
+            for (int i = 0; i < lines.size(); i++) {
+                assertEquals(expectedLines.get(i), lines.get(i), "line " + (i + 1));
+            }
+            if (turn.equals(Build.THIS)) {
+                assertEquals(0, run(turn, "snapshot", "shared").exitCode());
+            }
+        }
+        assertEquals(0, run(Build.THIS, "upgrade", "shared").exitCode());
+        final String read = Files.writeString(home.resolve("script"), "{\"op\":\"trial_balance\"}\n").toString();
+        final Ended refused = run(old, "exec", "shared", read);
+        assertNotEquals(0, refused.exitCode(), refused.out());
+        assertEquals("", refused.out());
+        assertTrue(run(Build.THIS, "upgrade", "shared").out().contains("unchanged"), "the refusal has left the switch in place");
+        assertEquals(0, Program.ask("audit", "--data", home.resolve("shared").toString()).exitCode());
+    }
+
+    private static String script(final List<List<Stamped>> batches) {
+        final JsonBytes json = new JsonBytes(1 << 20);
+        final CommandBatch frame = new CommandBatch(1);
+        for (final List<Stamped> batch : batches) {
+            if (batch.stream().anyMatch(stamped -> stamped.command().operation().isOfNodes())) {
+                continue;
+            }
+            json.startObject().name("op").text("clock").name("at_ns").plain(batch.get(0).timestamp()).endObject().newLine().startArray();
+            for (final Stamped stamped : batch) {
+                stamped.command().encode(frame.clear());
+                CommandWriter.write(frame.buffer(), 0, json);
+            }
+            json.endArray().newLine();
+        }
+        return json.toString();
+    }
+
+    private Ended run(final Build build, final String verb, final String data, final String... more) throws IOException {
+        final Path out = home.resolve("out");
+        final Path err = home.resolve("err");
+        final Process process = build.suanpan(Stream.concat(
+            Stream.of(verb, "--data", home.resolve(data).toString(), "--config", home.resolve("suanpan.conf").toString()),
+            Stream.of(more)).toArray(String[]::new)).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+        Await.until(verb + " ends", () -> !process.isAlive());
+        return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));
+    }
+}

@@ -1,0 +1,208 @@
+package io.suanpan.node;
+
+import static io.suanpan.node.MixedCluster.MEMBERS;
+import static io.suanpan.node.MixedCluster.STANDBY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.node.Program.Ended;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrade of a cluster that the release 0a681893 has begun, while the three clients of that release pay. */
+@Tag(Campaign.LONG)
+class RollingUpgradeTest {
+    /** Message with which that release stops at the switch. */
+    private static final String STOPS = "a message from another member is MALFORMED";
+    private static final String NEWEST = Integer.toString(RulesVersion.NEWEST.number());
+
+    /** Clients, by the account that receives their orders. */
+    private final Map<Integer, Process> payers = new TreeMap<>();
+    @TempDir
+    private Path home;
+    private Build old;
+    private MixedCluster cluster;
+
+    @BeforeEach
+    void prepare() throws IOException, InterruptedException {
+        old = Build.released("0a681893");
+        cluster = new MixedCluster(home);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        payers.values().forEach(Process::destroyForcibly);
+        cluster.close();
+    }
+
+    @Test
+    void shouldUpgradeMemberByMemberUnderLoad() throws IOException {
+        for (int id = 0; id <= STANDBY; id++) {
+            cluster.start(id, old);
+        }
+        cluster.awaitReady();
+        startPayers();
+        cluster.snapshot();
+        assertTrue(upgrade(0).complaint().contains("runs an older build"));
+
+        final int last = cluster.leader();
+        final int first = (last + 1) % MEMBERS.size();
+        final int second = (last + 2) % MEMBERS.size();
+        replace(first, Build.THIS);
+        awaitRefusal(first, "runs an older build");
+        assertTrue(Program.ask("cluster", "status", "--nodes", cluster.urls()).out().contains("First install the new build on member"));
+        replace(second, Build.THIS);
+        replace(last, Build.THIS);
+        assertTrue(cluster.log(last).contains("waits for `suanpan upgrade`"), cluster.log(last));
+        assertEquals("exists", cluster.post(OldRules.ID_TWICE).get("1.result"));
+
+        cluster.snapshot(); // the old build must load what the new one has written
+        replace(second, old);
+        awaitRefusal(first, "Member " + second + " (" + cluster.url(second) + ") runs an older build");
+        replace(second, Build.THIS);
+        awaitRefusal(first, "the standby or backup at");
+        cluster.stop(STANDBY);
+
+        NightShift.until("the rules are switched", () -> upgrade((cluster.leader() + 1) % MEMBERS.size()).exitCode() == 0);
+        assertEquals("exists_with_different_flags", cluster.post(OldRules.ID_TWICE).get("1.result"));
+        awaitPayments();
+        requireOldBuildToStop(first);
+        requireEachOrderOnce();
+    }
+
+    @Test
+    void shouldBeginANewClusterWithTheNewestRulesAndStopAnOldMember() throws IOException {
+        cluster.start(0, Build.THIS);
+        cluster.start(1, Build.THIS);
+        cluster.awaitReady();
+        cluster.start(2, old);
+        assertTrue(cluster.awaitFault(2).contains(STOPS));
+        cluster.start(STANDBY, Build.THIS);
+        assertEquals("1", cluster.post(NightShift.ACCOUNTS).get("0.sequence"));
+        assertEquals("exists_with_different_flags", cluster.post(OldRules.ID_TWICE).get("1.result"));
+        NightShift.until("the standby names its rules", () -> Stream.of(0, 1)
+            .anyMatch(id -> NEWEST.equals(cluster.get(id, "/v1/rules").get("copies.0.newest_rules"))));
+        awaitSameState(List.of(0, 1, STANDBY));
+    }
+
+    private void startPayers() throws IOException {
+        cluster.post(NightShift.ACCOUNTS);
+        final String end = home.resolve("end").toString();
+        final String urls = cluster.urls();
+        startPayer(11, old.java(JavaPayer.class, "target/test-classes", (end + ",11," + cluster.tcpAddresses()).split(",")));
+        startPayer(12, script("python3", "payer.py", old.home().resolve("clients/python") + "," + end + ",12," + urls));
+        startPayer(13, script("node", "payer.mjs", old.home().resolve("clients/node") + "," + end + ",13," + urls));
+        awaitPayments();
+    }
+
+    private static ProcessBuilder script(final String language, final String file, final String arguments) {
+        return new ProcessBuilder((language + ",src/test/resources/payers/" + file + "," + arguments).split(","));
+    }
+
+    private void startPayer(final int account, final ProcessBuilder payer) throws IOException {
+        cluster.post("{'op':'open_account','id':" + account + ",'ledger':156,'code':2}");
+        payers.put(account, payer.redirectErrorStream(true).redirectOutput(home.resolve(account + ".out").toFile()).start());
+    }
+
+    private void replace(final int id, final Build build) throws IOException {
+        cluster.restart(id, build);
+        awaitPayments();
+    }
+
+    /** Waits until each client has paid again. */
+    private void awaitPayments() {
+        payers.forEach((account, payer) -> {
+            final long before = received(account);
+            NightShift.until(account + " is paid", () -> {
+                assertTrue(payer.isAlive(), Files.readString(home.resolve(account + ".out")));
+                return received(account) > before;
+            });
+        });
+    }
+
+    private long received(final int account) {
+        return Long.parseLong(cluster.post("{'op':'lookup_account','id':" + account + "}").get("credits_posted"));
+    }
+
+    private Ended upgrade(final int id) {
+        return Program.ask("upgrade", "--node", cluster.url(id));
+    }
+
+    /** An election on a busy machine is another reason to refuse, so it asks until it gets this one. It must never be done. */
+    private void awaitRefusal(final int id, final String reason) {
+        NightShift.until("refused: " + reason, () -> {
+            final Ended ended = upgrade(id);
+            assertEquals(1, ended.exitCode(), ended.out());
+            return ended.out().contains(reason);
+        });
+        assertEquals("2", cluster.get(id, "/v1/rules").get("rules"));
+    }
+
+    /** The standby has not seen the switch; the member has it in its log, and then in its snapshot. Both continue with this build. */
+    private void requireOldBuildToStop(final int member) throws IOException {
+        cluster.start(STANDBY, old);
+        assertTrue(cluster.awaitFault(STANDBY).contains(STOPS), cluster.log(STANDBY));
+        cluster.start(STANDBY, Build.THIS);
+        for (final String cause : List.of(STOPS, "digest: the restored state has")) {
+            cluster.stop(member);
+            cluster.start(member, old);
+            final String output = cluster.awaitFault(member);
+            assertTrue(output.contains(cause), output);
+            assertFalse(output.contains("ready at"), output);
+            cluster.start(member, Build.THIS);
+            cluster.awaitReady();
+            awaitPayments();
+            cluster.snapshot();
+        }
+    }
+
+    private void requireEachOrderOnce() throws IOException {
+        Files.createFile(home.resolve("end"));
+        long orders = 0;
+        for (final Map.Entry<Integer, Process> payer : payers.entrySet()) {
+            Await.until("a client ends", () -> !payer.getValue().isAlive());
+            final List<String> output = Files.readAllLines(home.resolve(payer.getKey() + ".out"));
+            assertEquals(0, payer.getValue().exitValue(), output::toString);
+            final long paid = Long.parseLong(output.get(output.size() - 1));
+            assertEquals(100 * paid, received(payer.getKey()));
+            orders += paid;
+        }
+        assertEquals(orders, received(2));
+        awaitSameState(List.of(0, 1, 2, STANDBY));
+        for (int id = 0; id <= STANDBY; id++) {
+            cluster.stop(id);
+        }
+        for (final int id : List.of(0, STANDBY)) {
+            final Ended verified = Program.ask("journal", "verify", "--data", cluster.data(id).toString());
+            assertEquals(0, verified.exitCode(), verified.out() + verified.err());
+        }
+        final Ended trial = Program.ask("upgrade", "--dry-run", "--data", cluster.data(1).toString());
+        assertEquals(List.of("7777777"), trial.out().lines().map(line -> FlatJson.of(line).get("id")).distinct().toList(), trial.err());
+    }
+
+    private void awaitSameState(final List<Integer> ids) {
+        final AtomicReference<List<String>> states = new AtomicReference<>();
+        NightShift.until("all have the same state", () -> {
+            states.set(ids.stream().map(id -> cluster.get(id, id == STANDBY ? "/v1/standby" : "/v1/cluster"))
+                .map(status -> status.get("sequence") + " " + status.get("digest")).distinct().toList());
+            return states.get().size() == 1;
+        });
+        ids.forEach(id -> assertEquals(NEWEST, cluster.get(id, "/v1/rules").get("rules")));
+    }
+}
