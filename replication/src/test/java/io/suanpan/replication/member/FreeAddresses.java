@@ -10,8 +10,8 @@ import java.util.List;
  */
 public final class FreeAddresses {
     private static final int FIRST_PORT = 20_000;
-    /** From here on, the operating system gives ports to clients. */
-    private static final int END = 32_700;
+    /** From here on, the tests of the module node have fixed ports. */
+    private static final int END = 26_400;
 
     private static int next = FIRST_PORT
         + (int) (ProcessHandle.current().pid() % 127) * ((END - FIRST_PORT) / 127 / MemberAddress.PORTS * MemberAddress.PORTS);
