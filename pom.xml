@@ -58,6 +58,7 @@
         <test.groups/>
         <test.excludedGroups>long</test.excludedGroups>
         <test.long>false</test.long>
+        <test.reports>surefire-reports</test.reports>
 
         <aeron.version>1.51.0</aeron.version>
         <agrona.version>2.6.0</agrona.version>
@@ -440,6 +441,7 @@
                     <configuration>
                         <argLine>${jvm.flags} "@${house}/config/jvm-tests.flags" ${test.heap} -XX:TieredStopAtLevel=${test.jit}</argLine>
                         <trimStackTrace>false</trimStackTrace>
+                        <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
                         <forkCount>${test.forks}</forkCount>
                         <groups>${test.groups}</groups>
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
@@ -452,7 +454,10 @@
                         </environmentVariables>
                         <properties>
                             <!-- For what hangs. No test is judged by its time. -->
-                            <configurationParameters>junit.jupiter.execution.timeout.default = 10 m</configurationParameters>
+                            <configurationParameters>
+                                junit.jupiter.execution.timeout.default = 10 m
+                                junit.jupiter.execution.timeout.threaddump.enabled = true
+                            </configurationParameters>
                         </properties>
                     </configuration>
                 </plugin>
@@ -744,6 +749,7 @@
                 <test.groups>long | scaled</test.groups>
                 <test.excludedGroups/>
                 <test.long>true</test.long>
+                <test.reports>campaign-reports</test.reports>
                 <!-- Campaigns start processes of their own. More than two at a time only slow each other down. -->
                 <test.forks>1</test.forks>
                 <test.jit>${test.campaign-jit}</test.jit>

@@ -7,8 +7,8 @@ if [ $$ -ne 1 ]; then
     cgroup=$(findmnt -n -t cgroup2 -o TARGET | head -n 1 || true)
     if [ -z "$cgroup" ] || ! unshare --mount --net --pid --fork true \
         || ! cgroup=$(mktemp -d "$cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)/suanpan-XXXXXX"); then
-        echo "SKIPPED $0 needs root, namespaces and cgroup2"
-        exit
+        echo "FAILED $0 needs root, namespaces and cgroup2"
+        exit 1
     fi
     scratch=$(mktemp -d)
     export scratch cgroup
