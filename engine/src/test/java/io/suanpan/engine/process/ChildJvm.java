@@ -10,6 +10,8 @@ import java.util.List;
 public final class ChildJvm {
     /** File of flags that Maven names; null = another program runs the tests. */
     private static final String QUICK_START = System.getProperty("suanpan.test-flags");
+    private static final ClassArchive ARCHIVE = new ClassArchive(
+        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), Boolean.getBoolean("suanpan.long"));
 
     private ChildJvm() {}
 
@@ -22,6 +24,17 @@ public final class ChildJvm {
      * @return to be started
      */
     public static ProcessBuilder of(final List<String> options, final Class<?> main, final String... arguments) {
+        final List<String> command = java();
+        command.addAll(options);
+        command.addAll(ARCHIVE.nextOptions());
+        command.add(main.getName());
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command)
+            .redirectInput(new File("/dev/null")).redirectError(ProcessBuilder.Redirect.INHERIT);
+    }
+
+    /** Returns the beginning of each child's command line. */
+    static List<String> java() {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -29,12 +42,6 @@ public final class ChildJvm {
         if (QUICK_START != null) {
             command.add('@' + QUICK_START);
         }
-        command.addAll(options);
-        command.add("-cp");
-        command.add(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
-        command.add(main.getName());
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command)
-            .redirectInput(new File("/dev/null")).redirectError(ProcessBuilder.Redirect.INHERIT);
+        return command;
     }
 }

@@ -1,0 +1,127 @@
+package io.suanpan.engine.process;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+
+/**
+ * Archive of parsed classes that the children of one JVM share (AppCDS). It saves a third of the start of a node.
+ *
+ * <p>The first children list the classes that they load. A background thread archives those classes, and later children use
+ * the archive. No child waits for it. Any thread.
+ */
+final class ClassArchive {
+    /** Numbers of children after which an archive is made. The second one has the classes of more kinds of children. */
+    private static final List<Integer> MADE_AFTER = List.of(6, 30);
+    /** The lists of later JDKs number their classes, so that they cannot be joined. */
+    private static final int JDK = 17;
+
+    private final boolean isOn;
+    private final String classPath;
+    private Path directory;
+    private int children;
+    private volatile List<String> options;
+
+    /**
+     * Creates an object without an archive.
+     *
+     * @param classPath of the children
+     * @param isWanted  false = never make one, because there are too few children
+     */
+    ClassArchive(final String classPath, final boolean isWanted) {
+        this.classPath = classPath;
+        this.isOn = isWanted && Runtime.version().feature() == JDK;
+        this.options = List.of("-cp", classPath);
+    }
+
+    /** Counts a child, and returns its options, which end with the class path. */
+    synchronized List<String> nextOptions() {
+        if (!isOn) {
+            return options;
+        }
+        if (MADE_AFTER.contains(children)) {
+            final Path place = directory.resolve("after-" + children);
+            final Thread maker = new Thread(() -> makeOrWarn(place), "class-archive");
+            maker.setDaemon(true);
+            maker.start();
+        }
+        final List<String> next = new ArrayList<>(options);
+        if (children++ < MADE_AFTER.get(MADE_AFTER.size() - 1)) {
+            next.add(0, "-XX:DumpLoadedClassList=" + directory().resolve("%p.list"));
+        }
+        return next;
+    }
+
+    private Path directory() {
+        if (directory == null) {
+            try {
+                directory = Files.createTempDirectory("suanpan-classes-");
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            final File made = directory.toFile();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> IoUtil.delete(made, true)));
+        }
+        return directory;
+    }
+
+    private void makeOrWarn(final Path place) {
+        try {
+            make(Files.createDirectory(place));
+        } catch (final IOException | InterruptedException e) {
+            System.err.println("ClassArchive: children start more slowly, because there is no archive: " + e);
+        }
+    }
+
+    private void make(final Path place) throws IOException, InterruptedException {
+        final List<String> use = List.of("-XX:SharedArchiveFile=" + place.resolve("classes.jsa"), "-cp", asJars(place));
+        final Path list = Files.write(place.resolve("classes"), loaded(place.getParent()), StandardCharsets.ISO_8859_1);
+        final Path log = place.resolve("log");
+        final List<String> command = ChildJvm.java();
+        command.addAll(List.of("-Xshare:dump", "-XX:SharedClassListFile=" + list));
+        command.addAll(use);
+        if (new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor() != 0) {
+            throw new IOException(Files.readString(log, StandardCharsets.ISO_8859_1));
+        }
+        options = use;
+    }
+
+    /** Returns the class path with a jar in place of each directory, because the JVM archives only classes of jars. */
+    private String asJars(final Path place) throws IOException {
+        final List<String> jars = new ArrayList<>();
+        for (final String entry : classPath.split(File.pathSeparator, -1)) {
+            if (Files.isRegularFile(Path.of(entry))) {
+                jars.add(entry);
+            } else if (!entry.isEmpty() && Files.isDirectory(Path.of(entry))) {
+                final String jar = place.resolve(jars.size() + ".jar").toString();
+                if (ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cf0", jar, "-C", entry, ".") != 0) {
+                    throw new IOException("cannot pack " + entry);
+                }
+                jars.add(jar);
+            }
+        }
+        return String.join(File.pathSeparator, jars);
+    }
+
+    /** Joins the children's lists. A child that is running or was killed may have written only a part of its last line. */
+    private static Set<String> loaded(final Path lists) throws IOException {
+        final Set<String> lines = new LinkedHashSet<>();
+        try (Stream<Path> files = Files.list(lists)) {
+            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                final String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                text.substring(0, text.lastIndexOf('\n') + 1).lines().forEach(lines::add);
+            }
+        }
+        return lines;
+    }
+}
