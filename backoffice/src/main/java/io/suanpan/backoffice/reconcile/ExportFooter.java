@@ -46,13 +46,16 @@ record ExportFooter(String bookDate, boolean complete) {
         return new ExportFooter(members.get("book_date"), Boolean.parseBoolean(members.get("complete")));
     }
 
-    /** Last line of a file, with its line end. */
+    /** Last line of a file, with its line end and the empty lines behind it. */
     private static String lastLine(final Path file) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             final byte[] tail = new byte[(int) Math.min(MOST_BYTES, in.length())];
             in.seek(in.length() - tail.length);
             in.readFully(tail);
             int start = tail.length - 1;
+            while (start > 0 && (tail[start] == '\n' || tail[start] == '\r')) {
+                start--;
+            }
             while (start > 0 && tail[start - 1] != '\n') {
                 start--;
             }

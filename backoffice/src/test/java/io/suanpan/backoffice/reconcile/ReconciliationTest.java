@@ -269,6 +269,13 @@ class ReconciliationTest {
     }
 
     @Test
+    void shouldReadAnExportWithEmptyLinesBehindItsFooter() throws IOException {
+        final Path ours = new WrittenExport().line("transfer", "debit", "A", 5).write(directory.resolve("ours.csv"));
+        Files.writeString(ours, Files.readString(ours) + "\r\n\n");
+        assertTrue(run(ours, List.of("A,1,5,P,S")).isEqual());
+    }
+
+    @Test
     void shouldRefuseExportsThatAreNotWholeOrOfAnotherDateOrLedger() throws IOException {
         final Path ours = new WrittenExport().line("transfer", "debit", "A", 5).write(directory.resolve("ours.csv"));
         final String text = Files.readString(ours);

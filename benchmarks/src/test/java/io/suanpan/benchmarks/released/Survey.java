@@ -203,7 +203,7 @@ final class Survey implements AutoCloseable {
             skipped.add(subject + ": there is no TCP port");
             return;
         }
-        try (Socket socket = new Socket("127.0.0.1", Integer.parseInt(port.group(1)))) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(port.group(1)))) {
             socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(Await.DEADLINE_S));
             socket.getOutputStream().write(HexFormat.of().parseHex(text(Path.of(words[1])).replaceAll("#.*|\\s", "")));
             int read = 0;
