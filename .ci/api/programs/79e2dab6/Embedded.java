@@ -38,7 +38,8 @@ public final class Embedded {
     private void run(final Path directory) throws Exception {
         final LedgerContext ledger = new LedgerContext().accounts(10_000).transfers(100_000).holds(10_000)
             .history(1_000).idTime(IdTime.NONE);
-        final JournalContext journal = new JournalContext().directory(directory).parameters(ledger.parameters()).conclude();
+        final JournalContext journal = new JournalContext().directory(directory).parameters(ledger.parameters())
+            .ringBytes(4 << 20).conclude();
         final SnapshotCatalog catalog = new SnapshotCatalog(directory);
         final SuanpanContext context = new SuanpanContext().ledger(ledger).commandLog(ChronicleCommandLog.open(journal))
             .replayProgress(sequence -> replayed = sequence)

@@ -29,6 +29,8 @@ public final class JournalContext extends Context<JournalContext> {
     private static final long MAX_ROLL_BYTES = 64L << 30;
     /** The largest batch of a client, and the recall that a node puts in front of it. */
     private static final int LARGEST_BATCH = 8_191;
+    /** Smallest round size of a ring for the largest batches. It is always accepted, and gets the few blocks that they lack. */
+    private static final long ENOUGH_RING_BYTES = 4L << 20;
 
     private Path directory = Path.of("data");
     private List<Path> archives = List.of();
@@ -275,6 +277,9 @@ public final class JournalContext extends Context<JournalContext> {
     @Override
     protected JournalContext complete() {
         queueSettings();
+        if (ringBytes >= ENOUGH_RING_BYTES) {
+            ringBytes = Math.max(ringBytes, CommitRing.leastBytes(EntryLayout.maxBytes(entryCommands)));
+        }
         CommitRing.recordBytes(EntryLayout.maxBytes(entryCommands), ringBytes);
         return this;
     }

@@ -73,12 +73,17 @@ public final class CommitRing implements AutoCloseable {
      */
     public static int recordBytes(final int entryBytes, final long ringBytes) {
         final int one = RingLayout.aligned(RingLayout.HEADER_BYTES + entryBytes);
-        final long least = (long) one * RECORDS_AT_LEAST;
+        final long least = leastBytes(entryBytes);
         if (ringBytes < least) {
             throw new IllegalArgumentException("ring_bytes: must hold " + RECORDS_AT_LEAST + " records of " + one + " bytes, " + least
                 + " bytes, is " + ringBytes);
         }
         return (long) one * 2 * RECORDS_AT_LEAST > ringBytes ? one : one * 2;
+    }
+
+    /** Size of the smallest ring for entries of a size. */
+    public static long leastBytes(final int entryBytes) {
+        return (long) RingLayout.aligned(RingLayout.HEADER_BYTES + entryBytes) * RECORDS_AT_LEAST;
     }
 
     /** Direct memory for entries. */
