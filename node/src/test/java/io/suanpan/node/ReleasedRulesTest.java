@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.ring.Await;
@@ -17,6 +18,7 @@ import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Campaign.LONG)
 class ReleasedRulesTest {
     private static final int COMMANDS_A_TURN = Campaign.size(1_000, 5_000);
+    private static final long LAST_DATE = LocalDate.of(9999, 12, 31).toEpochDay();
 
     @TempDir
     private Path home;
@@ -67,7 +70,7 @@ class ReleasedRulesTest {
         final JsonBytes json = new JsonBytes(1 << 20);
         final CommandBatch frame = new CommandBatch(1);
         for (final List<Stamped> batch : batches) {
-            if (batch.stream().anyMatch(stamped -> stamped.command().operation().isOfNodes())) {
+            if (!batch.stream().map(Stamped::command).allMatch(ReleasedRulesTest::hasText)) {
                 continue;
             }
             json.startObject().name("op").text("clock").name("at_ns").plain(batch.get(0).timestamp()).endObject().newLine().startArray();
@@ -78,6 +81,10 @@ class ReleasedRulesTest {
             json.endArray().newLine();
         }
         return json.toString();
+    }
+
+    private static boolean hasText(final Command command) {
+        return !command.operation().isOfNodes() && command.bookDate() >= 0 && command.bookDate() <= LAST_DATE;
     }
 
     private Ended run(final Build build, final String verb, final String data, final String... more) throws IOException {
