@@ -65,7 +65,7 @@ class RollingUpgradeTest {
         final int first = (last + 1) % MEMBERS.size();
         final int second = (last + 2) % MEMBERS.size();
         replace(first, Build.THIS);
-        awaitRefusal(first, "runs an older build");
+        awaitRefusal(first, ") runs an older build");
         assertTrue(Program.ask("cluster", "status", "--nodes", cluster.urls()).out().contains("First install the new build on member"));
         replace(second, Build.THIS);
         replace(last, Build.THIS);

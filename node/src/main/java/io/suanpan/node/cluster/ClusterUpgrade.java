@@ -11,8 +11,11 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Switches a cluster to newer rules. The leader asks each member whether it and its standbys can follow them. Then one command in
@@ -72,8 +75,9 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
 
     private void lead(final int rules) {
         final String check = new RulesRequest(rules, RulesRequest.Step.CHECK).path();
-        final String obstacles = OtherMembers.obstacles(addresses, node.context().memberId(), check);
-        if (obstacles != null) {
+        final String obstacles = Stream.of(RulesResource.obstacle(node.member().copies(), rules),
+            OtherMembers.obstacles(addresses, node.context().memberId(), check)).filter(Objects::nonNull).collect(Collectors.joining(". "));
+        if (!obstacles.isEmpty()) {
             throw new UpgradeRefusedException(obstacles);
         }
         node.member().service().upgrade(RulesVersion.of(rules));

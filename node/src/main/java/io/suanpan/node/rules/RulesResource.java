@@ -76,6 +76,13 @@ public final class RulesResource implements HttpResource {
             + (rules.faults().isEmpty() ? "" : ", and mends: " + String.join("; ", rules.faults()));
     }
 
+    /** Message that names the standbys and backups which cannot follow a version; null = all can. */
+    public static String obstacle(final List<LogCopy> copies, final int rules) {
+        final List<String> older = copies.stream().filter(copy -> copy.newestRules() < rules).map(LogCopy::address).toList();
+        return older.isEmpty() ? null : "the standby or backup at " + String.join(" and ", older)
+            + " runs an older build: install the new one there, or stop it, and wait half a minute";
+    }
+
     @Override
     public HttpAnswer look() {
         return answer(OK, null, null);
@@ -114,30 +121,23 @@ public final class RulesResource implements HttpResource {
     }
 
     private String outcome(final RulesRequest request) {
+        if (request.rules() > RulesVersion.NEWEST.number()) {
+            throw new UpgradeRefusedException("this build supports the rules up to version " + RulesVersion.NEWEST.number() + ", not "
+                + request.rules() + ". Install the new build first");
+        }
         if (request.step() == RulesRequest.Step.CHECK) {
-            requireFollowing(request.rules());
+            final String obstacle = obstacle(copies.get(), request.rules());
+            if (obstacle != null) {
+                throw new UpgradeRefusedException(obstacle);
+            }
             return "possible";
         }
         upgrade.requireReady();
         if (request.rules() <= status.ledger().rules().number()) {
             return "unchanged";
         }
-        requireFollowing(request.rules());
         upgrade.upgrade(request);
         return "upgraded";
-    }
-
-    private void requireFollowing(final int rules) {
-        if (rules > RulesVersion.NEWEST.number()) {
-            throw new UpgradeRefusedException("this build supports the rules up to version " + RulesVersion.NEWEST.number() + ", not "
-                + rules + ". Install the new build first");
-        }
-        for (final LogCopy copy : copies.get()) {
-            if (copy.newestRules() < rules) {
-                throw new UpgradeRefusedException("the standby or backup at " + copy.address() + " supports the rules up to version "
-                    + copy.newestRules() + ", not " + rules + ". Install the new build there first, or stop it; then wait half a minute");
-            }
-        }
     }
 
     private HttpAnswer answer(final int code, final String outcome, final String reason) {
