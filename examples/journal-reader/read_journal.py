@@ -63,8 +63,11 @@ def frames(entry):
     payload_crc, header_crc = struct.unpack_from("<II", entry, 72)
     if magic != b"SPJ1" or header_crc != crc32c(entry[:76]) or payload_crc != crc32c(entry[80:80 + payload_bytes]):
         raise ValueError("this entry is damaged")
+    if version == 1:  # the frames are not packed
+        yield from (entry[at:at + 128] for at in range(80, 80 + count * 128, 128))
+        return
     if version != 2:
-        raise ValueError(f"this entry has format version {version}, this program reads version 2")
+        raise ValueError(f"this entry has format version {version}, this program reads versions 1 and 2")
     words = [0] * 14 + [timestamp, sequence]
     at = 80
     for _ in range(count):

@@ -95,6 +95,9 @@ public final class Suanpan implements AutoCloseable {
     private static Suanpan open(final SuanpanContext context, final CommandLog log) {
         final Ledger ledger = new Ledger(context.ledger());
         context.state().accept(ledger);
+        if (ledger.sequence() == 0 && log.beginsInFormatOne()) {
+            ledger.rules(RulesVersion.V1);
+        }
         if (context.history() != null) {
             ledger.history(context.history());
         }
@@ -220,6 +223,9 @@ public final class Suanpan implements AutoCloseable {
      * exceptions as {@link #execute(Command)}.
      */
     public void upgrade() {
+        if (status.ledger().rules() == RulesVersion.V1) {
+            throw new IllegalStateException("the journal has format 1; only `suanpan migrate` raises its rules (docs/migrate.md)");
+        }
         if (status.ledger().rules() != RulesVersion.NEWEST) {
             execute(Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number()).build());
         }

@@ -45,6 +45,11 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         return new Catalog(ordinal, Deleted.NONE, List.of(), List.of());
     }
 
+    /** Catalog of a history whose ledger had forgotten all rows up to an ordinal before the history began. */
+    static Catalog forgottenUpTo(final long ordinal) {
+        return new Catalog(0, new Deleted(ordinal, 0), List.of(), List.of());
+    }
+
     /** Last ordinal; 0 = none. */
     long last() {
         return runs.isEmpty() ? Math.max(lost, deleted.last) : runs.get(runs.size() - 1).last();

@@ -1,5 +1,6 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.log.ReferenceLog;
@@ -278,6 +279,19 @@ public final class DiskHistory implements RecordHistory {
         store.beginAfter(ordinal);
         appended = ordinal;
         filling.after = ordinal;
+    }
+
+    /**
+     * Lets an empty history begin after records that a ledger without a history has forgotten. Their ids count as new, as they did
+     * for that ledger. Before the ledger gets this history.
+     *
+     * @param ordinal last forgotten record; 0 = none
+     */
+    @Internal
+    public void beginAfterForgotten(final long ordinal) {
+        store.beginAfterForgotten(ordinal);
+        continueAfter(ordinal);
+        references.continueAfter(0);
     }
 
     private void write() {

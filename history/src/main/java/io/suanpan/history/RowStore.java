@@ -236,6 +236,11 @@ final class RowStore implements AutoCloseable {
         catalog = Catalog.beginningAfter(ordinal);
     }
 
+    /** As {@link #beginAfter}, but the earlier rows count as deleted, not as lost. */
+    void beginAfterForgotten(final long ordinal) {
+        catalog = Catalog.forgottenUpTo(ordinal);
+    }
+
     /**
      * Writes rows. When this returns, they are on disk and can be found if they were awaited or their segment is full;
      * otherwise this is so later.

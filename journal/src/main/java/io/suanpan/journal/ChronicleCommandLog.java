@@ -1,11 +1,13 @@
 package io.suanpan.journal;
 
 import io.suanpan.engine.JvmFlags;
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.DirectoryLock;
@@ -43,13 +45,14 @@ public final class ChronicleCommandLog implements CommandLog {
      * @throws io.suanpan.journal.file.DirectoryInUseException  if another process uses the directory
      * @throws io.suanpan.journal.queue.JournalFullException    if the disk has no room for the files of a start
      * @throws ParametersMismatchException                      if the journal was written with other ledger parameters
-     * @throws io.suanpan.journal.entry.DamagedJournalException if the journal's parameters are unreadable
+     * @throws io.suanpan.journal.entry.DamagedJournalException if the journal's parameters are unreadable, or it must be migrated
      * @throws IllegalStateException                            if the JVM was started without flags that Chronicle
      *         needs
      */
     public static ChronicleCommandLog open(final JournalContext settings) {
         JvmFlags.require();
         final JournalContext context = settings.conclude();
+        FormatOneJournal.admit(context);
         final DirectoryLock lock = DirectoryLock.take(context.directory());
         try {
             ParametersCheck.check(context);
@@ -167,6 +170,12 @@ public final class ChronicleCommandLog implements CommandLog {
         } catch (final RuntimeException | Error e) {
             throw failed(e);
         }
+    }
+
+    @Override
+    @Internal
+    public boolean beginsInFormatOne() {
+        return FormatOneParameters.are(JournaledParameters.read(context.files()));
     }
 
     @Override

@@ -42,6 +42,7 @@ public final class JournalContext extends Context<JournalContext> {
     private long ringBytes = 256L << 20;
     private int entryCommands = LARGEST_BATCH;
     private JournalPoint beginning;
+    private boolean isMigrating;
     private SortedMap<String, String> parameters = Collections.emptySortedMap();
     private String boot = Boot.id();
     private Disk disk = Disk.REAL;
@@ -108,6 +109,16 @@ public final class JournalContext extends Context<JournalContext> {
 
     public JournalPoint beginning() {
         return beginning;
+    }
+
+    /** Lets a migration open its copy of a journal of format 1. The next entry begins a new file. */
+    JournalContext migrating() {
+        isMigrating = true;
+        return this;
+    }
+
+    boolean isMigrating() {
+        return isMigrating;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
@@ -21,12 +22,13 @@ final class ParametersCheck {
         try (JournalWalk walk = new JournalWalk(files.subList(0, 1))) {
             walk.next();
             if (walk.parameters() != null) {
-                compare(Parameters.decode(walk.parameters()), context.parameters());
+                compare(FormatOneParameters.migrated(Parameters.decode(walk.parameters())),
+                    FormatOneParameters.migrated(context.parameters()));
             }
         }
     }
 
-    private static void compare(final SortedMap<String, String> journaled, final SortedMap<String, String> given) {
+    static void compare(final SortedMap<String, String> journaled, final SortedMap<String, String> given) {
         final SortedSet<String> names = new TreeSet<>(journaled.keySet());
         names.addAll(given.keySet());
         for (final String name : names) {

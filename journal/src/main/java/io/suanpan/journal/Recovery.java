@@ -89,7 +89,8 @@ final class Recovery {
             requireArchived(walk);
             requireEnd(walk, ring);
             final TailRepair repair = new TailRepair(
-                settings, files.stream().map(JournalFile::path).toList(), backing(ring), powerFailed);
+                context.isMigrating() ? settings.withFullFiles() : settings, files.stream().map(JournalFile::path).toList(), backing(ring),
+                powerFailed);
             repair.repair(walk);
             if (walk.parameters() != null) {
                 order.resume(walk.order());

@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.RollSummary;
 import io.suanpan.journal.entry.JournalPlace;
@@ -76,7 +77,8 @@ public final class StructureVerifier {
         if (file.begin() != null && parameters == null) {
             begin(file);
         } else if (file.begin() != null) {
-            fault = parameters.equals(file.parameters()) ? end.fault(file.begin())
+            fault = parameters.equals(file.parameters()) || FormatOneParameters.migrated(parameters).equals(file.parameters())
+                ? end.fault(file.begin())
                 : "the parameters differ from those of the previous file";
             place = expected(file.beginPlace());
         }

@@ -1,7 +1,9 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.ledger.FormatOneRestore;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.engine.state.StateTable;
 import io.suanpan.snapshot.format.PageDecoder;
@@ -22,6 +24,8 @@ public final class LedgerRestore {
     private final Ledger ledger;
     private final String source;
     private final List<StateTable> tables = new ArrayList<>();
+    /** Null = the snapshot has today's tables. */
+    private final FormatOneRestore formatOne;
 
     /**
      * Checks that the snapshot fits the ledger.
@@ -39,8 +43,11 @@ public final class LedgerRestore {
         this.ledger = ledger;
         this.source = source;
         header.requireParameters(parameters, source);
-        ledger.size(header.scalars());
-        matchTables(ledger.tables().list());
+        formatOne = FormatOneParameters.are(header.parameters()) ? new FormatOneRestore(ledger, header.numbers()) : null;
+        if (formatOne == null) {
+            ledger.size(header.scalars());
+            matchTables(ledger.tables().list());
+        }
     }
 
     /** Matches tables by name, because a snapshot may have them in another order than the ledger. */
@@ -65,7 +72,11 @@ public final class LedgerRestore {
      * @param page a decoded page
      */
     public void put(final PageDecoder page) {
-        tables.get(page.table()).write(page.from(), page.words(), 0, page.count());
+        if (formatOne == null) {
+            tables.get(page.table()).write(page.from(), page.words(), 0, page.count());
+        } else {
+            formatOne.write(header.tables().get(page.table()).name(), page.from(), page.words(), page.count());
+        }
     }
 
     /**
@@ -88,7 +99,11 @@ public final class LedgerRestore {
     SnapshotFacts finishUnbalanced() {
         final SnapshotFacts facts = header.facts();
         try {
-            ledger.restore(facts.sequence(), facts.timestamp(), facts.digest(), header.scalars());
+            if (formatOne == null) {
+                ledger.restore(facts.sequence(), facts.timestamp(), facts.digest(), header.scalars());
+            } else {
+                formatOne.finish(facts.sequence(), facts.timestamp(), facts.digest());
+            }
         } catch (final StateException | IndexOutOfBoundsException e) {
             throw SnapshotException.damaged(source, e);
         }

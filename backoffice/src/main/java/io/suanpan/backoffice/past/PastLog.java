@@ -4,10 +4,12 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.log.EntryHandler;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.log.NoLog;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
+import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.EntryView;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -38,6 +40,11 @@ final class PastLog extends NoLog {
     void startsAt(final long sequence, final long timestamp) {
         lastSequence = sequence;
         lastTimestamp = timestamp;
+    }
+
+    @Override
+    public boolean beginsInFormatOne() {
+        return FormatOneParameters.are(JournaledParameters.read(files));
     }
 
     @Override

@@ -82,11 +82,13 @@ public final class RulesTrial {
         final StateSource start = start(parameters);
         final Ledger real = ledger(parameters, start);
         final Ledger tried = ledger(parameters, start);
-        tried.rules(RulesVersion.NEWEST);
         final long first = real.sequence() + 1;
         final LedgerReplay replay = new LedgerReplay(real);
         try (JournalReader reader = JournalReader.open(files, first, Long.MAX_VALUE)) {
             while (reader.next()) {
+                if (real.rules() != RulesVersion.V1) { // commands of format 1 lack what later rules read from the history
+                    tried.rules(RulesVersion.NEWEST);
+                }
                 final EntryView entry = reader.entry();
                 replay.onEntry(entry.frames(), entry.digestSequence(), entry.digest(), entry.bookDate());
                 apply(entry.frames(), tried);

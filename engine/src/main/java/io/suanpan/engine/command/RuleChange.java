@@ -9,6 +9,16 @@ import java.util.List;
  * <p>A released version never changes: journals of its time must replay with the same results and digests.
  */
 public enum RuleChange {
+    /** A ledger with a history knows every record. Without this change it knows only the newest, whatever its history has. */
+    HISTORY(2, null, Operation.RECALL, Operation.RECORD),
+    /** Tables grow, payments have references, and the journal notes the acts of operators. */
+    GROWTH_REFERENCES_AND_ACTS(2, null, Operation.GROW, Operation.REFERENCE, Operation.ACT),
+    /** The record of a burnt id or a tombstone has the members of its command, and the reason of the decline. */
+    BARE_RECORDS_HAVE_MEMBERS(2, null),
+    /** A chain that partly exists fails at a command that exists with another amount, not always at the first known one. */
+    CHAIN_FAILS_AT_OTHER_AMOUNT(2, null),
+    /** A checkpoint must name one of the last two. Without this change it is compared only if it names the last one. */
+    CHECKPOINT_MUST_BE_KNOWN(2, null),
     /** The digest covers the version, snapshots name it, and the operation {@code upgrade} raises it. */
     VERSION_IN_STATE(3, null, Operation.UPGRADE),
     /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
  * {@link RuleChange} lists their differences.
  */
 public enum RulesVersion {
+    /** Rules of the release 79e2dab6, which wrote format 1. Only {@code suanpan migrate} raises them. */
+    V1(1),
     /** Rules of the release 0a681893. A state that names no version has this one. */
     V2(2),
     /** Rules that are not released yet, and may still change. */

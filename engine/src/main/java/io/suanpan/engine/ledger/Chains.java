@@ -81,7 +81,7 @@ final class Chains {
         int known = last + 1;
         for (int i = first; i <= last; i++) {
             final ResultCode code = judge.known(commands.buffer(), commands.offset(i));
-            if (code == ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT) {
+            if (code == ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT && books.rules().has(RuleChange.CHAIN_FAILS_AT_OTHER_AMOUNT)) {
                 return i;
             }
             known = code == null ? known : Math.min(known, i);

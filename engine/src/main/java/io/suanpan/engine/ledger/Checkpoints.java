@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.answers.ResultWriter;
 import io.suanpan.engine.ledger.books.BalanceCheck;
 import io.suanpan.engine.ledger.books.Books;
@@ -38,7 +39,7 @@ public final class Checkpoints {
 
     ResultCode apply(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final long named = CommandFrame.idLo(commands, command);
-        if (named != 0 && named != tolerated) {
+        if (named != 0 && named != tolerated && (named == lastSequence || books.rules().has(RuleChange.CHECKPOINT_MUST_BE_KNOWN))) {
             compare(named, CommandFrame.idHi(commands, command));
         }
         comparedSequence = named;

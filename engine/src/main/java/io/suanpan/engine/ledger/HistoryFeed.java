@@ -10,6 +10,9 @@ import io.suanpan.engine.log.RecordHistory;
  * long before the ring could overwrite them. The ledger's thread; allocates nothing.
  */
 final class HistoryFeed {
+    /** Half of the rows that the ring has beyond the newest records. */
+    private static final int MOST_LATE_UNWRITTEN = 1 << 15;
+
     private final RecordTable records;
     private final Retention retention;
     private final RecordHistory history;
@@ -19,6 +22,8 @@ final class HistoryFeed {
     private long written;
     /** Memory of the ring at the last call. */
     private long[] words;
+    /** Whether the last call passed on only records that had left the memory. */
+    private boolean wasLate;
 
     /** Begins with the records that the history does not have. Records that have already left memory are lost for it. */
     HistoryFeed(final Books books, final RecordHistory history) {
@@ -42,15 +47,20 @@ final class HistoryFeed {
         if (records.inserted() - written > records.ringRows()) {
             throw new IllegalStateException("history: record " + (written + 1) + " has left memory before it was written");
         }
-        while (fed < records.inserted()) {
+        // Under rules without a history, a record can change until it leaves the memory, and is not inserted again.
+        final boolean isLate = !retention.remembersAll();
+        final long last = records.inserted() - (isLate ? records.size() : 0);
+        while (fed < last) {
             final int record = records.rowOf(fed + 1);
-            final int count = (int) Math.min(records.inserted() - fed, records.ringRows() - record);
+            final int count = (int) Math.min(last - fed, records.ringRows() - record);
             history.append(fed + 1, count, records.words, records.at(record), records.balances, records.balancesAt(record));
             fed += count;
         }
         // What leaves the newest records must be found in the history. After a growth, it must release the old ring.
-        if (fed - history.written() > retention.near() / 2 || words != records.words) {
+        if (fed - history.written() > (isLate ? MOST_LATE_UNWRITTEN : retention.near() / 2) || words != records.words
+            || isLate != wasLate) {
             history.force();
+            wasLate = isLate;
             words = records.words;
         }
         written = history.written();

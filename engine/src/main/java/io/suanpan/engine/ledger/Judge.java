@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.answers.Reads;
@@ -169,6 +170,9 @@ final class Judge {
         }
         if (operation == UPGRADE) {
             final long wanted = CommandFrame.idLo(commands, command);
+            if (!books.rules().has(RuleChange.HISTORY)) {
+                books.formatOne.end(commands, command);
+            }
             books.rules(RulesVersion.of(Math.max(books.rules().number(), wanted)));
             return answer(commands, command, results, result, ResultCode.OK);
         }

@@ -60,13 +60,16 @@ public final class Ledger {
      */
     public Ledger(final LedgerContext context, final PostingListener postings) {
         remembersAll = context.remembersAll();
-        books = new Books(context.sizes(), postings);
+        books = new Books(context.sizes(), context.sizesWithoutHistory(), postings);
         lookahead = new Lookahead(books);
         rows = new RowMemory(context.pageRows());
         judge = new Judge(books, lookahead, rows, context.toleratedDivergence());
         chains = new Chains(books, lookahead, judge, rows);
         checkpoints = judge.checkpoints();
         state = new LedgerState(books, checkpoints);
+        if (context.beginsInFormatOne()) {
+            books.rules(RulesVersion.V1);
+        }
     }
 
     /**
@@ -83,7 +86,7 @@ public final class Ledger {
         books.feed.startEntry(commands);
         judge.references().startEntry(commands, results);
         int done = 0;
-        int batchEnd = remembersAll ? 0 : count;
+        int batchEnd = books.retention.remembersAll() ? 0 : count;
         while (done < count) {
             final int end = Math.min(count, done + Lookahead.RUN);
             lookahead.run(commands, done, end);

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.books.BookSizes;
 import io.suanpan.engine.ledger.books.IdTime;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.settings.Context;
 import java.util.Locale;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class LedgerContext extends Context<LedgerContext> {
     private IdTime idTime = IdTime.NONE;
     private long toleratedDivergence;
     private boolean remembersAll;
+    private boolean beginsInFormatOne;
     /** More records than the ledger can make while a batch waits for the history. */
     private int leastWithHistory = 1 << 18;
 
@@ -252,8 +254,10 @@ public final class LedgerContext extends Context<LedgerContext> {
      */
     public static LedgerContext of(final Map<String, String> parameters) {
         final Map<String, String> all = new LedgerContext().parameters();
-        all.putAll(parameters);
-        return new LedgerContext()
+        all.putAll(FormatOneParameters.migrated(parameters));
+        final LedgerContext context = new LedgerContext();
+        context.beginsInFormatOne = FormatOneParameters.are(parameters);
+        return context
             .accounts(Integer.parseInt(all.get("accounts")))
             .transfers(Integer.parseInt(all.get("transfers")))
             .holds(Integer.parseInt(all.get("holds")))
@@ -315,6 +319,16 @@ public final class LedgerContext extends Context<LedgerContext> {
     public BookSizes sizes() {
         return new BookSizes(accounts, recordsInMemory(), holds, groups, closings(), velocities, remembersAll ? keepForS : retentionS,
             idTime, remembersAll);
+    }
+
+    /** Sizes under rules that have no history. */
+    BookSizes sizesWithoutHistory() {
+        return new BookSizes(accounts, transfers, holds, groups, closings(), velocities, retentionS, idTime, false);
+    }
+
+    /** Whether these settings are those of a journal that began in format 1. */
+    boolean beginsInFormatOne() {
+        return beginsInFormatOne;
     }
 
     private static int checked(final String name, final int value) {

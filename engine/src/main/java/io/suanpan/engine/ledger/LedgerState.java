@@ -6,7 +6,6 @@ import static io.suanpan.engine.ledger.books.HoldTable.REMAINING;
 import static io.suanpan.engine.ledger.books.HoldTable.TOTAL;
 
 import io.suanpan.engine.command.LedgerTable;
-import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.books.AccountTable;
@@ -77,7 +76,7 @@ final class LedgerState {
         books.retention.note(scalars);
         books.recordBooks.note(scalars);
         checkpoints.note(scalars);
-        if (books.rules().has(RuleChange.VERSION_IN_STATE)) {
+        if (books.rules() != RulesVersion.V2) {
             scalars.put(RULES, books.rules().number());
         }
         for (int table = 0; table < SIZES.length; table++) {

@@ -1,5 +1,6 @@
 package io.suanpan.engine.log;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.FrameWindow;
 
 /**
@@ -54,6 +55,12 @@ public interface CommandLog extends AutoCloseable {
     @Deprecated
     default int settle() {
         return 0;
+    }
+
+    /** Whether the oldest entries were written in format 1, so that a replay of all entries begins with its rules. */
+    @Internal
+    default boolean beginsInFormatOne() {
+        return false;
     }
 
     /** Guarantee of {@link #commit}. */

@@ -95,7 +95,7 @@ final class Ingress {
             operations |= 1 << CommandFrame.operation(buffer, offset);
         }
         if ((operations & UPGRADE) != 0) { // alone, and never beyond this build: the journal would stop every later start
-            return batch.count() == 1 && RulesVersion.isSupported(CommandFrame.idLo(buffer, 0));
+            return batch.count() == 1 && RulesVersion.isSupported(CommandFrame.idLo(buffer, 0)) && rules.get() != RulesVersion.V1;
         }
         if ((operations & ~RulesVersion.OLDEST.operations()) != 0 && (operations & ~rules.get().operations()) != 0) {
             return false;

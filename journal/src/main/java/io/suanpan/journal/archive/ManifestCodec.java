@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.JournalPoint;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +32,7 @@ final class ManifestCodec {
             json.setPrettyPrinter(new DefaultPrettyPrinter());
             json.writeStartObject();
             json.writeNumberField("manifest_format", FORMAT);
-            json.writeNumberField("journal_format", EntryLayout.VERSION);
+            json.writeNumberField("journal_format", journalFormat(manifest.parameters()));
             json.writeNumberField("schema_version", manifest.schemaVersion());
             json.writeStringField("file", manifest.file());
             json.writeNumberField("first_sequence", manifest.firstSequence());
@@ -98,7 +99,7 @@ final class ManifestCodec {
     private static ArchiveManifest manifest(final Map<String, String> members, final SortedMap<String, String> parameters)
         throws IOException {
         requireVersion(members, "manifest_format", FORMAT);
-        requireVersion(members, "journal_format", EntryLayout.VERSION);
+        requireVersion(members, "journal_format", journalFormat(parameters));
         final JournalPoint begin = new JournalPoint(number(members, "first_sequence"), number(members, "previous_timestamp"),
             HexFormat.fromHexDigitsToLong(text(members, "chain_begin")));
         final JournalPoint end = new JournalPoint(number(members, "last_sequence") + 1, number(members, "last_timestamp"),
@@ -108,6 +109,11 @@ final class ManifestCodec {
             text(members, "archive_sha256"), (int) number(members, "schema_version"), parameters);
         require(members.isEmpty(), "has an unknown member: " + members.keySet());
         return manifest;
+    }
+
+    /** Format of the build that began a file. */
+    private static int journalFormat(final Map<String, String> parameters) {
+        return FormatOneParameters.are(parameters) ? EntryLayout.UNPACKED_VERSION : EntryLayout.VERSION;
     }
 
     private static void requireVersion(final Map<String, String> members, final String name, final int known) throws IOException {

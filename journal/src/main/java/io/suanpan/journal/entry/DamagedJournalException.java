@@ -1,5 +1,7 @@
 package io.suanpan.journal.entry;
 
+import io.suanpan.engine.api.Internal;
+
 /**
  * Thrown when the journal is damaged, or of a version that this build does not read. Nothing is skipped: an operator
  * must examine the place.
@@ -18,6 +20,12 @@ public final class DamagedJournalException extends RuntimeException {
      */
     public DamagedJournalException(final JournalPlace place, final String reason) {
         this("journal damaged: ", place, reason, "");
+    }
+
+    private DamagedJournalException(final String reason, final JournalPlace place) {
+        super(reason);
+        this.place = place;
+        this.reason = reason;
     }
 
     private DamagedJournalException(final String problem, final JournalPlace place, final String reason, final String advice) {
@@ -49,6 +57,17 @@ public final class DamagedJournalException extends RuntimeException {
      */
     public static DamagedJournalException otherVersion(final JournalPlace place, final String fault) {
         return new DamagedJournalException("this build cannot read the journal: ", place, fault, "");
+    }
+
+    /**
+     * Creates the exception for a data directory that no node may use before its migration.
+     *
+     * @param place  newest file of its journal
+     * @param reason names the directory and the command
+     */
+    @Internal
+    public static DamagedJournalException unmigrated(final JournalPlace place, final String reason) {
+        return new DamagedJournalException(reason, place);
     }
 
     /** First faulty place. */

@@ -64,8 +64,9 @@ public final class EntryCheck {
     }
 
     private String shapeFault(final int available) {
-        otherVersion = view.version() != EntryLayout.VERSION || view.schemaVersion() > MessageHeaderEncoder.SCHEMA_VERSION;
-        if (view.version() != EntryLayout.VERSION) {
+        final boolean isKnown = view.version() == EntryLayout.VERSION || view.version() == EntryLayout.UNPACKED_VERSION;
+        otherVersion = !isKnown || view.schemaVersion() > MessageHeaderEncoder.SCHEMA_VERSION;
+        if (!isKnown) {
             return "its layout has version " + view.version() + ", this build supports version " + EntryLayout.VERSION + ADVICE;
         }
         if (otherVersion) {
@@ -89,7 +90,8 @@ public final class EntryCheck {
         if (view.frameBytes() != CommandFrame.BYTES) {
             return "the commands have the wrong size";
         }
-        if (view.payloadBytes() < EntryLayout.LAST_TIMESTAMP_BYTES) {
+        if (view.version() == EntryLayout.UNPACKED_VERSION ? view.payloadBytes() != view.count() << CommandFrame.SHIFT
+            : view.payloadBytes() < EntryLayout.LAST_TIMESTAMP_BYTES) {
             return "the number of commands does not match the length";
         }
         return null;

@@ -40,6 +40,8 @@ public final class EntryLayout {
     public static final int MAGIC = 0x314A5053;
     /** Version of this layout. */
     public static final int VERSION = 2;
+    /** Version in which the payload of commands is the frames as they are. This build reads it, and writes {@link #VERSION}. */
+    public static final int UNPACKED_VERSION = 1;
     /** Kind of an entry that opens a file and carries parameters. */
     public static final int PREAMBLE = 1;
     /** Kind of an entry that carries commands. */

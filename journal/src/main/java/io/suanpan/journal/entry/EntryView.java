@@ -38,7 +38,7 @@ public final class EntryView {
         return buffer.getInt(offset + EntryLayout.MAGIC_OFFSET, ORDER);
     }
 
-    /** Version of the layout; {@link EntryLayout#VERSION} if this program can read it. */
+    /** Version of the layout; at most {@link EntryLayout#VERSION} if this program can read it. */
     public int version() {
         return buffer.getShort(offset + EntryLayout.VERSION_OFFSET, ORDER) & 0xFFFF;
     }
@@ -80,7 +80,9 @@ public final class EntryView {
 
     /** Timestamp of the last command, or of a preamble's header: nanoseconds since 1970. */
     public long lastTimestamp() {
-        return count() == 0 ? timestamp() : buffer.getLong(offset + bytes() - EntryLayout.LAST_TIMESTAMP_BYTES, ORDER);
+        // An unpacked command ends with its timestamp and its sequence.
+        final int fromEnd = version() == EntryLayout.UNPACKED_VERSION ? 2 * Long.BYTES : EntryLayout.LAST_TIMESTAMP_BYTES;
+        return count() == 0 ? timestamp() : buffer.getLong(offset + bytes() - fromEnd, ORDER);
     }
 
     /** Last sequence that the ledger had applied when the entry was appended, below {@link #firstSequence()}. */
@@ -145,6 +147,10 @@ public final class EntryView {
     /** Unpacks the commands; null = the payload is damaged. */
     FrameWindow unpack() {
         final int count = count();
+        if (version() == EntryLayout.UNPACKED_VERSION) {
+            unpacked.wrap(buffer, offset + EntryLayout.HEADER_BYTES, payloadBytes());
+            return frames.wrap(unpacked, count);
+        }
         final int packedBytes = payloadBytes() - EntryLayout.LAST_TIMESTAMP_BYTES;
         packedFrames = atLeast(packedBytes + FramePacking.SPARE_BYTES, packedFrames);
         unpackedFrames = atLeast((count + 1) << CommandFrame.SHIFT, unpackedFrames);

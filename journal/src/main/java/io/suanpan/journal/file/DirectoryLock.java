@@ -77,12 +77,25 @@ public final class DirectoryLock implements AutoCloseable {
      * @throws DirectoryInUseException if any process uses it, including this one
      */
     public static void requireFree(final Path directory) {
+        synchronized (TAKEN) {
+            closeQuietly(share(directory));
+        }
+    }
+
+    /**
+     * Keeps other processes from taking a directory. Writes nothing.
+     *
+     * @param directory may be missing
+     * @return the lock file, which the caller must close; null = no process has ever taken the directory
+     * @throws DirectoryInUseException if any process uses it, including this one
+     */
+    public static FileChannel share(final Path directory) {
         if (!Files.exists(directory.resolve(FILE))) {
-            return;
+            return null;
         }
         synchronized (TAKEN) {
             try {
-                openLocked(directory, true, StandardOpenOption.READ).close();
+                return openLocked(directory, true, StandardOpenOption.READ);
             } catch (final IOException e) {
                 throw new UncheckedIOException("cannot read the lock of " + directory, e);
             }

@@ -1,5 +1,6 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.EntryChain;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryOrder;
@@ -121,7 +122,8 @@ public final class JournalWalk implements AutoCloseable {
             }
             begin = order.point();
             beginPlace = entryPlace();
-        } else if (!Arrays.equals(parameters, trimmed)) {
+        } else if (!Arrays.equals(parameters, trimmed)
+            && !FormatOneParameters.migrated(Parameters.decode(parameters)).equals(Parameters.decode(trimmed))) {
             fault = "the parameters differ from those of the previous file";
             return;
         }

@@ -20,4 +20,9 @@ public record QueueSettings(Path directory, int blockBytes, long rollBytes, int 
     boolean trims() {
         return cachedBytes > 0 && PageCache.isControllable();
     }
+
+    /** These settings, except that every file counts as full. */
+    public QueueSettings withFullFiles() {
+        return new QueueSettings(directory, blockBytes, 0, touchBytes, cachedBytes);
+    }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.snapshot.format;
 
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.state.StateScalars;
 import java.util.List;
 import java.util.Objects;
@@ -47,11 +48,12 @@ public record SnapshotHeader(
      * @throws SnapshotException if one differs; names it
      */
     public void requireParameters(final SortedMap<String, String> given, final String source) {
-        final SortedSet<String> names = new TreeSet<>(parameters.keySet());
+        final SortedMap<String, String> stored = FormatOneParameters.comparable(parameters, given);
+        final SortedSet<String> names = new TreeSet<>(stored.keySet());
         names.addAll(given.keySet());
         for (final String name : names) {
-            if (!Objects.equals(parameters.get(name), given.get(name))) {
-                throw SnapshotException.unfit(source, "it was taken with " + name + " = " + parameters.get(name)
+            if (!Objects.equals(stored.get(name), given.get(name))) {
+                throw SnapshotException.unfit(source, "it was taken with " + name + " = " + stored.get(name)
                     + ", the ledger has " + given.get(name));
             }
         }

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.state.HeapLimit;
@@ -29,8 +30,10 @@ public final class Books {
     public final BookDates dates;
     public final ClosingTable closings;
     public final Postings postings;
+    public final FormatOneBooks formatOne;
     private final StateDigest digest = new StateDigest();
     private final UndoLog undo = new UndoLog();
+    private final BookSizes withoutHistory;
     private BookSizes sizes;
     private TableRows tableRows;
     private RulesVersion rules = RulesVersion.NEWEST;
@@ -38,8 +41,9 @@ public final class Books {
     private long sumAtBegin;
     private int unindexedAtBegin;
 
-    public Books(final BookSizes sizes, final PostingListener listener) {
+    public Books(final BookSizes sizes, final BookSizes withoutHistory, final PostingListener listener) {
         this.sizes = sizes;
+        this.withoutHistory = withoutHistory;
         this.tableRows = sizes.rows();
         accounts = new AccountTable(sizes.accounts(), undo);
         groups = new GroupTable(sizes.groups(), undo);
@@ -57,6 +61,7 @@ public final class Books {
         holdBooks = new HoldBooks(holds, expiries, records, recordBooks, digest, undo);
         velocityBooks = new VelocityBooks(velocities, digest, undo);
         feed = new PostingFeed(accounts, records, listener);
+        formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
 
     /** Sizes of the tables. */
@@ -142,6 +147,9 @@ public final class Books {
 
     /** Sets the version of the rules. Never inside a chain, because it cannot be undone. */
     public void rules(final RulesVersion value) {
+        if (value.has(RuleChange.HISTORY) != rules.has(RuleChange.HISTORY)) {
+            recordBooks.follow(value.has(RuleChange.HISTORY) ? sizes : withoutHistory);
+        }
         rules = value;
     }
 

@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.books;
 
 import io.suanpan.engine.state.StateTable;
+import java.util.Arrays;
 
 /**
  * Index of records by 128-bit id. A bucket is one cache line: seven entries, and a word about entries that did not fit
@@ -54,6 +55,11 @@ public final class IdIndex {
                 }
             }
         }
+    }
+
+    /** Removes all entries. No capture may run. */
+    void clear() {
+        Arrays.fill(words, 0);
     }
 
     private void move(final long entry) {

@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.books;
 
 import io.suanpan.engine.state.StateScalars;
+import java.util.Arrays;
 
 /**
  * Times in the ids of all records that are not among the newest ones. An id with another time is certainly new, so the
@@ -121,5 +122,19 @@ final class PastIdTimes {
             numbers[i] = scalars.get(NUMBER[i]);
             newest[i] = scalars.get(NEWEST[i]);
         }
+    }
+
+    /** Three words that describe all ids: the newest time, and the range of the times that were far ahead. */
+    long[] summary() {
+        return new long[] {newest(Long.MAX_VALUE), aheadFrom, aheadTo};
+    }
+
+    /** Continues with nothing but a {@link #summary}. */
+    void continueFrom(final long newestNs, final long aheadFromNs, final long aheadToNs) {
+        Arrays.fill(numbers, 0);
+        Arrays.fill(newest, 0);
+        before = newestNs;
+        aheadFrom = aheadFromNs;
+        aheadTo = aheadToNs;
     }
 }

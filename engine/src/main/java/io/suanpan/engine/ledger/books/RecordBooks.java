@@ -9,6 +9,7 @@ import static io.suanpan.engine.ledger.books.RecordTable.REFUNDED;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.state.StateScalars;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Part of the {@link Books} that keeps the records of transfers, holds and burnt ids, and the index of their ids. Each
@@ -31,13 +32,16 @@ public final class RecordBooks {
     private final Retention retention;
     private final StateDigest digest;
     private final UndoLog undo;
-    private final boolean remembersAll;
+    private boolean remembersAll;
     /** Sum of the hashes of all records that only the history has. */
     private long gone;
+    /** Receives holds that end when the ring has forgotten them; null = nobody needs them. */
+    private List<long[]> forgottenHolds;
     private long insertedAtBegin;
     private int sizeAtBegin;
     private long horizonAtBegin;
     private long goneAtBegin;
+    private int forgottenHoldsAtBegin;
 
     RecordBooks(
         final BookSizes sizes, final RecordTable records, final HoldTable holds, final IdIndex ids, final Retention retention,
@@ -66,6 +70,24 @@ public final class RecordBooks {
         changed.forget();
     }
 
+    /** Remembers and forgets records as other sizes say, which must fit into the tables. */
+    void follow(final BookSizes sizes) {
+        remembersAll = sizes.remembersAll();
+        retention.follow(sizes);
+        records.window(sizes.recordRows());
+    }
+
+    /** Passes on the last state of each hold that ends when the ring has forgotten it. The caller empties the list between entries. */
+    public void reportForgottenHolds(final List<long[]> target) {
+        forgottenHolds = target;
+    }
+
+    /** Lets the digest cover a hash as that of a record that only the history has. */
+    void addGone(final long hash) {
+        gone += hash;
+        digest.enter(hash);
+    }
+
     /** Sum of the hashes of all records that only the history has. */
     public long gone() {
         return gone;
@@ -90,7 +112,7 @@ public final class RecordBooks {
     }
 
     private int takeRow() {
-        while (records.isFull() && !pushOut(records.head())) {
+        while (records.isFull() && !pushOut(records.rowOf(records.inserted() - records.size() + 1))) {
             insertAgain(records.head());
         }
         final int record = records.head();
@@ -144,12 +166,15 @@ public final class RecordBooks {
             return;
         }
         ids.removeKept(records.hash(at), slot);
-        if (!remembersAll) {
-            retention.onForgotten(words[at + ID_HI]);
-            return;
-        }
         words[at + KIND] = RecordTable.withStatus(words[at + KIND], status.number());
         words[at + HELD] = total;
+        if (!remembersAll) {
+            retention.onForgotten(words[at + ID_HI]);
+            if (forgottenHolds != null) {
+                forgottenHolds.add(Arrays.copyOfRange(words, at, at + RecordTable.ROW));
+            }
+            return;
+        }
         digest.enter(StateDigest.record(words, at));
         insert(words, at, NO_BALANCES, 0);
     }
@@ -172,6 +197,7 @@ public final class RecordBooks {
     public void recall(final long[] row) {
         final int record = find(row[RecordTable.ID_LO], row[ID_HI]);
         if (record == IdIndex.NONE) {
+            FormatOneBooks.endIfOpen(row);
             gone -= StateDigest.record(row, 0);
             insert(row, 0, row, RecordTable.ROW);
         } else if (!stays(record)) {
@@ -285,11 +311,15 @@ public final class RecordBooks {
         sizeAtBegin = records.size();
         horizonAtBegin = retention.horizon();
         goneAtBegin = gone;
+        forgottenHoldsAtBegin = forgottenHolds == null ? 0 : forgottenHolds.size();
     }
 
     void rollback() {
         records.restore(insertedAtBegin, sizeAtBegin);
         retention.restore(horizonAtBegin);
         gone = goneAtBegin;
+        if (forgottenHolds != null) {
+            forgottenHolds.subList(forgottenHoldsAtBegin, forgottenHolds.size()).clear();
+        }
     }
 }

@@ -108,6 +108,8 @@ public final class RecordTable {
     public long[] balances;
     public StateTable balancesState;
     private int ringRows;
+    /** Rows of the ring that can hold a record. The others keep forgotten records until a history has written them. */
+    private int window;
     private int head;
     private int size;
     /** Records ever put into the ring. */
@@ -117,6 +119,7 @@ public final class RecordTable {
 
     public RecordTable(final int ringRows, final int holds) {
         this.ringRows = ringRows;
+        this.window = ringRows;
         this.words = new long[PADDING + (ringRows + holds) * ROW];
         this.state = new StateTable("records", words, PADDING);
         this.balances = new long[PADDING + ringRows * BALANCES];
@@ -131,6 +134,12 @@ public final class RecordTable {
         balancesState = larger.balancesState;
         ringRows = larger.ringRows;
         head = larger.head;
+        window(ringRows);
+    }
+
+    /** Sets how many records the ring holds, at least its size. */
+    void window(final int rows) {
+        window = rows;
         left = inserted - size;
     }
 
@@ -157,13 +166,13 @@ public final class RecordTable {
     }
 
     public boolean isFull() {
-        return size == ringRows;
+        return size == window;
     }
 
     public void advance() {
         inserted++;
         head = head + 1 == ringRows ? 0 : head + 1;
-        if (size < ringRows) {
+        if (size < window) {
             size++;
         }
     }
@@ -187,7 +196,7 @@ public final class RecordTable {
     public void restore(final StateScalars scalars) {
         final long savedInserted = scalars.get("records.inserted", Long.MAX_VALUE);
         left = scalars.getOrZero("records.left");
-        restore(savedInserted, (int) Math.min(savedInserted - left, ringRows));
+        restore(savedInserted, (int) Math.min(savedInserted - left, window));
     }
 
     /** Time at which the record was inserted after which there are a number of younger ones; 0 = there is none. */

@@ -28,10 +28,11 @@ public final class Retention {
     private final RecordTable records;
     /** Records that stay in memory until the current batch ends; only with a history. */
     private int near;
-    private final boolean remembersAll;
-    private final long ageNs;
-    private final long historyAgeNs;
-    private final boolean idsHaveTime;
+    private final boolean hasHistory;
+    private boolean remembersAll;
+    private long ageNs;
+    private long historyAgeNs;
+    private boolean idsHaveTime;
     private final PastIdTimes past;
     private long horizon = NONE;
     /** Last record that was not among the newest ones when their number rose; 0 = none. */
@@ -39,12 +40,24 @@ public final class Retention {
 
     public Retention(final BookSizes sizes, final RecordTable records) {
         this.records = records;
-        this.near = sizes.transfers();
-        this.remembersAll = sizes.remembersAll();
-        this.ageNs = remembersAll ? 0 : sizes.retentionS() * NS_A_SECOND;
-        this.historyAgeNs = remembersAll ? sizes.retentionS() * NS_A_SECOND : 0;
-        this.idsHaveTime = sizes.idTime() == IdTime.UUIDV7 && !remembersAll;
-        this.past = new PastIdTimes(near);
+        this.hasHistory = sizes.remembersAll();
+        this.past = new PastIdTimes(sizes.transfers());
+        follow(sizes);
+    }
+
+    /** Remembers and forgets as other sizes say from now on. */
+    void follow(final BookSizes sizes) {
+        passed = lastPast(0);
+        near = sizes.transfers();
+        remembersAll = sizes.remembersAll();
+        ageNs = remembersAll ? 0 : sizes.retentionS() * NS_A_SECOND;
+        historyAgeNs = remembersAll ? sizes.retentionS() * NS_A_SECOND : 0;
+        idsHaveTime = sizes.idTime() == IdTime.UUIDV7 && !remembersAll;
+    }
+
+    /** Times in the ids of all records. */
+    PastIdTimes past() {
+        return past;
     }
 
     /** Lets more of the newest records stay in memory from now on. */
@@ -111,7 +124,7 @@ public final class Retention {
     /** Whether an id that is not known may be one that was forgotten. */
     public boolean isExpired(final long idHi, final long now) {
         if (!idsHaveTime) {
-            return false;
+            return horizon != NONE && idTimeNs(idHi) <= horizon; // ids that were forgotten before the history began
         }
         final long idTime = idTimeNs(idHi);
         return idTime <= horizon || (ageNs != 0 && now - idTime >= ageNs) || idTime - now > ID_TIME_AHEAD_NS;
@@ -119,7 +132,7 @@ public final class Retention {
 
     /** Notes the time of a new record's id, for {@link #mayBePast}. */
     void onRecord(final long[] words, final int at) {
-        if (remembersAll && hasTime(words[at + RecordTable.ID_LO], words[at + RecordTable.ID_HI])) {
+        if (hasHistory && hasTime(words[at + RecordTable.ID_LO], words[at + RecordTable.ID_HI])) {
             final long idTime = idTimeNs(words[at + RecordTable.ID_HI]);
             if (idTime - words[at + RecordTable.TIMESTAMP] > ID_TIME_AHEAD_NS) {
                 past.addAhead(idTime);

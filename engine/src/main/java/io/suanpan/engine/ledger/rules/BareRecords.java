@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
@@ -50,7 +51,7 @@ public final class BareRecords {
             words[at + RecordTable.ASKED_CREDIT] = CommandFrame.creditAccountId(buffer, offset);
         }
         ruling.store(books.records, record);
-        books.recordFilled(record, books.records.hash(at));
+        enter(record);
     }
 
     /** Remembers that the original of a reverse, which is not known or has a tombstone already, is reversed. */
@@ -68,7 +69,14 @@ public final class BareRecords {
         words[at + RecordTable.ID_HI] = idHi;
         words[at + RecordTable.REFERENCE_LO] = CommandFrame.idLo(buffer, offset);
         words[at + RecordTable.REFERENCE_HI] = CommandFrame.idHi(buffer, offset);
-        books.recordFilled(record, books.records.hash(at));
+        enter(record);
+    }
+
+    private void enter(final int record) {
+        if (!books.rules().has(RuleChange.BARE_RECORDS_HAVE_MEMBERS)) {
+            books.formatOne.strip(record);
+        }
+        books.recordFilled(record, books.records.hash(books.records.at(record)));
     }
 
     private int write(final UnsafeBuffer buffer, final int offset, final int mark) {
