@@ -8,6 +8,7 @@ import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.GrowVerb;
 import io.suanpan.node.cli.HistoryVerb;
 import io.suanpan.node.cli.Iso8583Verb;
+import io.suanpan.node.cli.MigrateVerb;
 import io.suanpan.node.cli.NodeUrl;
 import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
@@ -67,6 +68,7 @@ import picocli.CommandLine.ParseResult;
         AuditVerb.class,
         JournalVerb.class,
         HistoryVerb.class,
+        MigrateVerb.class,
         VersionVerb.class,
         HelpCommand.class,
     })

@@ -12,6 +12,7 @@ import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
 import io.suanpan.history.HistoryException;
 import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
@@ -155,6 +156,15 @@ public final class EngineOpening {
         }
     }
 
+    /** Refuses a directory of format 1, before anything is written to it. */
+    static void requireMigrated(final Path data) {
+        try {
+            FormatOneJournal.refuse(data);
+        } catch (final DamagedJournalException e) {
+            throw new OpeningException(e.getMessage(), e);
+        }
+    }
+
     private static LedgerContext fitting(final LedgerContext ledger) {
         HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());
         return ledger;
@@ -175,6 +185,7 @@ public final class EngineOpening {
     }
 
     private NodeEngine openJournaled(final SuanpanContext context) {
+        requireMigrated(data);
         final SortedMap<String, String> journaled = JournaledParameters.read(data);
         final LedgerContext ledger = fitting(settings.ledger(journaled));
         final SnapshotCatalog catalog = new SnapshotCatalog(data);

@@ -1,9 +1,11 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.ReplayException;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
@@ -20,6 +22,7 @@ import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.replication.member.MemberParts;
 import java.nio.file.Files;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
@@ -59,6 +62,7 @@ public final class HistoryRebuild {
      */
     @SuppressWarnings("try") // the lock is only held
     public Result run() {
+        EngineOpening.requireMigrated(files.directory());
         if (!Files.isDirectory(files.directory().resolve(MemberParts.CLUSTER))) {
             return rebuild(RebuiltHistory::finish);
         }
@@ -70,7 +74,8 @@ public final class HistoryRebuild {
     }
 
     private Result rebuild(final Consumer<HistoryContext> finish) {
-        final LedgerContext context = settings.ledger(JournaledParameters.read(files));
+        final SortedMap<String, String> journaled = JournaledParameters.read(files);
+        final LedgerContext context = settings.ledger(journaled);
         if (!context.remembersAll()) {
             throw new OpeningException(files.directory() + " has no history: it was created with history.enabled = false", null);
         }
@@ -83,7 +88,11 @@ public final class HistoryRebuild {
             }
             final Result result;
             try (DiskHistory rebuilt = RebuiltHistory.begin(history)) {
-                result = replay(reader, new Ledger(context), rebuilt);
+                final Ledger ledger = new Ledger(context);
+                if (FormatOneParameters.are(journaled)) {
+                    ledger.rules(RulesVersion.V1);
+                }
+                result = replay(reader, ledger, rebuilt);
             }
             finish.accept(history);
             return result;

@@ -63,6 +63,7 @@ public final class MemberNode implements AutoCloseable {
      */
     public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault) {
         requireOwnKey(keys);
+        EngineOpening.requireMigrated(directory);
         try {
             final LedgerContext ledger = settings.clusterLedger(JournaledParameters.read(directory));
             HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());

@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.history.HistoryBackup;
+import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalBackup;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.node.config.NodeSettings;
@@ -33,6 +34,7 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal) {
      * @throws IOException if the backup cannot be made; damaged files cause the exceptions of their modules
      */
     public static NodeBackup make(final NodeSettings settings, final Path data, final Path to) throws IOException {
+        FormatOneJournal.refuse(data);
         final Path parent = to.toAbsolutePath().getParent();
         if (!Files.isDirectory(parent)) {
             Files.createDirectories(parent);
@@ -40,11 +42,7 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal) {
         final Path part = Files.createTempDirectory(parent, to.getFileName() + ".part-");
         try {
             final NodeBackup backup = copy(settings, data, part);
-            try (Stream<Path> files = Files.walk(part)) {
-                for (final Path file : files.toList()) {
-                    force(file);
-                }
-            }
+            forceAll(part);
             Files.move(part, to);
             force(parent);
             return backup;
@@ -83,7 +81,16 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal) {
         return 0;
     }
 
-    private static void force(final Path fileOrDirectory) throws IOException {
+    /** Forces a directory, and everything in it. */
+    static void forceAll(final Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (final Path file : files.toList()) {
+                force(file);
+            }
+        }
+    }
+
+    static void force(final Path fileOrDirectory) throws IOException {
         try (FileChannel channel = FileChannel.open(fileOrDirectory)) {
             channel.force(true);
         }

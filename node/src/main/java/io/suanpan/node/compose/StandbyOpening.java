@@ -20,6 +20,7 @@ public final class StandbyOpening {
      */
     public static StandbyContext context(final NodeSettings settings, final BackupContext backup) {
         final Path directory = backup.directory();
+        EngineOpening.requireMigrated(directory);
         final LedgerContext ledger = settings.clusterLedger(JournaledParameters.read(directory));
         HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());
         return new StandbyContext().backup(backup).ledger(ledger).journal(settings.journal())

@@ -11,6 +11,8 @@ import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.suanpan.replication.service.Principal;
+import java.util.HashMap;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.IdleStrategy;
@@ -26,7 +28,7 @@ public final class ServiceSnapshot implements AutoCloseable {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SnapshotMarkerDecoder marker = new SnapshotMarkerDecoder();
     private final ClientSessionDecoder session = new ClientSessionDecoder();
-    private final Long2LongHashMap principals = new Long2LongHashMap(0);
+    private final Map<Long, byte[]> sessions = new HashMap<>();
     private final Subscription subscription;
     private final Image image;
     private boolean isAtState;
@@ -73,7 +75,7 @@ public final class ServiceSnapshot implements AutoCloseable {
             session.skipResponseChannel();
             final byte[] principal = new byte[session.encodedPrincipalLength()];
             session.getEncodedPrincipal(principal, 0, principal.length);
-            principals.put(session.clusterSessionId(), Principal.decode(principal));
+            sessions.put(session.clusterSessionId(), principal);
         } else if (messageHeader.templateId() == SnapshotMarkerDecoder.TEMPLATE_ID) {
             isAtState = marker.wrapAndApplyHeader(buffer, offset, messageHeader).mark() == SnapshotMark.END;
         }
@@ -82,7 +84,14 @@ public final class ServiceSnapshot implements AutoCloseable {
 
     /** Principals of the sessions that were open, by session id. */
     public Long2LongHashMap principals() {
+        final Long2LongHashMap principals = new Long2LongHashMap(0);
+        sessions.forEach((id, encoded) -> principals.put(id.longValue(), Principal.decode(encoded)));
         return principals;
+    }
+
+    /** As {@link #principals}, but as the log has them. */
+    public Map<Long, byte[]> sessions() {
+        return sessions;
     }
 
     /** Replay of the state. Read it to its end, or close it with this object. */

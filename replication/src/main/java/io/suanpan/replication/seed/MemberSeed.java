@@ -3,7 +3,9 @@ package io.suanpan.replication.seed;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
+import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalContext;
+import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.replication.member.MemberParts;
@@ -76,6 +78,11 @@ public final class MemberSeed {
     }
 
     private void requirePlaces() {
+        try {
+            FormatOneJournal.refuse(from);
+        } catch (final DamagedJournalException e) {
+            throw new SeedException(e.getMessage(), e);
+        }
         if (!Files.isRegularFile(from.resolve(MemberParts.CLUSTER).resolve(RecordingLog.RECORDING_LOG_FILE_NAME))
             || !Files.isRegularFile(from.resolve(MemberParts.ARCHIVE).resolve(CATALOG))) {
             throw new SeedException(from + ": contains no copy of a cluster's log", null);
@@ -99,11 +106,7 @@ public final class MemberSeed {
     }
 
     private SeedReport make() throws IOException {
-        final Path recordingLog = Path.of(MemberParts.CLUSTER, RecordingLog.RECORDING_LOG_FILE_NAME);
-        Files.createDirectories(part.resolve(MemberParts.CLUSTER));
-        copy.file(from.resolve(recordingLog), part.resolve(recordingLog));
-        copy.directory(from.resolve(MemberParts.ARCHIVE), part.resolve(MemberParts.ARCHIVE),
-            name -> name.equals(CATALOG) || name.endsWith(RECORDING));
+        copyLog(copy, from, part);
         final Path queue = from.resolve(JournalContext.QUEUE_DIRECTORY);
         if (Files.isDirectory(queue)) {
             copy.directory(queue, part.resolve(JournalContext.QUEUE_DIRECTORY), name -> name.endsWith(CycleFiles.SUFFIX));
@@ -113,8 +116,7 @@ public final class MemberSeed {
             copy.directory(history, part.resolve(MemberParts.HISTORY), name -> !name.equals("LOCK"));
         }
         final SeedReport report = examine();
-        IoUtil.delete(part.resolve(MemberParts.MARKS).toFile(), true);
-        Files.deleteIfExists(part.resolve(MemberParts.ARCHIVE).resolve("archive-mark.lnk"));
+        deleteMarks(part);
         for (final String directory : new String[] {MemberParts.CLUSTER, MemberParts.ARCHIVE, "."}) {
             CycleFiles.forceDirectory(part.resolve(directory));
         }
@@ -122,6 +124,21 @@ public final class MemberSeed {
         Files.move(part, to);
         CycleFiles.forceDirectory(to.getParent());
         return report;
+    }
+
+    /** Copies the terms, the log and the snapshots of a directory. */
+    static void copyLog(final SparseCopy copy, final Path from, final Path to) throws IOException {
+        final Path recordingLog = Path.of(MemberParts.CLUSTER, RecordingLog.RECORDING_LOG_FILE_NAME);
+        Files.createDirectories(to.resolve(MemberParts.CLUSTER));
+        copy.file(from.resolve(recordingLog), to.resolve(recordingLog));
+        copy.directory(from.resolve(MemberParts.ARCHIVE), to.resolve(MemberParts.ARCHIVE),
+            name -> name.equals(CATALOG) || name.endsWith(RECORDING));
+    }
+
+    /** Deletes what an {@link OpenedCopy} has left in a directory. */
+    static void deleteMarks(final Path directory) throws IOException {
+        IoUtil.delete(directory.resolve(MemberParts.MARKS).toFile(), true);
+        Files.deleteIfExists(directory.resolve(MemberParts.ARCHIVE).resolve("archive-mark.lnk"));
     }
 
     /** Checks the copy as a member would, and adjusts the journal. */

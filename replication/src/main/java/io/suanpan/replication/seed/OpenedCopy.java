@@ -8,6 +8,7 @@ import io.suanpan.replication.member.ArchiveStart;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.NetworkContext;
+import io.suanpan.replication.upkeep.UpkeepContext;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 
@@ -19,13 +20,18 @@ final class OpenedCopy implements AutoCloseable {
 
     /** Opens a directory. */
     OpenedCopy(final Path directory) {
+        this(directory, new UpkeepContext().segmentBytes());
+    }
+
+    /** Opens a directory whose new recordings have files of a given size. */
+    OpenedCopy(final Path directory, final int segmentBytes) {
         final AeronErrors errors = new AeronErrors("copy of the log");
         final MemberParts parts = new MemberParts(new ClusterMemberContext().directory(directory).network(new NetworkContext()
             .aeronDirectory("/dev/shm/suanpan-seed-" + ProcessHandle.current().pid())).conclude(), errors, errors::onError);
         boolean opened = false;
         try {
             driver = MediaDriver.launch(parts.driver());
-            archive = ArchiveStart.launch(() -> parts.archive().controlChannelEnabled(false)
+            archive = ArchiveStart.launch(() -> parts.archive().controlChannelEnabled(false).segmentFileLength(segmentBytes)
                 .archiveClientContext(new AeronArchive.Context().controlResponseChannel("aeron:ipc")));
             client = AeronArchive.connect(parts.withConnection(parts.archiveClient()));
             opened = true;

@@ -3,7 +3,9 @@ package io.suanpan.replication.seed;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.JournalFile;
@@ -43,6 +45,9 @@ final class SeededJournal {
         DamagedJournalException why = null;
         for (RecordingLog.Entry entry = newest(); entry != null; entry = newest()) {
             final SnapshotHead head = head(entry.recordingId);
+            if (FormatOneParameters.are(head.parameters())) {
+                throw new SeedException("the cluster's snapshot has format 1. " + FormatOneJournal.advice("OLD"), null);
+            }
             try {
                 final long last = openBehind(head);
                 final long first = files().isEmpty() ? last + 1 : files().get(0).firstSequence();

@@ -14,15 +14,18 @@ import java.util.stream.Stream;
  * Copies files whose reserved space is larger than their content. Zeros take no space in the copy. Forces the copy to
  * disk.
  */
-final class SparseCopy {
+public final class SparseCopy {
     private static final int CHUNK_BYTES = 1 << 16;
 
     private final ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
     private final ByteBuffer zeros = ByteBuffer.allocateDirect(CHUNK_BYTES);
     private long bytes;
 
+    /** Creates a copier. */
+    public SparseCopy() {}
+
     /** Copies the files of a directory whose names are wanted; those below it are left out. */
-    void directory(final Path from, final Path to, final Predicate<String> wanted) throws IOException {
+    public void directory(final Path from, final Path to, final Predicate<String> wanted) throws IOException {
         Files.createDirectories(to);
         final List<Path> files;
         try (Stream<Path> all = Files.list(from)) {
@@ -34,7 +37,7 @@ final class SparseCopy {
     }
 
     /** Copies one file. */
-    void file(final Path from, final Path to) throws IOException {
+    public void file(final Path from, final Path to) throws IOException {
         try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);
             FileChannel target = FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             final long length = source.size();

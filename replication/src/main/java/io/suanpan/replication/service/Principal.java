@@ -2,6 +2,7 @@ package io.suanpan.replication.service;
 
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.journal.FormatOneJournal;
 import java.nio.ByteBuffer;
 
 /**
@@ -33,8 +34,9 @@ public final class Principal {
      * @throws IllegalStateException if it has another format. A member that guessed would refuse what others have applied
      */
     public static long decode(final byte[] encoded) {
-        if (encoded.length != Long.BYTES) {
-            throw new IllegalStateException("the cluster's log has a session that another version of Suanpan has opened");
+        if (encoded.length != Long.BYTES || encoded[0] != 0) { // format 1 begins with roles, and no key has so high a number
+            throw new IllegalStateException("the cluster's log has a session that another version of Suanpan has opened. If it has"
+                + " format 1: " + FormatOneJournal.advice("OLD"));
         }
         return ByteBuffer.wrap(encoded).getLong();
     }

@@ -5,6 +5,8 @@ import io.aeron.ImageFragmentAssembler;
 import io.aeron.logbuffer.Header;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.log.FormatOneParameters;
+import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.snapshot.LedgerRestore;
 import io.suanpan.snapshot.format.HeaderCodec;
 import io.suanpan.snapshot.format.PageDecoder;
@@ -26,6 +28,7 @@ final class RecordReader {
     private enum Expected { PREAMBLE, HEADER, PAGE, TRAILER, NOTHING }
 
     private final LedgerContext context;
+    private final boolean isMigrating;
     private final Ledger ledger;
     private Expected expected = Expected.PREAMBLE;
     private ByteBuffer record = ByteBuffer.allocateDirect(SnapshotLayout.MAX_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -34,8 +37,9 @@ final class RecordReader {
     private PageDecoder decoder;
     private long pagesLeft;
 
-    RecordReader(final LedgerContext context) {
+    RecordReader(final LedgerContext context, final boolean isMigrating) {
         this.context = context;
+        this.isMigrating = isMigrating;
         this.ledger = new Ledger(context);
     }
 
@@ -79,6 +83,9 @@ final class RecordReader {
         }
         final int length = record.limit();
         final SnapshotHeader header = HeaderCodec.decode(record, SOURCE);
+        if (!isMigrating && FormatOneParameters.are(header.parameters())) {
+            throw SnapshotException.unfit(SOURCE, "it has format 1. " + FormatOneJournal.advice("OLD"));
+        }
         walk = new PageWalk(header, record.limit(length).position(0), SOURCE);
         decoder = new PageDecoder(header, SOURCE);
         restore = new LedgerRestore(header, ledger, context.parameters(), SOURCE);

@@ -1,0 +1,106 @@
+package io.suanpan.node.compose;
+
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Numbering;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.FormatOneEnd;
+import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.journal.ChronicleCommandLog;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Commands that a migration appends to the old ones: the upgrade, the records of forgotten holds, and a checkpoint. They follow the
+ * last old command by one nanosecond each, so the same input always gives the same ledger.
+ */
+final class MigratedJournal implements AutoCloseable {
+    private static final int FRAMES_AN_ENTRY = 1 << 10;
+
+    private final Ledger ledger;
+    private final FormatOneEnd end;
+    /** Records of forgotten holds. There can be more than the heap holds. */
+    private final Path file;
+    private final DataOutputStream holds;
+    private final UnsafeBuffer results = new UnsafeBuffer(new byte[FRAMES_AN_ENTRY * ResultFrame.BYTES]);
+    private long holdCount;
+
+    /** Begins before the replay of the old commands. */
+    MigratedJournal(final Ledger ledger, final Path directory) throws IOException {
+        this.ledger = ledger;
+        end = new FormatOneEnd(ledger);
+        file = directory.resolve("forgotten-holds");
+        holds = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+    }
+
+    /** Follows the replay. Call it after each entry. */
+    void onEntry() {
+        try {
+            for (final long[] record : end.takeForgottenHolds()) {
+                for (final long word : record) {
+                    holds.writeLong(word);
+                }
+                holdCount++;
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Appends the upgrade, as the last command in the old files. */
+    void upgrade(final ChronicleCommandLog log, final long logPosition) {
+        apply(end.upgrade(), log, logPosition);
+        onEntry();
+    }
+
+    /** Appends the other commands. */
+    void finish(final ChronicleCommandLog log, final RecordHistory history, final long logPosition) throws IOException {
+        holds.close();
+        final CommandBatch batch = new CommandBatch(FRAMES_AN_ENTRY);
+        final long[] record = new long[RecordHistory.ROW];
+        final long[] newest = new long[RecordHistory.ROW];
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+            for (long hold = 0; hold < holdCount; hold++) {
+                for (int i = 0; i < RecordTable.ROW; i++) {
+                    record[i] = in.readLong();
+                }
+                // If the id was used again, its later record counts.
+                if (history.find(record[RecordHistory.ID_LO], record[RecordHistory.ID_HI], newest) == 0
+                    || newest[RecordTable.TIMESTAMP] <= record[RecordTable.TIMESTAMP]) {
+                    batch.record(record);
+                }
+                if (batch.count() == batch.capacity()) {
+                    apply(batch, log, logPosition);
+                }
+            }
+        }
+        batch.lookup(Operation.CHECKPOINT);
+        apply(batch, log, logPosition);
+    }
+
+    private void apply(final CommandBatch batch, final ChronicleCommandLog log, final long logPosition) {
+        final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count());
+        Numbering.number(frames, 0, ledger.sequence(), ledger.timestamp());
+        log.append(frames, ledger.sequence(), ledger.digest(), ledger.bookDate(), logPosition);
+        log.commit();
+        ledger.apply(frames, new FrameWindow(ResultFrame.BYTES).wrap(results, batch.count()));
+        batch.clear();
+    }
+
+    @Override
+    public void close() throws IOException {
+        holds.close();
+        Files.delete(file);
+    }
+}

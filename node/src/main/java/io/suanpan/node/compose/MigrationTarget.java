@@ -1,0 +1,85 @@
+package io.suanpan.node.compose;
+
+import io.suanpan.journal.FormatOneJournal;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Directory into which a migration writes. A file marks it as unfinished, from before the first other file until all are on disk.
+ * Nodes refuse such a directory. The next migration empties it, and no other.
+ */
+final class MigrationTarget implements AutoCloseable {
+    /** Directory in the root of a file system. */
+    private static final String LOST_AND_FOUND = "lost+found";
+
+    private final Path directory;
+    private final Path mark;
+    private final FileChannel lock;
+
+    private MigrationTarget(final Path directory, final Path mark, final FileChannel lock) {
+        this.directory = directory;
+        this.mark = mark;
+        this.lock = lock;
+    }
+
+    /** Marks, locks and empties a directory. */
+    static MigrationTarget take(final Path to) throws IOException {
+        final Path directory = Files.createDirectories(to).toRealPath();
+        final Path mark = directory.resolve(FormatOneJournal.UNFINISHED);
+        final boolean isUnfinished = Files.exists(mark);
+        if (!isUnfinished && !contents(directory, mark).isEmpty()) {
+            throw new OpeningException(to + ": is not empty; name a new directory", null);
+        }
+        final FileChannel lock = FileChannel.open(mark, StandardOpenOption.WRITE,
+            isUnfinished ? StandardOpenOption.WRITE : StandardOpenOption.CREATE_NEW);
+        try {
+            if (lock.tryLock() == null || !Files.exists(mark)) {
+                throw new OpeningException("another migration writes to " + to, null);
+            }
+            NodeBackup.force(directory);
+            NodeBackup.force(directory.getParent());
+            for (final Path file : contents(directory, mark)) {
+                delete(file);
+            }
+            return new MigrationTarget(directory, mark, lock);
+        } catch (final IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static List<Path> contents(final Path directory, final Path mark) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.filter(each -> !each.equals(mark) && !each.endsWith(LOST_AND_FOUND)).toList();
+        }
+    }
+
+    private static void delete(final Path file) throws IOException {
+        try (Stream<Path> all = Files.walk(file)) {
+            for (final Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+
+    /** Forces all files, and then lets nodes open the directory. */
+    void finish() throws IOException {
+        for (final Path file : contents(directory, mark)) {
+            NodeBackup.forceAll(file);
+        }
+        NodeBackup.force(directory);
+        Files.delete(mark);
+        NodeBackup.force(directory);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}
