@@ -42,7 +42,8 @@ class UpgradeServeTest {
         try (ServingNode node = new ServingNode(home, data)) {
             assertTrue(node.out().contains("waits for `suanpan upgrade`, and mends: " + FAULT), node.out());
             final Map<String, String> health = FlatJson.of(node.get("/health/ready").body());
-            assertEquals(List.of("2", NEWEST, FAULT), List.of(health.get("rules"), health.get("newest_rules"), health.get("known_faults.0")));
+            assertEquals(List.of("2", NEWEST, FAULT),
+                List.of(health.get("rules"), health.get("newest_rules"), health.get("known_faults.0")));
             node.post(NightShift.ACCOUNTS);
             assertEquals("exists", secondUse(node));
 

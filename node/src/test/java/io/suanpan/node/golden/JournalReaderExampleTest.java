@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Example {@code examples/journal-reader}: it reads the same commands as {@code suanpan journal dump}. */
 class JournalReaderExampleTest {
@@ -34,11 +35,12 @@ class JournalReaderExampleTest {
     @TempDir
     private Path home;
 
-    @Test
-    void shouldReadTheSameCommandsAsTheDump() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {ReleasedData.FORMAT_1, ReleasedData.FORMAT_2})
+    void shouldReadTheSameCommandsAsTheDump(final String commit) throws Exception {
         Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.isExecutable(Path.of(bin, "python3"))),
             "there is no python3");
-        final Path data = GoldenDirectoryTest.directories().get(0).resolve("data");
+        final Path data = ReleasedData.unpack(commit, "aging", home).path("data");
         final List<String> dumped = dump(data);
         final List<String> read = read(data);
         assertEquals(dumped.size(), read.size());

@@ -1,5 +1,5 @@
 /**
- * Data directories of earlier builds, which every later build must open. They are in {@code src/test/resources/golden},
- * one for each version of a format, and never change. {@link io.suanpan.node.golden.GoldenWriter} writes the next one.
+ * Data that released builds have written, which every later build must open. It is in {@code src/test/resources/released}, and never
+ * changes. {@code src/test/python/write_released_data.py} writes that of the next release.
  */
 package io.suanpan.node.golden;

@@ -1,16 +1,11 @@
 package io.suanpan.node.golden;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.audit.JournalCheck;
-import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.VerifyReport;
 import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.OpeningException;
-import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.damage.DataDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,67 +13,29 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Golden directories: this build opens those of earlier builds and gets the same books. It refuses those of later
- * builds and does not change them.
- */
-class GoldenDirectoryTest {
-    private static final Path GOLDEN = Path.of("src/test/resources/golden");
+/** This build refuses files of versions that it does not know, and does not change them. */
+class OtherVersionsTest {
     private static final int ENTRY_MAGIC = 0x314A5053;
     private static final int ENTRY_HEADER_BYTES = 80;
     private static final int LATER = 9;
-    private static final int EARLIER = 1;
+    private static final int EARLIER = 0;
 
     @TempDir
     private Path home;
+    private ReleasedData released;
     private Path data;
 
     @BeforeEach
-    void name() {
-        data = home.resolve("data");
-    }
-
-    static List<Path> directories() throws IOException {
-        try (Stream<Path> directories = Files.list(GOLDEN)) {
-            return directories.sorted().toList();
-        }
-    }
-
-    private static NodeSettings settings(final Path golden) {
-        return NodeSettings.read(golden.resolve("suanpan.conf"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("directories")
-    void shouldHaveTheSameBooksFromSnapshotAndFromGenesis(final Path golden) throws IOException {
-        for (final boolean genesis : new boolean[] {false, true}) {
-            DataDirectory.copy(golden.resolve("data"), data);
-            try (NodeEngine node = GoldenWriter.opening(settings(golden), data).fromGenesis(genesis).open()) {
-                assertEquals(genesis, node.snapshot() == null);
-                assertEquals(List.of(), node.refusedSnapshots());
-                assertEquals(Files.readAllLines(golden.resolve("books.txt")),
-                    GoldenBooks.of(node).entrySet().stream().map(said -> said.getKey() + " = " + said.getValue()).toList());
-            }
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("directories")
-    void shouldVerify(final Path golden) throws IOException {
-        DataDirectory.copy(golden.resolve("data"), data);
-        final VerifyReport report = JournalCheck.run(JournalFiles.of(data), null, (documents, sequence, bytes, total) -> {});
-        assertNull(report.fault());
-        assertEquals(report.documents(), report.digestsCompared());
-        assertTrue(Files.readString(golden.resolve("books.txt")).contains("sequence = " + report.lastSequence() + '\n'));
+    void unpack() throws Exception {
+        released = ReleasedData.unpack(ReleasedData.FORMAT_2, "aging", home);
+        data = home.resolve("copy");
     }
 
     /**
@@ -88,16 +45,15 @@ class GoldenDirectoryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldRefuseAJournalOfAnotherVersionAndLeaveItAlone(final boolean last) throws IOException {
-        final Path golden = directories().get(0);
         for (final int[] fieldAndVersion : new int[][] {{4, LATER}, {4, EARLIER}, {68, LATER}}) {
-            DataDirectory.copy(golden.resolve("data"), data);
+            DataDirectory.copy(released.path("data"), data);
             final Path file = DataDirectory.files(data).stream().filter(name -> name.toString().endsWith(".cq4"))
                 .reduce((first, second) -> last ? second : first).map(data::resolve).orElseThrow();
             final byte[] patched = otherEntry(Files.readAllBytes(file), fieldAndVersion, last);
             Files.write(file, patched);
             DataDirectory.delete(data.resolve("snapshots"));
             final OpeningException refusal = assertThrows(
-                OpeningException.class, () -> GoldenWriter.opening(settings(golden), data).open().close());
+                OpeningException.class, () -> released.opening("copy").archives(List.of(home.resolve("archive"))).open().close());
             assertTrue(refusal.getMessage().contains("version " + fieldAndVersion[1] + ", this build supports version "),
                 refusal.getMessage());
             assertTrue(refusal.getMessage().contains(file.toString()), refusal.getMessage());
@@ -120,14 +76,13 @@ class GoldenDirectoryTest {
 
     @Test
     void shouldPassOverALaterSnapshotAndLeaveItAlone() throws IOException {
-        final Path golden = directories().get(0);
-        DataDirectory.copy(golden.resolve("data"), data);
+        DataDirectory.copy(released.path("data"), data);
         final Path file = DataDirectory.files(data).stream().filter(name -> name.toString().endsWith(".sps"))
             .reduce((first, second) -> second).map(data::resolve).orElseThrow();
         final byte[] patched = Files.readAllBytes(file);
         ByteBuffer.wrap(patched).order(ByteOrder.LITTLE_ENDIAN).putInt(8, LATER);
         Files.write(file, patched);
-        try (NodeEngine node = GoldenWriter.opening(settings(golden), data).open()) {
+        try (NodeEngine node = released.opening("copy").open()) {
             final String refused = node.refusedSnapshots().get(0);
             assertTrue(refused.contains("version " + LATER + ", this build supports version 1"), refused);
             assertTrue(node.snapshot().sequence() < node.engine().status().sequence());
