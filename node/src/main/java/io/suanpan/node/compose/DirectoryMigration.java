@@ -210,9 +210,10 @@ final class DirectoryMigration {
     /** Fills the history and completes the journal. Returns its end. */
     private JournalPoint migrate() throws IOException {
         final long logPosition = log == null ? 0 : log.end().position();
+        final long forgotten = ledger.memoryAfter();
         try (DiskHistory history = new DiskHistory(EngineOpening.history(settings, context, to).keepForMs(0));
             MigratedJournal commands = new MigratedJournal(ledger, to)) {
-            history.beginAfterForgotten(ledger.memoryAfter());
+            history.beginAfterForgotten(forgotten);
             ledger.history(history);
             try (ChronicleCommandLog old = FormatOneJournal.openCopy(journal(parameters).progress(progress))) {
                 replay(old, commands);
@@ -223,7 +224,7 @@ final class DirectoryMigration {
                 journal.replay(ledger.sequence(), (frames, digestSequence, digest, bookDate) -> {});
                 commands.finish(journal, history, logPosition);
                 history.force();
-                report.accept(String.format(Locale.ROOT, "history     %,d records", history.durable()));
+                report.accept(String.format(Locale.ROOT, "history     %,d records", history.durable() - forgotten));
                 if (log != null) {
                     history.copy();
                 }
