@@ -80,6 +80,9 @@ public final class TailRepair {
         final TailScan tail = TailScan.of(place.file(), walk.ended() ? place.offset() + Integer.BYTES : place.offset());
         requireTail(walk, index, Math.max(tail.highestSequence(), highestElsewhere(walk, index, drop)));
         cut(walk, index, drop, tail);
+        if (newest != null && !continued) {
+            EndMark.write(newest);
+        }
         report(place);
     }
 
