@@ -222,7 +222,7 @@ public final class RecordTable {
 
     /** Ordinal of the record that was inserted last. */
     public long youngest() {
-        return ordinal(inserted);
+        return (inserted & NUMBERS) | PRESENT;
     }
 
     /** Whether the ring still has the record of an ordinal; 0 is none. */
@@ -233,17 +233,13 @@ public final class RecordTable {
 
     /** Ordinal of a record that the ring still has. */
     public long ordinalOf(final int row) {
-        return ordinal(inserted - younger(row));
+        return ((inserted - younger(row)) & NUMBERS) | PRESENT;
     }
 
     /** Row of a record that the ring still has. */
     public int rowOf(final long ordinal) {
         final int row = head - 1 - (int) ((inserted - ordinal) & NUMBERS);
         return row < 0 ? row + ringRows : row;
-    }
-
-    private static long ordinal(final long insertion) {
-        return (insertion & NUMBERS) | PRESENT;
     }
 
     /** Whether a row exists and is in use, in the ring or behind it. */
