@@ -24,6 +24,11 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
 
     /** First word of a stored catalog; the salt follows. The first format began with an ordinal, which is never negative. */
     private static final long FORMAT = Long.MIN_VALUE | 3;
+    /**
+     * First word for a ledger whose rules have a version; the layout is the same. A build that knows no versions refuses it. Otherwise
+     * that build would go back to a snapshot from before the switch, and cut off all later rows.
+     */
+    private static final long VERSIONED_FORMAT = Long.MIN_VALUE | 4;
 
     /**
      * Rows that the history wrote between one opening and the next, beginning after {@code after}. If an opening starts
@@ -145,9 +150,9 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         return runs.stream().mapToLong(run -> run.filterBytes(common)).sum();
     }
 
-    byte[] store(final IdHash hash) {
+    byte[] store(final IdHash hash, final boolean isVersioned) {
         final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
-        final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(FORMAT).put(hash.salt());
+        final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(isVersioned ? VERSIONED_FORMAT : FORMAT).put(hash.salt());
         buffer.put(lost).put(stretches.size()).put(runs.size());
         stretches.forEach(stretch -> buffer.put(stretch.number).put(stretch.after));
         runs.forEach(run -> run.store(buffer));
@@ -158,7 +163,8 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
     /** Reads the salt of a stored catalog. Refuses another format, because searches in it would miss every id. */
     static IdHash hashOf(final byte[] bytes, final Path directory) {
         final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer();
-        if (stored.get() != FORMAT) {
+        final long format = stored.get();
+        if (format != FORMAT && format != VERSIONED_FORMAT) {
             throw new HistoryException("history in " + directory + " has the format of another build. Use that build, or move this"
                 + " directory away and run `suanpan history rebuild`", null);
         }

@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.log.ReferenceLog;
@@ -158,6 +159,11 @@ public final class DiskHistory implements RecordHistory {
         if (fault != null) {
             throw fault;
         }
+    }
+
+    @Override
+    public void rules(final RulesVersion value) {
+        store.rules(value);
     }
 
     @Override

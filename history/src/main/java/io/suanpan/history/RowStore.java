@@ -1,5 +1,7 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.log.RecordHistory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -38,6 +40,7 @@ final class RowStore implements AutoCloseable {
     private final Columns columns = new Columns(block, BLOCK, ROW);
     private volatile Catalog catalog = Catalog.EMPTY;
     private volatile long deleteBeforeMs;
+    private volatile boolean isVersioned;
     private volatile NumberedBlock lastRead;
     /** Last used number; 0 = none. */
     private long numbers;
@@ -116,6 +119,11 @@ final class RowStore implements AutoCloseable {
 
     Catalog.Deleted deleted() {
         return catalog.deleted();
+    }
+
+    /** Sets the format of the catalogs that are written from now on. */
+    void rules(final RulesVersion rules) {
+        isVersioned = rules.has(RuleChange.VERSION_IN_STATE);
     }
 
     /** Lets the writer delete older rows after its next segment. Without effect if the store has an age limit of its own. */
@@ -259,7 +267,7 @@ final class RowStore implements AutoCloseable {
 
     private SegmentWriter begin(final long after) throws RocksDBException {
         if (stretch == null) {
-            files.writeCatalog(catalog.store(hash)); // before files are deleted that an earlier one names
+            files.writeCatalog(catalog.store(hash, isVersioned)); // before files are deleted that an earlier one names
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
@@ -332,7 +340,7 @@ final class RowStore implements AutoCloseable {
     }
 
     private void replace(final Catalog next) throws RocksDBException {
-        files.writeCatalog(next.store(hash));
+        files.writeCatalog(next.store(hash, isVersioned));
         catalog = next.withFilterBytes(filterBytes);
     }
 

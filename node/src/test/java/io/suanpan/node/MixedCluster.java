@@ -41,7 +41,7 @@ final class MixedCluster implements AutoCloseable {
     private static final int LAST_LINES = 8;
 
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final int basePort = IntStream.iterate(21_000 + (int) (ProcessHandle.current().pid() % 50) * PORTS, first -> first + PORTS)
+    private final int basePort = IntStream.iterate(18_200 + (int) (ProcessHandle.current().pid() % 40) * PORTS, first -> first + PORTS)
         .filter(first -> IntStream.range(first, first + PORTS).allMatch(MixedCluster::isFree)).findFirst().orElseThrow();
     private final Process[] processes = new Process[STANDBY + 1];
     private final Path[] logs = new Path[STANDBY + 1];

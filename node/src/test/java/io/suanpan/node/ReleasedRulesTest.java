@@ -66,6 +66,22 @@ class ReleasedRulesTest {
         assertEquals(0, Program.ask("audit", "--data", home.resolve("shared").toString()).exitCode());
     }
 
+    /** That release would take the newest snapshot for damaged, and write the history again from an older state. */
+    @Test
+    void shouldKeepTheReleaseAwayFromTheHistoryAfterTheSwitch() throws IOException, InterruptedException {
+        final Build old = Build.released("0a681893");
+        ServingNode.settings(home);
+        final Path script = Files.writeString(home.resolve("script"),
+            (NightShift.ACCOUNTS + "\n" + NightShift.payment(1)).replace('\'', '"'));
+        assertEquals(0, run(old, "exec", "data", script.toString()).exitCode());
+        assertEquals(0, run(Build.THIS, "upgrade", "data").exitCode());
+        Files.writeString(script, NightShift.payment(2).replace('\'', '"'));
+        assertEquals(0, run(Build.THIS, "exec", "data", script.toString()).exitCode());
+        final Ended refused = run(old, "exec", "data", script.toString());
+        assertTrue(refused.err().contains("has the format of another build"), refused.err());
+        assertTrue(run(Build.THIS, "exec", "data", script.toString()).out().contains("\"exists\""));
+    }
+
     private static String script(final List<List<Stamped>> batches) {
         final JsonBytes json = new JsonBytes(1 << 20);
         final CommandBatch frame = new CommandBatch(1);

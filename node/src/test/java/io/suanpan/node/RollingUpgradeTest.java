@@ -154,12 +154,12 @@ class RollingUpgradeTest {
         assertEquals("2", cluster.get(id, "/v1/rules").get("rules"));
     }
 
-    /** The standby has not seen the switch; the member has it in its log, and then in its snapshot. Both continue with this build. */
+    /** The standby has not seen the switch; the member has it in its history, and then in its snapshot. Both continue with this build. */
     private void requireOldBuildToStop(final int member) throws IOException {
         cluster.start(STANDBY, old);
         assertTrue(cluster.awaitFault(STANDBY).contains(STOPS), cluster.log(STANDBY));
         cluster.start(STANDBY, Build.THIS);
-        for (final String cause : List.of(STOPS, "digest: the restored state has")) {
+        for (final String cause : List.of("has the format of another build", "digest: the restored state has")) {
             cluster.stop(member);
             cluster.start(member, old);
             final String output = cluster.awaitFault(member);

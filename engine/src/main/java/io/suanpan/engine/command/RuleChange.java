@@ -19,7 +19,7 @@ public enum RuleChange {
     CHAIN_FAILS_AT_OTHER_AMOUNT(2, null),
     /** A checkpoint must name one of the last two. Without this change it is compared only if it names the last one. */
     CHECKPOINT_MUST_BE_KNOWN(2, null),
-    /** The digest covers the version, snapshots name it, and the operation {@code upgrade} raises it. */
+    /** The digest covers the version, and the operation {@code upgrade} raises it. Builds without versions refuse the history. */
     VERSION_IN_STATE(3, null, Operation.UPGRADE),
     /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */
     UNDONE_DOES_NOT_EXIST(3, "a chain that uses an id twice answers exists for a payment that it has undone");

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger;
 
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Retention;
@@ -13,6 +14,7 @@ final class HistoryFeed {
     /** Half of the rows that the ring has beyond the newest records. */
     private static final int MOST_LATE_UNWRITTEN = 1 << 15;
 
+    private final Books books;
     private final RecordTable records;
     private final Retention retention;
     private final RecordHistory history;
@@ -24,9 +26,12 @@ final class HistoryFeed {
     private long[] words;
     /** Whether the last call passed on only records that had left the memory. */
     private boolean wasLate;
+    /** Rules that the history has received; null = none. */
+    private RulesVersion rules;
 
     /** Begins with the records that the history does not have. Records that have already left memory are lost for it. */
     HistoryFeed(final Books books, final RecordHistory history) {
+        this.books = books;
         this.records = books.records;
         this.retention = books.retention;
         this.history = history;
@@ -46,6 +51,10 @@ final class HistoryFeed {
     void run() {
         if (records.inserted() - written > records.ringRows()) {
             throw new IllegalStateException("history: record " + (written + 1) + " has left memory before it was written");
+        }
+        if (rules != books.rules() && records.inserted() > 0) { // an empty ledger may still get the rules of its journal
+            rules = books.rules();
+            history.rules(rules);
         }
         // Under rules without a history, a record can change until it leaves the memory, and is not inserted again.
         final boolean isLate = !retention.remembersAll();

@@ -1,5 +1,6 @@
 package io.suanpan.engine.log;
 
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
 import java.util.function.Consumer;
 
@@ -41,6 +42,9 @@ public interface RecordHistory extends AutoCloseable {
      * thread only.
      */
     default void ledgerBusy(final boolean value) {}
+
+    /** Notes the rules that the ledger follows from now on: they decide the format of the files. The ledger's thread only. */
+    default void rules(final RulesVersion value) {}
 
     /** Passes on the first fault that stops the writing of rows; at once if it has already happened. The handler runs on any thread. */
     default void onFault(final Consumer<RuntimeException> handler) {}
