@@ -57,7 +57,7 @@ final class HistoryFeed {
             history.rules(rules);
         }
         // Under rules without a history, a record can change until it leaves the memory, and is not inserted again.
-        final boolean isLate = !retention.remembersAll();
+        final boolean isLate = retention.awaitsHistory();
         final long last = records.inserted() - (isLate ? records.size() : 0);
         while (fed < last) {
             final int record = records.rowOf(fed + 1);

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Balances after each record of a snapshot of format 1, which does not have them. They follow backwards from the accounts. Posted
@@ -88,7 +87,7 @@ final class FormatOneBalances {
         final Hold hold = new Hold();
         hold.at = at;
         hold.remaining = amount;
-        hold.expiryNs = records.words[at + RecordTable.TIMESTAMP] + TimeUnit.SECONDS.toNanos(Integer.toUnsignedLong(records.timeoutS(at)));
+        hold.expiryNs = records.words[at + RecordTable.TIMESTAMP] + Integer.toUnsignedLong(records.timeoutS(at)) * Retention.NS_A_SECOND;
         holds.put(new Id128(records.words[at + RecordTable.ID_HI], records.words[at + RecordTable.ID_LO]), hold);
         if (records.status(at) == HoldStatus.EXPIRED.number()) {
             expired.add(hold);

@@ -16,7 +16,7 @@ public final class Retention {
      */
     public static final long ID_TIME_AHEAD_NS = 10L * 1_000_000_000L;
 
-    private static final long NS_A_SECOND = 1_000_000_000L;
+    static final long NS_A_SECOND = 1_000_000_000L;
     private static final long NS_A_MILLISECOND = 1_000_000L;
     private static final long NONE = -1;
     private static final int MILLIS_SHIFT = 16;
@@ -186,6 +186,11 @@ public final class Retention {
     /** Whether a history has all records. */
     public boolean remembersAll() {
         return remembersAll;
+    }
+
+    /** Whether the tables are made for a history, but the current rules have none. */
+    public boolean awaitsHistory() {
+        return hasHistory && !remembersAll;
     }
 
     /** Whether a record in the ring is among the newest ones after a number of further records. */
