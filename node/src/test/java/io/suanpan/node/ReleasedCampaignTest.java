@@ -12,11 +12,13 @@ import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.golden.ReleasedBooks;
 import io.suanpan.node.golden.ReleasedData;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,11 +38,7 @@ class ReleasedCampaignTest {
         final Map<Path, Long> before = data.checksums("crashed");
         final String command = MIGRATE + "--data @crashed --to @new";
         for (final String step : List.of("space", "start", "replayed", "history")) {
-            final Process process = Program.process(data.words(command)).redirectErrorStream(true).start();
-            try (BufferedReader out = process.inputReader()) {
-                assertTrue(out.lines().anyMatch(line -> line.startsWith(step)), step);
-                process.destroyForcibly().waitFor();
-            }
+            kill(command, step);
             if (!Files.exists(data.path("new/migration-unfinished"))) {
                 break; // it was faster than the signal
             }
@@ -55,6 +53,15 @@ class ReleasedCampaignTest {
         }
     }
 
+    private void kill(final String command, final String step) throws IOException, InterruptedException {
+        final Process process = Program.process(data.words(command)).redirectErrorStream(true).start();
+        try (BufferedReader out = process.inputReader()) {
+            assertTrue(out.lines().anyMatch(line -> line.startsWith(step)), step);
+            process.destroyForcibly().waitFor();
+        }
+        IoUtil.delete(new File("/dev/shm/suanpan-seed-" + process.pid()), true);
+    }
+
     @Test
     void shouldMigrateAClusterFromItsNewestMember() throws Exception {
         data = ReleasedData.unpack(ReleasedData.FORMAT_1, "cluster", home);
@@ -66,6 +73,7 @@ class ReleasedCampaignTest {
             Files.move(data.path("member-" + id), data.path("old/member-" + (2 - id)));
         }
         final Map<Path, Long> before = data.checksums("old");
+        kill(MIGRATE + "--data @old --to @new", "start");
         assertTrue(data.run(0, MIGRATE + "--data @old --to @new").contains("member-0 is a copy of"));
         assertEquals(before, data.checksums("old"));
         data.run(0, "cluster seed --config @suanpan.conf --from @new/member-0 --to @seeded");

@@ -69,8 +69,10 @@ class UpgradeServeTest {
             assertEquals("unchanged", outcome(Program.ask("upgrade", "--node", "127.0.0.1:" + node.port())));
             assertEquals(0, node.terminate());
         }
-        assertEquals(0, Program.ask("audit", "--data", data.toString()).exitCode());
-        assertEquals(0, Program.ask("journal", "verify", "--data", data.toString()).exitCode());
+        for (final String replay : List.of("audit", "journal verify", "history rebuild", "statement --account 1")) {
+            final Ended ended = Program.ask((replay + " --data " + data).split(" "));
+            assertEquals(0, ended.exitCode(), replay + ": " + ended.out() + ended.err());
+        }
         final Ended trial = Program.ask("upgrade", "--dry-run", "--data", data.toString());
         final Map<String, String> line = FlatJson.of(trial.out());
         assertEquals(List.of("5", "7777777", "exists", "exists_with_different_flags"),
