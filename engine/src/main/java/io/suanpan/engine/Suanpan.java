@@ -47,7 +47,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Without a log in the context, all data is lost when the process ends. With a log, {@link #open} restores
  * everything that the log kept. All methods are thread-safe. {@link #submit(CommandBatch, ResultHandler)} is the
- * fastest one: it allocates nothing.
+ * fastest one: it allocates only when it must search the history.
  */
 public final class Suanpan implements AutoCloseable {
     private final Ring ring;
@@ -117,7 +117,9 @@ public final class Suanpan implements AutoCloseable {
     }
 
     /**
-     * Submits a batch. Allocates nothing. If the ring is full, waits at most for the claim timeout.
+     * Submits a batch. If the ring is full, waits at most for the claim timeout. If an id may be older than the records
+     * in memory, the calling thread first searches the history: that allocates, and can wait for the disk. Otherwise it
+     * allocates nothing.
      *
      * @param batch   the commands; you may reuse the batch when this method returns
      * @param handler called exactly once, on the egress thread, if the result is {@link Submission#ACCEPTED}

@@ -98,7 +98,8 @@ public final class Ring implements AutoCloseable {
     }
 
     /**
-     * Submits a batch. Thread-safe; allocates nothing. If the ring is full, waits at most for the claim timeout.
+     * Submits a batch. Thread-safe. If the ring is full, waits at most for the claim timeout. Allocates and reads the disk
+     * only if it must search the history.
      *
      * @param batch   the commands; you may reuse the batch when this method returns
      * @param handler called exactly once, if the batch was accepted
