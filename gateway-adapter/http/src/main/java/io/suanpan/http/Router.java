@@ -214,12 +214,11 @@ final class Router implements Listener.Handler {
         }
     }
 
-    /** Writes the version of the rules, and what a newer one mends. */
+    /** While newer rules wait, writes both versions and what the newer one mends. */
     private void writeRules(final JsonBytes body) {
         final RulesVersion rules = status.ledger().rules();
-        body.name("rules").plain(rules.number());
         if (rules != RulesVersion.NEWEST) {
-            body.name("newest_rules").plain(RulesVersion.NEWEST.number()).name("known_faults").startArray();
+            body.name("rules").plain(rules.number()).name("newest_rules").plain(RulesVersion.NEWEST.number()).name("known_faults").startArray();
             rules.faults().forEach(body::escaped);
             body.endArray();
         }
