@@ -3,4 +3,9 @@
  * schedule, writing and loading. One background thread takes snapshots, and another writes during that time. Uses only
  * the engine.
  */
+@Internal(except = {
+    "LedgerRestore", "SnapshotChoice", "SnapshotContext", "SnapshotLoader", "SnapshotOutcome", "SnapshotStatus", "SnapshotTrigger",
+    "SnapshotWriter", "Snapshotter"})
 package io.suanpan.snapshot;
+
+import io.suanpan.engine.api.Internal;
