@@ -11,6 +11,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.EntryView;
 import java.nio.file.Path;
@@ -52,6 +53,9 @@ final class MemberBooks {
     }
 
     private void read(final EntryView entry) {
+        if (entry.firstSequence() == 1) {
+            LedgerReplay.begin(ledger, entry.digest());
+        }
         if (entry.digest() != ledger.digest() || entry.digestSequence() != ledger.sequence()) {
             faults.add("the entry of sequence " + entry.firstSequence() + " names another digest than its journal gives");
         }
