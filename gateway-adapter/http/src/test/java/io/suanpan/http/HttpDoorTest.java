@@ -9,7 +9,6 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import java.io.IOException;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTP server with a real engine. */
 class HttpDoorTest {
-    private static final String RULES = "'rules':" + RulesVersion.NEWEST.number();
     private static final int BODY_BYTES = 100_000;
     private static final String OPEN_TWO = "[{'op':'open_account','id':1,'ledger':156,'code':1001},"
         + "{'op':'open_account','id':2,'ledger':156,'code':1002}]";
@@ -324,8 +322,8 @@ class HttpDoorTest {
     void shouldShowHealthAndMetrics() {
         client.post(OPEN_TWO);
         client.post("{'op':'capture','id':3,'hold_id':4}");
-        assertEquals("{'status':'live','sequence':3,'durability':'process'," + RULES + '}', body(client.get("/health/live")));
-        assertEquals("{'status':'ready','sequence':3,'durability':'process'," + RULES + '}', body(client.get("/health/ready")));
+        assertEquals("{'status':'live','sequence':3,'durability':'process'}", body(client.get("/health/live")));
+        assertEquals("{'status':'ready','sequence':3,'durability':'process'}", body(client.get("/health/ready")));
         final HttpResponse<String> metrics = client.get("/metrics");
         assertTrue(metrics.headers().firstValue("Content-Type").orElseThrow().startsWith("text/plain; version=0.0.4"));
         for (final String line : List.of(
@@ -358,7 +356,7 @@ class HttpDoorTest {
         assertTrue(client.get("/metrics").body().contains("\nsuanpan_books_check_age_seconds -1.0\n"));
         engine.execute(Command.of(Operation.CHECKPOINT).build());
         assertEquals("{'status':'live','sequence':3,'durability':'process','books':'balanced','books_checked_sequence':3,"
-            + "'books_check_age_s':0," + RULES + '}', body(client.get("/health/live")));
+            + "'books_check_age_s':0}", body(client.get("/health/live")));
         final String metrics = client.get("/metrics").body();
         for (final String line : List.of("suanpan_books_balanced 1.0", "suanpan_books_checked_sequence 3.0",
             "suanpan_books_check_age_seconds 0.0")) {

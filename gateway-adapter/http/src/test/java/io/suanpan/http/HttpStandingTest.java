@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -158,8 +157,7 @@ class HttpStandingTest {
     void shouldBeReadyUnlessSomethingStandsInTheWay() {
         final HttpResponse<String> ready = client.get("/health/ready");
         assertEquals(200, ready.statusCode());
-        assertTrue(body(ready).contains("'durability':'cluster+disk','rules':" + RulesVersion.NEWEST.number() + ",'role':'follower'}"),
-            ready.body());
+        assertTrue(body(ready).contains("'durability':'cluster+disk','role':'follower'}"), ready.body());
         obstacle = "no leader was found yet";
         final HttpResponse<String> waiting = client.get("/health/ready");
         assertEquals(503, waiting.statusCode());
