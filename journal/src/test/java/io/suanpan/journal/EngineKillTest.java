@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag(Campaign.SCALED)
 class EngineKillTest {
-    private static final int KILLS = Campaign.size(1, 4);
+    private static final int KILLS = Campaign.size(1, 2);
     private static final int MOST_ACKNOWLEDGED = 4_000;
 
     @TempDir

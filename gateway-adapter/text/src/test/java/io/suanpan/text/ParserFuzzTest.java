@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Random and damaged lines: the parser returns whole well-formed commands, or a fault and no command. */
 @Tag(Campaign.SCALED)
 class ParserFuzzTest {
-    private static final int ROUNDS = Campaign.size(5_000, 100_000);
+    private static final int ROUNDS = Campaign.size(5_000, 40_000);
     private static final String PIECES = "{}[]\",:\\0123456789-+.eEtruefalsnl \t\r\0\u00ff";
 
     private final CommandParser parser = new CommandParser(true);

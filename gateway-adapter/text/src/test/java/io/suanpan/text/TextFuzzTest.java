@@ -34,6 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 class TextFuzzTest {
     private static final int SEED_LINES = 200;
     private static final int SLOWEST_INPUT_S = 120; // the first one waits for the instrumentation
+    /** Counted, not timed, so that a busy machine tries as many. */
+    private static final int INPUTS = 20_000;
+    /** Far fewer than a slow machine tries. */
+    private static final int INPUTS_A_SECOND = 100;
     private static final int STARTUP_S = 300;
 
     @TempDir
@@ -41,10 +45,10 @@ class TextFuzzTest {
 
     @Test
     void shouldStandWhateverComes() throws Exception {
-        fuzz(Campaign.size(10, 10));
+        fuzz(Campaign.size(INPUTS, INPUTS));
     }
 
-    private void fuzz(final int seconds) throws IOException, InterruptedException {
+    private void fuzz(final int runs) throws IOException, InterruptedException {
         final int seed = (int) Seeds.next(getClass()) & Integer.MAX_VALUE;
         final Path found = Files.createDirectory(directory.resolve("found"));
         final Path log = directory.resolve("log");
@@ -56,11 +60,11 @@ class TextFuzzTest {
             "--target_class=" + TextFuzz.class.getName(),
             "--instrumentation_includes=io.suanpan.text.**:com.fasterxml.jackson.core.**",
             "--reproducer_path=" + directory, "-artifact_prefix=" + directory + "/",
-            "-dict=" + dictionary(), "-seed=" + Math.max(1, seed), "-max_total_time=" + seconds, "-timeout=" + SLOWEST_INPUT_S,
+            "-dict=" + dictionary(), "-seed=" + Math.max(1, seed), "-runs=" + runs, "-timeout=" + SLOWEST_INPUT_S,
             "-max_len=4096", found.toString(), seeds(seed).toString());
         final Process fuzzer = new ProcessBuilder(command)
             .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        final boolean ended = fuzzer.waitFor(seconds + STARTUP_S, TimeUnit.SECONDS);
+        final boolean ended = fuzzer.waitFor(STARTUP_S + runs / INPUTS_A_SECOND, TimeUnit.SECONDS);
         fuzzer.destroyForcibly();
         final String said = Files.readString(log);
         assertTrue(ended, said);
