@@ -129,6 +129,9 @@ final class ReachableOutcomes {
         if (operation == Operation.RECALL || operation == Operation.RECORD || operation == Operation.REFERENCE) {
             return EnumSet.noneOf(ResultCode.class); // parts of other commands
         }
+        if (operation == Operation.UPGRADE) {
+            return EnumSet.noneOf(ResultCode.class); // no client can send it, so no stream has it
+        }
         final Set<ResultCode> outcomes = EnumSet.copyOf(OF_ALL);
         if (operation.layout() == Operation.Layout.TRANSFER) {
             outcomes.addAll(OF_TRANSFER_LIKES);
