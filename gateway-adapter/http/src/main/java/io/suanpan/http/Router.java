@@ -218,7 +218,8 @@ final class Router implements Listener.Handler {
     private void writeRules(final JsonBytes body) {
         final RulesVersion rules = status.ledger().rules();
         if (rules != RulesVersion.NEWEST) {
-            body.name("rules").plain(rules.number()).name("newest_rules").plain(RulesVersion.NEWEST.number()).name("known_faults").startArray();
+            body.name("rules").plain(rules.number()).name("newest_rules").plain(RulesVersion.NEWEST.number())
+                .name("known_faults").startArray();
             rules.faults().forEach(body::escaped);
             body.endArray();
         }
