@@ -13,8 +13,8 @@ import java.lang.invoke.VarHandle;
  * block it. A sequence lock ensures that a reader gets values that belong together.
  */
 public final class LedgerProgress {
-    /** Number of values in a {@link #copyTo copy}. */
-    public static final int VALUES = 18;
+    /** Number of values in a {@link #copyTo copy}. Compiled programs contain this number, so it never changes. */
+    public static final int VALUES = 17;
     /** Index of the last applied sequence in a copy. */
     public static final int SEQUENCE = 0;
     /** Index of the digest after that sequence in a copy. */
@@ -37,7 +37,6 @@ public final class LedgerProgress {
     private static final int CLOSINGS = 14;
     private static final int VELOCITIES = 15;
     private static final int CHECKPOINT_DIGEST = 16;
-    private static final int RULES = 17;
     /** In the order of {@link LedgerTable}. */
     private static final int[] USED = {ACCOUNTS, TRANSFERS, HOLDS, GROUPS, CLOSINGS, VELOCITIES};
     private static final VarHandle VERSION;
@@ -54,6 +53,7 @@ public final class LedgerProgress {
     private volatile LedgerMemory memory;
     /** Changes only when tables grow, so it need not belong to the other values. */
     private volatile TableRows sizes = TableRows.NONE;
+    private volatile RulesVersion rules = RulesVersion.NEWEST;
     @SuppressWarnings("unused") // through VERSION
     private long version;
 
@@ -124,6 +124,9 @@ public final class LedgerProgress {
      * @param logPosition position in the cluster's log; 0 = a standalone node
      */
     public void publish(final Ledger ledger, final long logPosition) {
+        if (rules != ledger.rules()) { // first, so that no reader sees a later sequence with earlier rules
+            rules = ledger.rules();
+        }
         final long before = (long) VERSION.getOpaque(this);
         VERSION.setOpaque(this, before + 1);
         VarHandle.storeStoreFence();
@@ -144,7 +147,6 @@ public final class LedgerProgress {
         values[GROUPS] = ledger.groups();
         values[CLOSINGS] = ledger.closings();
         values[VELOCITIES] = ledger.velocities();
-        values[RULES] = ledger.rules().number();
         VERSION.setRelease(this, before + 2);
         if (!sizes.equals(ledger.sizes())) {
             memory = ledger.memory();
@@ -177,8 +179,7 @@ public final class LedgerProgress {
 
     /** Version of the rules, as it was a moment ago. Any thread; allocates nothing. */
     RulesVersion rules() {
-        VarHandle.acquireFence();
-        return rules(values[RULES]);
+        return rules;
     }
 
     /** Memory of the ledger's tables. Any thread. */
@@ -192,10 +193,6 @@ public final class LedgerProgress {
         copyTo(copy);
         return new Reading(copy[SEQUENCE], copy[DIGEST], (int) copy[BOOK_DATE], copy[LOG_POSITION], copy[CHECKPOINT],
             TableRows.of(table -> (int) copy[USED[table.ordinal()]]), sizes, copy[DECLINED], copy[TIMESTAMP], copy[CHECKED_SEQUENCE],
-            copy[CHECKED_TIMESTAMP], copy[CHECKPOINT_DIGEST], rules(copy[RULES]));
-    }
-
-    private static RulesVersion rules(final long published) {
-        return published == 0 ? RulesVersion.NEWEST : RulesVersion.of(published);
+            copy[CHECKED_TIMESTAMP], copy[CHECKPOINT_DIGEST], rules);
     }
 }

@@ -15,6 +15,12 @@ class LedgerProgressTest {
     private static final int PUBLICATIONS = 3_000_000;
 
     /** Uses real threads and real memory, because the model checker does not know reordering. */
+    /** A program that was compiled with the release 0a681893 has the length of its array built in. */
+    @Test
+    void shouldCopyAsManyValuesAsTheRelease() {
+        assertEquals(17, LedgerProgress.VALUES);
+    }
+
     @Test
     void shouldNeverReadHalfOfAPublication() {
         final Ledger[] ledgers = {ledgerAfter(1), ledgerAfter(2)};
