@@ -15,12 +15,6 @@ class LedgerProgressTest {
     private static final int PUBLICATIONS = 3_000_000;
 
     /** Uses real threads and real memory, because the model checker does not know reordering. */
-    /** A program that was compiled with the release 0a681893 has the length of its array built in. */
-    @Test
-    void shouldCopyAsManyValuesAsTheRelease() {
-        assertEquals(17, LedgerProgress.VALUES);
-    }
-
     @Test
     void shouldNeverReadHalfOfAPublication() {
         final Ledger[] ledgers = {ledgerAfter(1), ledgerAfter(2)};
@@ -58,5 +52,11 @@ class LedgerProgressTest {
         ledger.apply(new FrameWindow(CommandFrame.BYTES).wrap(frames, accounts),
             new FrameWindow(ResultFrame.BYTES).wrap(new UnsafeBuffer(new byte[accounts * ResultFrame.BYTES]), accounts));
         return ledger;
+    }
+
+    /** A program that was compiled with the release 0a681893 has the length of its array built in. */
+    @Test
+    void shouldCopyAsManyValuesAsTheRelease() {
+        assertEquals(17, LedgerProgress.VALUES);
     }
 }
