@@ -9,7 +9,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          runbook: docs/monitor.md#suanpandown
+          runbook: docs/operate/monitor.md#suanpandown
 
       - alert: SuanpanNotReady
         expr: suanpan_ready == 0 unless suanpan_standby_live
@@ -17,7 +17,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is not ready"
-          runbook: docs/monitor.md#suanpannotready
+          runbook: docs/operate/monitor.md#suanpannotready
 
       - alert: SuanpanNoLeader
         expr: max by (cluster) (suanpan_role{role="leader"} and on (instance) suanpan_cluster_members) == 0
@@ -25,14 +25,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.cluster }} has no leader and takes no payments"
-          runbook: docs/monitor.md#suanpannoleader
+          runbook: docs/operate/monitor.md#suanpannoleader
 
       - alert: SuanpanLeaderChanged
         expr: max by (cluster) (changes((suanpan_cluster_term >= 0)[10m:])) > 0
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.cluster }} has elected a leader"
-          runbook: docs/monitor.md#suanpanleaderchanged
+          runbook: docs/operate/monitor.md#suanpanleaderchanged
 
       - alert: SuanpanStandbyBehind
         expr: suanpan_standby_live == 0 or suanpan_standby_lag_bytes > 64 * 2^20
@@ -40,28 +40,28 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not follow its cluster"
-          runbook: docs/monitor.md#suanpanstandbybehind
+          runbook: docs/operate/monitor.md#suanpanstandbybehind
 
       - alert: SuanpanBooksWrong
         expr: suanpan_books_balanced == 0 or suanpan_task_failed{task="audit"} == 1
         labels: {severity: critical}
         annotations:
           summary: "The books of {{ $labels.instance }} have failed a check"
-          runbook: docs/monitor.md#suanpanbookswrong
+          runbook: docs/operate/monitor.md#suanpanbookswrong
 
       - alert: SuanpanHistoryDamaged
         expr: suanpan_history_lost_records > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has lost old records"
-          runbook: docs/monitor.md#suanpanhistorydamaged
+          runbook: docs/operate/monitor.md#suanpanhistorydamaged
 
       - alert: SuanpanReadOnly
         expr: max by (cluster) (suanpan_read_only) == 1
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.cluster }} refuses payments, because a disk is almost full"
-          runbook: docs/monitor.md#suanpanreadonly
+          runbook: docs/operate/monitor.md#suanpanreadonly
 
       - alert: SuanpanDiskLow
         expr: suanpan_disk_free_bytes < suanpan_disk_warn_bytes
@@ -69,7 +69,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk left"
-          runbook: docs/monitor.md#suanpandisklow
+          runbook: docs/operate/monitor.md#suanpandisklow
 
       - alert: SuanpanDiskFilling
         expr: predict_linear(suanpan_disk_free_bytes[6h], 24 * 3600) < suanpan_disk_reserve_bytes
@@ -77,7 +77,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} will be full within a day"
-          runbook: docs/monitor.md#suanpandiskfilling
+          runbook: docs/operate/monitor.md#suanpandiskfilling
 
       - alert: SuanpanTableFilling
         expr: |
@@ -87,7 +87,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The table {{ $labels.table }} of {{ $labels.instance }} will soon be full"
-          runbook: docs/monitor.md#suanpantablefilling
+          runbook: docs/operate/monitor.md#suanpantablefilling
 
       - alert: SuanpanOverloaded
         expr: |
@@ -98,7 +98,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses requests"
-          runbook: docs/monitor.md#suanpanoverloaded
+          runbook: docs/operate/monitor.md#suanpanoverloaded
 
       - alert: SuanpanSlow
         expr: histogram_quantile(0.99, rate(suanpan_request_duration_seconds_bucket[5m])) > 0.2
@@ -106,7 +106,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The {{ $labels.port }} port of {{ $labels.instance }} answers slowly"
-          runbook: docs/monitor.md#suanpanslow
+          runbook: docs/operate/monitor.md#suanpanslow
 
       - alert: SuanpanSnapshotFailed
         expr: |
@@ -116,7 +116,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} could not take a snapshot"
-          runbook: docs/monitor.md#suanpansnapshotfailed
+          runbook: docs/operate/monitor.md#suanpansnapshotfailed
 
       - alert: SuanpanTaskFailed
         expr: suanpan_task_failed{task!="audit"} == 1
@@ -124,7 +124,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The last {{ $labels.task }} of {{ $labels.instance }} has failed"
-          runbook: docs/monitor.md#suanpantaskfailed
+          runbook: docs/operate/monitor.md#suanpantaskfailed
 
       - alert: SuanpanTaskOverdue
         expr: |
@@ -134,7 +134,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.cluster }} has had no {{ $labels.task }} for more than a day"
-          runbook: docs/monitor.md#suanpantaskoverdue
+          runbook: docs/operate/monitor.md#suanpantaskoverdue
 
       - alert: SuanpanDayCutMissed
         expr: |
@@ -145,7 +145,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The book date of {{ $labels.cluster }} has not changed for more than a day"
-          runbook: docs/monitor.md#suanpandaycutmissed
+          runbook: docs/operate/monitor.md#suanpandaycutmissed
 
       - alert: SuanpanClockWrong
         expr: abs(suanpan_clock_ahead_seconds) > 1 or abs(suanpan_time_seconds - timestamp(suanpan_time_seconds)) > 15
@@ -153,21 +153,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} is wrong by {{ $value | humanizeDuration }}"
-          runbook: docs/monitor.md#suanpanclockwrong
+          runbook: docs/operate/monitor.md#suanpanclockwrong
 
       - alert: SuanpanCertificateExpires
         expr: suanpan_certificate_expires_timestamp_seconds - time() < 14 * 24 * 3600
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires within two weeks"
-          runbook: docs/monitor.md#suanpancertificateexpires
+          runbook: docs/operate/monitor.md#suanpancertificateexpires
 
       - alert: SuanpanInsecure
         expr: suanpan_insecure == 1
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} runs with --insecure"
-          runbook: docs/monitor.md#suanpaninsecure
+          runbook: docs/operate/monitor.md#suanpaninsecure
 
       - alert: SuanpanRulesWait
         expr: min by (cluster) (suanpan_rules_version) < max by (cluster) (suanpan_rules_newest_version)
@@ -175,4 +175,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.cluster }} follows version {{ $value }} of the rules, which has known faults; see /v1/rules"
-          runbook: docs/monitor.md#suanpanruleswait
+          runbook: docs/operate/monitor.md#suanpanruleswait

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The two tables of Java types in docs/api.md. Names of types are binary names, with {@code $} before a nested one. */
+/** The two tables of Java types in docs/reference/api.md. Names of types are binary names, with {@code $} before a nested one. */
 final class ApiPage {
     private static final Pattern ROW = Pattern.compile("\\| `(io\\.suanpan[a-z0-9.]*)(\\.[A-Z]\\w*)?` \\| (.*) \\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");

@@ -40,7 +40,7 @@ public final class Compatibility {
     /** Arguments: the commit, its directory, its jars, its libraries, today's jars, today's libraries. */
     public static void main(final String[] args) throws IOException {
         // The released page counts too, so that a type cannot leave the API by leaving the page.
-        final Path page = Path.of("docs", "api.md");
+        final Path page = Path.of("docs", "reference", "api.md");
         final Compatibility check = new Compatibility(
             new ApiPage(Stream.of(page, Path.of(args[1]).resolve(page)).filter(Files::exists).toList()), args[0]);
         check.compare(args[2], args[3], args[4], args[5]);

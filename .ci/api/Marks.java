@@ -63,12 +63,12 @@ public final class Marks {
     private void checkPage() {
         Stream.concat(page.types.stream(), page.handles.keySet().stream())
             .filter(type -> !classes.containsKey(type) || !isVisible(classes.get(type).getModifiers()))
-            .forEach(type -> faults.add("docs/api.md names " + type + ", which is no public type"));
+            .forEach(type -> faults.add("docs/reference/api.md names " + type + ", which is no public type"));
         page.packages.stream().filter(name -> classes.keySet().stream().noneMatch(type -> ApiPage.packageOf(type).equals(name)))
-            .forEach(name -> faults.add("docs/api.md names the package " + name + ", which has no types"));
+            .forEach(name -> faults.add("docs/reference/api.md names the package " + name + ", which has no types"));
         page.handles.forEach((type, methods) -> methods.stream()
             .filter(method -> classes.containsKey(type) && members(classes.get(type)).noneMatch(each -> each.getName().equals(method)))
-            .forEach(method -> faults.add("docs/api.md names " + type + "." + method + ", which is no public method")));
+            .forEach(method -> faults.add("docs/reference/api.md names " + type + "." + method + ", which is no public method")));
     }
 
     private void checkPackages() {
@@ -79,7 +79,7 @@ public final class Marks {
                 final String wanted = api.size() == types.size() ? "no @Internal" : mark(api.stream());
                 final String found = markOf(classes.get(name + ".package-info"));
                 if (!wanted.equals(found)) {
-                    faults.add("package-info.java of " + name + " has " + found + ". By docs/api.md it needs " + wanted
+                    faults.add("package-info.java of " + name + " has " + found + ". By docs/reference/api.md it needs " + wanted
                         + " before the line 'package' (import " + INTERNAL + ")");
                 }
             });
@@ -117,7 +117,8 @@ public final class Marks {
     private void checkSignature(final String place, final String signature) {
         OWN_TYPE.matcher(signature).results().map(match -> match.group().replace('/', '.'))
             .filter(type -> !page.isApi(type) && !page.handles.containsKey(type))
-            .forEach(type -> faults.add(place + " exposes " + type + ". Add it to a table of docs/api.md, or make the member @Internal"));
+            .forEach(type -> faults.add(place + " exposes " + type
+                + ". Add it to a table of docs/reference/api.md, or make the member @Internal"));
     }
 
     private static String signatureOf(final CtMember member) {

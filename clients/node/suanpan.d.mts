@@ -3,7 +3,7 @@ export type Integer = number | bigint;
 /** Id of a command: a number, its decimal digits, or a UUID. */
 export type Id = Integer | string;
 
-/** Members of every command. All others are in docs/commands.md. */
+/** Members of every command. All others are in docs/reference/commands.md. */
 export interface Command {
     /** Your number of the order or refund. The id follows from it, so the same order is paid once. */
     reference?: string;
@@ -69,7 +69,7 @@ export interface Outcome {
     readonly text: string;
     /** Id of the command, also if the client has made it. Empty = not known, because a reference was sent instead. */
     readonly id: string;
-    /** Answer of the ledger with all figures, as in docs/commands.md. Amounts are BigInts. */
+    /** Answer of the ledger with all figures, as in docs/reference/commands.md. Amounts are BigInts. */
     readonly answer?: {readonly [member: string]: any};
 }
 
@@ -155,6 +155,6 @@ export class Client {
      */
     statement(accountId: Integer, options?: {newestFirst?: boolean}): AsyncGenerator<Row, void, void>;
 
-    /** Sends any command of docs/commands.md. */
+    /** Sends any command of docs/reference/commands.md. */
     execute(op: string, members: {[member: string]: unknown}): Promise<Outcome>;
 }

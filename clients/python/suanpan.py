@@ -61,7 +61,7 @@ class Outcome:
     id: str
     """Id of the command, also if the client has made it. Empty = not known, because a reference was sent instead."""
     answer: Dict[str, Any] = field(default_factory=dict)
-    """Answer of the ledger with all figures, as in docs/commands.md. Empty = the ledger has not answered."""
+    """Answer of the ledger with all figures, as in docs/reference/commands.md. Empty = the ledger has not answered."""
 
     def __bool__(self) -> bool:
         raise TypeError("an outcome is not true or false, because it can be unknown: look at its status")
@@ -479,11 +479,11 @@ class Client:
             query = {"next": page.answer["next"]} if "next" in page.answer else {}
 
     def execute(self, op: str, **members: Any) -> Outcome:
-        """Sends any command of docs/commands.md, and waits for its outcome."""
+        """Sends any command of docs/reference/commands.md, and waits for its outcome."""
         return self.submit(op, **members).result()
 
     def submit(self, op: str, **members: Any) -> Future[Outcome]:
-        """Sends any command of docs/commands.md, and does not wait. With asyncio: await asyncio.wrap_future(...)."""
+        """Sends any command of docs/reference/commands.md, and does not wait. With asyncio: await asyncio.wrap_future(...)."""
         if "linked" in members.get("flags", ()):
             raise ValueError("flags: linked is not possible, because calls travel together; use pay")
         if op in _WITH_ID and "id" not in members and "reference" not in members:

@@ -3,7 +3,7 @@
 
     python3 read_journal.py data/journal/*.cq4
 
-docs/journal-format.md describes the format. Archived files must be decompressed first: zstd -d FILE.cq4.zst
+docs/reference/journal-format.md describes the format. Archived files must be decompressed first: zstd -d FILE.cq4.zst
 """
 import json
 import struct

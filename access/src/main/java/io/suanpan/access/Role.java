@@ -26,7 +26,7 @@ import static io.suanpan.engine.command.Operation.UNFREEZE;
 import io.suanpan.engine.command.Operation;
 import java.util.Locale;
 
-/** Role of a key: the operations that it may use. {@code docs/security.md} has the same table. */
+/** Role of a key: the operations that it may use. {@code docs/operate/security.md} has the same table. */
 public enum Role {
     /** Reads accounts and transfers whose ids it knows. */
     READ(bits(LOOKUP_ACCOUNT, LOOKUP_TRANSFER, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES, BALANCES_AT)),

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The table of roles in {@code docs/security.md}, compared with the code. */
+/** The table of roles in {@code docs/operate/security.md}, compared with the code. */
 class RoleTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(read|audit|transact|operate)` \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`([a-z_]+)`");
@@ -21,7 +21,7 @@ class RoleTest {
     @Test
     void shouldAllowWhatThePageSays() throws IOException {
         final Map<String, String> documented = new TreeMap<>();
-        final Matcher row = ROW.matcher(Files.readString(Path.of("../docs/security.md")));
+        final Matcher row = ROW.matcher(Files.readString(Path.of("../docs/operate/security.md")));
         while (row.find()) {
             final Matcher name = NAME.matcher(row.group(2));
             while (name.find()) {

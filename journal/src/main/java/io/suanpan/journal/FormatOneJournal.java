@@ -76,7 +76,7 @@ public final class FormatOneJournal {
 
     /** Sentence that names the command for a data directory of format 1. */
     public static String advice(final String data) {
-        return "Run `suanpan migrate --data " + data + " --to NEW`, and use the directory NEW (docs/migrate.md)";
+        return "Run `suanpan migrate --data " + data + " --to NEW`, and use the directory NEW (docs/operate/migrate.md)";
     }
 
     /** Opens the copy that a migration has made. Call {@link ChronicleCommandLog#replay} next. The next entry begins a new file. */

@@ -73,8 +73,8 @@ class AlertsTest {
 
     @Test
     void shouldHaveASectionOfTheRunbookForEachAlert() throws IOException {
-        assertEquals(alerts(), all("### (Suanpan\\w+)", read("docs/monitor.md")));
-        assertEquals(alerts().stream().map(alert -> "docs/monitor.md#" + alert.toLowerCase(Locale.ROOT)).toList(),
+        assertEquals(alerts(), all("### (Suanpan\\w+)", read("docs/operate/monitor.md")));
+        assertEquals(alerts().stream().map(alert -> "docs/operate/monitor.md#" + alert.toLowerCase(Locale.ROOT)).toList(),
             all("runbook: (.*)", read("ops/alerts.yml")));
     }
 
@@ -169,14 +169,14 @@ class AlertsTest {
     }
 
     private void requireDocumentedMetrics() throws IOException, InterruptedException {
-        final List<String> documented = all("(suanpan_\\w+)", read("docs/monitor.md"));
+        final List<String> documented = all("(suanpan_\\w+)", read("docs/operate/monitor.md"));
         for (final int port : List.of(single.port(), three.nodes().get(0).port(), standbyPort)) {
             final String metrics = prometheus.get("http://127.0.0.1:" + port + "/metrics");
             assertEquals("", RealPrometheus.check(metrics, "metrics"));
             all("# TYPE (suanpan_\\w+)", metrics).forEach(name -> assertTrue(documented.contains(name), name + " is not documented"));
         }
         // These nodes have no keys.
-        for (final String name : all("(suanpan_(?!key_)\\w+)", read("docs/monitor.md") + read("ops/alerts.yml"))) {
+        for (final String name : all("(suanpan_(?!key_)\\w+)", read("docs/operate/monitor.md") + read("ops/alerts.yml"))) {
             until(name + " exists", () -> prometheus.finds(name + " or " + name + "_count"));
         }
     }

@@ -44,7 +44,7 @@ class Iso8583ServeTest {
                 final Process cards = new ProcessBuilder("python3", EXAMPLE.resolve("switch.py").toString(),
                     port(adapter.inputReader().readLine())).redirectErrorStream(true).start();
                 final String printed = new String(cards.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                assertTrue(Files.readString(Path.of("../docs/iso8583.md")).contains("```text\n" + printed + "```"), printed);
+                assertTrue(Files.readString(Path.of("../docs/integrate/iso8583.md")).contains("```text\n" + printed + "```"), printed);
                 assertTrue(node.get("/v1/accounts/20040001").body().contains("\"debits_posted\":6000,"));
                 adapter.destroy();
                 assertTrue(adapter.waitFor(Await.DEADLINE_S, TimeUnit.SECONDS));

@@ -45,7 +45,7 @@ class ReferenceTest {
     private static final String QUERY = "/v1/transfers?reference=ORDER%2F%E5%8D%95%2C%201";
     private static final String ORDER = "{'op':'transfer','reference':'" + REFERENCE
         + "','debit_account_id':1,'credit_account_id':2,'amount':9940,'ledger':156,'code':1}";
-    private static final Path PAGE = Path.of("../docs/commands.md");
+    private static final Path PAGE = Path.of("../docs/reference/commands.md");
 
     @TempDir
     private Path home;

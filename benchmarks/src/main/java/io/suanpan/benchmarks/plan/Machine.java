@@ -13,7 +13,7 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.LedgerContext;
 import org.agrona.BitUtil;
 
-/** Size of each machine of a plan. The sizes of records are those of docs/plan.md. Immutable. */
+/** Size of each machine of a plan. The sizes of records are those of docs/operate/plan.md. Immutable. */
 final class Machine {
     private static final double DAY_SECONDS = 86_400;
     private static final double HOUR_SECONDS = 3_600;

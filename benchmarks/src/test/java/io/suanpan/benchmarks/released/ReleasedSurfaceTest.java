@@ -109,6 +109,6 @@ class ReleasedSurfaceTest {
                 .forEach(fact -> broken.add(release.getFileName() + " " + fact));
         }
         broken.addAll(skipped);
-        assertEquals("", String.join("\n", broken), "Programs rely on these. Deprecate them instead: see docs/api.md");
+        assertEquals("", String.join("\n", broken), "Programs rely on these. Deprecate them instead: see docs/reference/api.md");
     }
 }

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks the types of a package, or one member of an API type, as not API. They are public only for Suanpan's other packages, and
- * can change in any release. {@code docs/api.md} lists the API.
+ * can change in any release. {@code docs/reference/api.md} lists the API.
  *
  * <p>On a member, write it as the first annotation and on a line of its own: {@code config/api-sources} finds it there.
  */

@@ -247,7 +247,7 @@ public final class Ledger {
     /**
      * Hash of all state after the last applied command: the same however the state was reached.
      *
-     * @return hash as in docs/state-digest.md
+     * @return hash as in docs/reference/state-digest.md
      */
     public long digest() {
         return books.digest(sequence, timestamp);

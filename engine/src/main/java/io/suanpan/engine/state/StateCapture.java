@@ -214,7 +214,7 @@ public final class StateCapture {
         return timestamp;
     }
 
-    /** Digest of the state; see docs/state-digest.md. */
+    /** Digest of the state; see docs/reference/state-digest.md. */
     public long digest() {
         return digest;
     }

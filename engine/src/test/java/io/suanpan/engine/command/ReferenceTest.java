@@ -18,7 +18,7 @@ class ReferenceTest {
 
     private final CommandBatch batch = new CommandBatch(8);
 
-    /** The ids of docs/commands.md. They never change. */
+    /** The ids of docs/reference/commands.md. They never change. */
     @ParameterizedTest
     @CsvSource({
         "transfer, 1, ORDER-1,  36860922-6718-80fc-8ab9-b61c42ebe330",

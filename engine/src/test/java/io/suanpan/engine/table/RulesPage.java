@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Result codes as docs/money-rules.md lists them: the results of each operation (section 12) and the table of codes
+ * Result codes as docs/reference/money-rules.md lists them: the results of each operation (section 12) and the table of codes
  * (section 13). Tests compare them with the tables and with {@link ResultCode}, so that the page stays correct.
  */
 public final class RulesPage {
-    private static final Path PAGE = Path.of("..", "docs", "money-rules.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "money-rules.md");
     private static final Pattern SECTION = Pattern.compile("(?ms)^## (\\d+)\\. [^\\n]*\\n(.*?)(?=^## |\\z)");
     private static final Pattern LIST = Pattern.compile("(?ms)^- ([a-z_, ]+):(.*?)(?=^\\S|^$|\\z)");
     private static final Pattern RESULT = Pattern.compile("`([a-z0-9_]+)`((?:\\s+\\([^)]+\\))*)");

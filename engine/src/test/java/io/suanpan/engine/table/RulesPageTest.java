@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Table of result codes in docs/money-rules.md. */
+/** Table of result codes in docs/reference/money-rules.md. */
 class RulesPageTest {
     private final RulesPage page = RulesPage.read();
 
@@ -40,7 +40,7 @@ class RulesPageTest {
 
     @Test
     void shouldNameEveryFaultThatALaterVersionMends() throws IOException {
-        final String text = Files.readString(Path.of("../docs/money-rules.md"));
+        final String text = Files.readString(Path.of("../docs/reference/money-rules.md"));
         assertEquals(
             Stream.of(RuleChange.values()).filter(change -> change.fault() != null)
                 .map(change -> (change.since() - 1) + " | " + change.fault()).toList(),

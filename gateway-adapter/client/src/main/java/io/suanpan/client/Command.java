@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import java.util.UUID;
 
 /**
- * Command that changes the ledger. {@code docs/money-rules.md} says what each one does.
+ * Command that changes the ledger. {@code docs/reference/money-rules.md} says what each one does.
  *
  * <pre>{@code
  * Command.transfer().reference("ORDER-1").debitAccountId(20040001).creditAccountId(20010001)

@@ -1,6 +1,6 @@
 package io.suanpan.client;
 
-/** Offsets in the frames of commands, results and rows, as in {@code docs/protocol.md}. */
+/** Offsets in the frames of commands, results and rows, as in {@code docs/reference/protocol.md}. */
 final class Layout {
     static final int COMMAND_BYTES = 128;
     static final int RESULT_BYTES = 176;

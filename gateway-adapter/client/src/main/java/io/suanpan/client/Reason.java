@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Result code of the ledger, with the names and numbers of {@code docs/money-rules.md}, section 13. It says why a
+ * Result code of the ledger, with the names and numbers of {@code docs/reference/money-rules.md}, section 13. It says why a
  * command was declined.
  */
 public enum Reason {

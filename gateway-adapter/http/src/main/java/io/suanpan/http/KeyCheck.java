@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Check of the key in the header {@code Authorization}, or of the client's certificate. {@code docs/security.md} has the
+ * Check of the key in the header {@code Authorization}, or of the client's certificate. {@code docs/operate/security.md} has the
  * table of paths and roles.
  */
 final class KeyCheck {

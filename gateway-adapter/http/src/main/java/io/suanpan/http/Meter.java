@@ -15,7 +15,7 @@ import java.util.function.DoubleSupplier;
 
 /**
  * Metric that the HTTP server publishes: its name in Prometheus, a description in one sentence, and the source of its values. One
- * of the server's threads asks the source at each scrape. {@code docs/monitor.md} lists all metrics.
+ * of the server's threads asks the source at each scrape. {@code docs/operate/monitor.md} lists all metrics.
  */
 public final class Meter {
     final Collector collector;

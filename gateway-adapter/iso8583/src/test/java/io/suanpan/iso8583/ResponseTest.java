@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class ResponseTest {
     @Test
     void shouldDeclineWithTheDocumentedCodes() throws IOException {
-        final String guide = Files.readString(Path.of("../../docs/iso8583.md"));
-        final List<String> rules = Files.readAllLines(Path.of("../../docs/money-rules.md"));
+        final String guide = Files.readString(Path.of("../../docs/integrate/iso8583.md"));
+        final List<String> rules = Files.readAllLines(Path.of("../../docs/reference/money-rules.md"));
         for (final Reason reason : Reason.values()) {
             final String code = Response.declineCode(reason);
             final String row = rules.stream().filter(line -> line.matches(". [0-9]+ . `" + reason.text() + "` .*")).findFirst().orElse("");

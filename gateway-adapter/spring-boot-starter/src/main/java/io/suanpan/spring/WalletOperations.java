@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Wallets in the ledger. Thread-safe. {@code docs/spring-boot.md} is the guide.
+ * Wallets in the ledger. Thread-safe. {@code docs/integrate/spring-boot.md} is the guide.
  *
  * <pre>{@code
  * Wallet user = wallets.open("alice", Wallet.USER, "CNY");

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Layout of greetings, requests and answers, as in {@code docs/protocol.md}. All integers are little-endian.
+ * Layout of greetings, requests and answers, as in {@code docs/reference/protocol.md}. All integers are little-endian.
  *
  * <pre>
  * greeting of a client   magic u32 · version u16 · 0 u16 · 32 bytes: the key, or 0

@@ -1,5 +1,5 @@
 /**
- * Binary TCP server of a node, on Netty. It carries the frames of the engine as they are; {@code docs/protocol.md}
+ * Binary TCP server of a node, on Netty. It carries the frames of the engine as they are; {@code docs/reference/protocol.md}
  * describes the bytes.
  *
  * <p>Each connection belongs to one event loop, which reads its requests, submits them and writes its answers. The

@@ -34,7 +34,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of {@code docs/protocol.md}, as a client in another language sends them, and what breaks them. */
+/** The bytes of {@code docs/reference/protocol.md}, as a client in another language sends them, and what breaks them. */
 @SuppressWarnings("ByteBufferBackingArray") // all are on the heap
 class ProtocolTest {
     /** Client that follows the page and nothing else. */

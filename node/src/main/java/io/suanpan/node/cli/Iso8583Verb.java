@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code suanpan iso8583}: runs the adapter for card switches until a signal ends it. */
 @Command(name = "iso8583", description = "Connects a card switch to a running node, with ISO 8583 over TCP.",
-    footer = {"", "If the node has keys and TLS, set SUANPAN_KEY and SUANPAN_CERTIFICATE.", "Guide: docs/iso8583.md"})
+    footer = {"", "If the node has keys and TLS, set SUANPAN_KEY and SUANPAN_CERTIFICATE.", "Guide: docs/integrate/iso8583.md"})
 public final class Iso8583Verb implements Verb {
     private static final long REFRESH_MS = 200;
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code suanpan migrate}: makes a new data directory from one of format 1. */
 @Command(name = "migrate", description = "Makes a new data directory from one of format 1, which stays unchanged.",
     footer = {"", "Stop the node or the cluster first. If the migration is interrupted, run it again. Members of a cluster: migrate the "
-        + "one with the highest term and position, and create the others from it with suanpan cluster seed (docs/migrate.md)."})
+        + "one with the highest term and position, and create the others from it with suanpan cluster seed (docs/operate/migrate.md)."})
 public final class MigrateVerb implements Verb {
     @Spec
     private CommandSpec spec;

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** {@code suanpan upgrade}: switches a ledger to the newest rules, or shows what they would have changed. */
 @Command(name = "upgrade", description = "Switches a node or cluster to the newest rules of this build. Prints one JSON line.",
     footer = {"", "Payments continue meanwhile. This cannot be undone: afterwards, older builds cannot open the data.",
-        "Exit code 1 if nothing was done, for example because a member runs an older build. See docs/upgrade.md."})
+        "Exit code 1 if nothing was done, for example because a member runs an older build. See docs/operate/upgrade.md."})
 public final class UpgradeVerb implements Verb {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;

@@ -84,7 +84,7 @@ public final class MemberNode implements AutoCloseable {
         final AccessKey own = keys.find(NodeSettings.OWN_KEY);
         if (own.fault() != null || own.role() != Role.OPERATE || own.rate() > 0) {
             throw new OpeningException("this member has keys, so it needs one itself. Set SUANPAN_KEY to a valid key with the role operate"
-                + " and no rate limit (docs/security.md)", null);
+                + " and no rate limit (docs/operate/security.md)", null);
         }
     }
 

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * Migration of format 1 into a new directory (docs/migrate.md): of a standalone node, a member, a standby or a backup, or of a
+ * Migration of format 1 into a new directory (docs/operate/migrate.md): of a standalone node, a member, a standby or a backup, or of a
  * directory with all members of a cluster. It only reads the old directory. No node opens the new one before it is complete.
  */
 public final class Migration {

@@ -44,7 +44,7 @@ final class DeprecatedSettings {
             if (setting.isSecurity() && !given.getString(setting.name()).isEmpty()) {
                 throw new SettingsException(place + ": is not supported, because " + setting.instead() + ". Create keys with "
                     + "'suanpan keys create NAME --role ROLE --data DIR', copy the file DIR/keys to every member, give each member and "
-                    + "client its key in SUANPAN_KEY, and remove this setting (docs/security.md#clusters)", null);
+                    + "client its key in SUANPAN_KEY, and remove this setting (docs/operate/security.md#clusters)", null);
             }
             warnings.accept(place + ": is deprecated and has no effect; remove it: " + setting.instead());
             others = others.withoutPath(setting.name());

@@ -88,7 +88,7 @@ public final class Protection {
         final InetAddress address = resolve(host);
         if (missing != null && address != null && !address.isLoopbackAddress()) {
             refuse(setting + " = " + host + ": other machines can reach this port, so it needs " + missing
-                + " (docs/security.md). Without them, anybody who reaches the port can read the traffic or move money");
+                + " (docs/operate/security.md). Without them, anybody who reaches the port can read the traffic or move money");
         }
     }
 
@@ -101,7 +101,7 @@ public final class Protection {
         final InetAddress address = resolve(host);
         if (address != null && isPublic(address)) {
             refuse("cluster.members: " + host + " is a public address, and members do not encrypt what they tell each other. Use a private"
-                + " network, for example with WireGuard (docs/security.md)");
+                + " network, for example with WireGuard (docs/operate/security.md)");
         }
     }
 

@@ -57,7 +57,8 @@ final class ServiceWatch {
         if (refusals > toldRefusals && (toldRefusals == 0 || nowNs - toldNs >= QUIET_NS)) {
             toldRefusals = refusals;
             toldNs = nowNs;
-            warnings.accept("The node was overloaded in the last minute and refused requests. See docs/monitor.md, SuanpanOverloaded");
+            warnings
+                .accept("The node was overloaded in the last minute and refused requests. See docs/operate/monitor.md, SuanpanOverloaded");
         }
     }
 }

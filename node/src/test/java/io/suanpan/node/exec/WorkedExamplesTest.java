@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Examples in docs/worked-examples.md, from the files that the page shows, with the chart of accounts of the docs. */
+/** Examples in docs/integrate/worked-examples.md, from the files that the page shows, with the chart of accounts of the docs. */
 class WorkedExamplesTest {
     private static final Path DOCS = Path.of("..", "docs");
     private static final Path EXAMPLES = DOCS.resolve("examples");
     private static final Path CHART = EXAMPLES.resolve("chart");
-    private static final Pattern FILE_OF_BLOCK = Pattern.compile("\\(examples/([a-z-]+)\\.ndjson\\)");
+    private static final Pattern FILE_OF_BLOCK = Pattern.compile("\\(\\.\\./examples/([a-z-]+)\\.ndjson\\)");
     private static final Pattern CLOCK = Pattern.compile("\\{\"op\":\"clock\".*");
     private static final Pattern OPENING = Pattern
         .compile("\"op\":\"open_account\",\"id\":\\d+,\"ledger\":\\d+,\"code\":(\\d+)(?:,\"flags\":\\[([^]]*)])?");
@@ -39,7 +39,7 @@ class WorkedExamplesTest {
         + "\"debits_posted\":\"?(\\d+)\"?,\"credits_pending\":\"?(\\d+)\"?,\"credits_posted\":\"?(\\d+)\"?");
 
     static Stream<String> names() throws IOException {
-        return FILE_OF_BLOCK.matcher(page("worked-examples.md")).results().map(link -> link.group(1)).distinct().sorted();
+        return FILE_OF_BLOCK.matcher(page("integrate/worked-examples.md")).results().map(link -> link.group(1)).distinct().sorted();
     }
 
     @Test
@@ -110,7 +110,7 @@ class WorkedExamplesTest {
     @Test
     void shouldShowTheLinesOfTheFiles() throws IOException {
         List<String> file = List.of();
-        final List<String> lines = page("worked-examples.md").lines().toList();
+        final List<String> lines = page("integrate/worked-examples.md").lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             final var link = FILE_OF_BLOCK.matcher(lines.get(i));
             if (link.find()) {
@@ -127,7 +127,7 @@ class WorkedExamplesTest {
 
     @Test
     void shouldShowTheChartOfTheFiles() throws IOException {
-        final String page = page("chart-of-accounts.md");
+        final String page = page("integrate/chart-of-accounts.md");
         for (final String file : List.of("account-codes.csv", "transfer-codes.csv")) {
             for (final List<String> row : rows(file)) {
                 assertTrue(page.contains("| " + String.join(" | ", row.subList(0, 3)) + " | "), "not on the page: " + row);

@@ -25,7 +25,7 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Waiting batches are combined into one message, and many messages are in flight at the same time. Answers come in
  * the order of submission. If the leader changes, or a new session replaces the old one, the client sends unanswered
  * commands again with the same ids: a command that was already applied answers {@code exists}. A batch without an
- * answer within the deadline is answered as unknown. {@code docs/cluster-client.md} explains what that means for
+ * answer within the deadline is answered as unknown. {@code docs/integrate/cluster-client.md} explains what that means for
  * commands without an id.
  *
  * <p>The client's thread calls the handlers. A handler that throws an exception stops the client, as it stops an

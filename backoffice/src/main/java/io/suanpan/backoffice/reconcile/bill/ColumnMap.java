@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Mapping of a CSV file's columns, in HOCON. Read-only; every setting is in docs/reconcile.md. */
+/** Mapping of a CSV file's columns, in HOCON. Read-only; every setting is in docs/operate/reconcile.md. */
 public final class ColumnMap {
     static final String MERCHANT_NO = "merchant-no";
     static final String REFUND_NO = "refund-no";

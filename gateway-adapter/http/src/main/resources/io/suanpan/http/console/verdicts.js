@@ -1,5 +1,5 @@
 // Answers to the three questions of the first screen. Each is { verdict: [level, words], facts }.
-// docs/console.md has the same rules.
+// docs/operate/console.md has the same rules.
 import { leaderOf, perSecond, sum } from './node.js';
 import { NONE, ago, amount, bytes, count, currency, decimal, duration, millis, percent, t } from './text.js';
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exports shown in docs/export-and-audit.md, compared with real output character by character. */
+/** Exports shown in docs/operate/export-and-audit.md, compared with real output character by character. */
 class DocumentedExportTest {
     private static final Path DOCS = Path.of("..", "docs");
 
@@ -64,6 +64,6 @@ class DocumentedExportTest {
     }
 
     private static void assertShown(final String output) throws IOException {
-        assertTrue(Files.readString(DOCS.resolve("export-and-audit.md")).contains(output), output);
+        assertTrue(Files.readString(DOCS.resolve("operate/export-and-audit.md")).contains(output), output);
     }
 }

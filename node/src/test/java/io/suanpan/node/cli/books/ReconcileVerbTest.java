@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code reconcile} as the shell sees it, on the journal of the example in docs/reconcile.md, which shows what it answers. */
+/** {@code reconcile} as the shell sees it, on the journal of the example in docs/operate/reconcile.md, which shows what it answers. */
 class ReconcileVerbTest {
     private static final Path DOCS = Path.of("..", "docs");
     private static final Path EXAMPLE = DOCS.resolve("examples").resolve("reconcile");
@@ -81,7 +81,7 @@ class ReconcileVerbTest {
     }
 
     private static void assertShown(final String output) throws IOException {
-        assertTrue(Files.readString(DOCS.resolve("reconcile.md")).contains(output), output);
+        assertTrue(Files.readString(DOCS.resolve("operate/reconcile.md")).contains(output), output);
     }
 
     /**
