@@ -1,41 +1,18 @@
 package io.suanpan.access;
 
-import static io.suanpan.engine.command.Operation.ACCOUNT_BALANCES;
-import static io.suanpan.engine.command.Operation.ACCOUNT_TRANSFERS;
-import static io.suanpan.engine.command.Operation.ACT;
-import static io.suanpan.engine.command.Operation.BALANCES_AT;
-import static io.suanpan.engine.command.Operation.CAPTURE;
-import static io.suanpan.engine.command.Operation.DAY_CUT;
-import static io.suanpan.engine.command.Operation.FREEZE;
-import static io.suanpan.engine.command.Operation.GROW;
-import static io.suanpan.engine.command.Operation.HOLD;
-import static io.suanpan.engine.command.Operation.INCREMENT;
-import static io.suanpan.engine.command.Operation.LOOKUP_ACCOUNT;
-import static io.suanpan.engine.command.Operation.LOOKUP_TRANSFER;
-import static io.suanpan.engine.command.Operation.OPEN_ACCOUNT;
-import static io.suanpan.engine.command.Operation.REFERENCE;
-import static io.suanpan.engine.command.Operation.REFUND;
-import static io.suanpan.engine.command.Operation.RELEASE;
-import static io.suanpan.engine.command.Operation.REVERSE;
-import static io.suanpan.engine.command.Operation.SET_LIMIT;
-import static io.suanpan.engine.command.Operation.SET_VELOCITY;
-import static io.suanpan.engine.command.Operation.TRANSFER;
-import static io.suanpan.engine.command.Operation.TRIAL_BALANCE;
-import static io.suanpan.engine.command.Operation.UNFREEZE;
-
-import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OperationKind;
 import java.util.Locale;
 
 /** Role of a key: the operations that it may use. {@code docs/operate/security.md} has the same table. */
 public enum Role {
     /** Reads accounts and transfers whose ids it knows. */
-    READ(bits(LOOKUP_ACCOUNT, LOOKUP_TRANSFER, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES, BALANCES_AT)),
+    READ(OperationKind.READ.operations()),
     /** Reads everything. */
-    AUDIT(READ.operations | bits(TRIAL_BALANCE)),
+    AUDIT(READ.operations | OperationKind.AUDIT.operations()),
     /** Opens accounts and moves money. */
-    TRANSACT(READ.operations | bits(OPEN_ACCOUNT, TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, REFERENCE)),
+    TRANSACT(READ.operations | OperationKind.BOOKING.operations() | OperationKind.PART.operations()),
     /** Does everything. */
-    OPERATE(AUDIT.operations | TRANSACT.operations | bits(SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY, DAY_CUT, GROW, ACT));
+    OPERATE(AUDIT.operations | TRANSACT.operations | OperationKind.CONTROL.operations() | OperationKind.UPKEEP.operations());
 
     /** Operations of operators, as bits. The journal has them with the number of the key. */
     public static final int ACTS = OPERATE.operations & ~(AUDIT.operations | TRANSACT.operations);
@@ -44,14 +21,6 @@ public enum Role {
 
     Role(final int operations) {
         this.operations = operations;
-    }
-
-    private static int bits(final Operation... operations) {
-        int bits = 0;
-        for (final Operation operation : operations) {
-            bits |= 1 << operation.number();
-        }
-        return bits;
     }
 
     /** Name in the file of keys, in options and in messages. */

@@ -3,6 +3,7 @@ package io.suanpan.engine.command;
 import io.suanpan.engine.sbe.AccountCommandEncoder;
 import io.suanpan.engine.sbe.BookCommandEncoder;
 import io.suanpan.engine.sbe.TransferCommandEncoder;
+import java.util.function.ToLongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -94,42 +95,21 @@ public record Command(
      */
     public static Command decode(final UnsafeBuffer buffer, final int offset) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, offset));
-        final Id128 id = new Id128(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset));
-        final CommandBuilder builder = of(operation).id(id).flags(CommandFrame.flags(buffer, offset));
-        return switch (operation.layout()) {
-            case LOOKUP, RECORD, REFERENCE -> builder.build();
-            case SIZES -> builder.sizes(TableRows.decode(buffer, offset)).build();
-            case BOOK -> builder
-                .fromTimestamp(CommandFrame.fromTimestamp(buffer, offset))
-                .toTimestamp(CommandFrame.toTimestamp(buffer, offset))
-                .rowLimit(CommandFrame.rowLimit(buffer, offset))
-                .bookDate(CommandFrame.bookDate(buffer, offset))
-                .build();
-            case ACCOUNT -> content(builder, buffer, offset)
-                .creditLimit(CommandFrame.creditLimit(buffer, offset))
-                .maxDebitAmount(CommandFrame.maxDebitAmount(buffer, offset))
-                .maxDebitCount(CommandFrame.maxDebitCount(buffer, offset))
-                .build();
-            case TRANSFER -> content(builder, buffer, offset)
-                .debitAccountId(CommandFrame.debitAccountId(buffer, offset))
-                .creditAccountId(CommandFrame.creditAccountId(buffer, offset))
-                .amount(CommandFrame.amount(buffer, offset))
-                .reference(
-                    new Id128(CommandFrame.referenceHi(buffer, offset), CommandFrame.referenceLo(buffer, offset)))
-                .timeoutS(CommandFrame.timeoutS(buffer, offset))
-                .overcaptureBps(CommandFrame.overcaptureBps(buffer, offset))
-                .build();
-        };
+        final ToLongFunction<Field> lo = field -> operation.fields().has(field) ? field.lo(buffer, offset) : 0;
+        return new Command(operation, id(Field.ID, buffer, offset), CommandFrame.flags(buffer, offset),
+            lo.applyAsLong(Field.DEBIT_ACCOUNT_ID), lo.applyAsLong(Field.CREDIT_ACCOUNT_ID), lo.applyAsLong(Field.AMOUNT),
+            operation.layout() == Operation.Layout.TRANSFER ? id(Field.ORIGINAL_ID, buffer, offset) : Id128.ZERO,
+            operation.fields().has(Field.USER_DATA_128) ? id(Field.USER_DATA_128, buffer, offset) : Id128.ZERO,
+            lo.applyAsLong(Field.USER_DATA_64), (int) lo.applyAsLong(Field.USER_DATA_32), (int) lo.applyAsLong(Field.TIMEOUT_S),
+            (int) lo.applyAsLong(Field.LEDGER), (int) lo.applyAsLong(Field.CODE), lo.applyAsLong(Field.CREDIT_LIMIT),
+            (int) lo.applyAsLong(Field.OVERCAPTURE_BPS), lo.applyAsLong(Field.MAX_DEBIT_AMOUNT),
+            (int) lo.applyAsLong(Field.MAX_DEBIT_COUNT), lo.applyAsLong(Field.FROM), lo.applyAsLong(Field.TO),
+            (int) lo.applyAsLong(Field.LIMIT), (int) lo.applyAsLong(Field.BOOK_DATE),
+            operation == Operation.GROW ? TableRows.decode(buffer, offset) : TableRows.NONE, "");
     }
 
-    private static CommandBuilder content(final CommandBuilder builder, final UnsafeBuffer buffer, final int offset) {
-        return builder
-            .userData128(new Id128(
-                CommandFrame.userData128Hi(buffer, offset), CommandFrame.userData128Lo(buffer, offset)))
-            .userData64(CommandFrame.userData64(buffer, offset))
-            .userData32(CommandFrame.userData32(buffer, offset))
-            .ledger(CommandFrame.ledger(buffer, offset))
-            .code(CommandFrame.code(buffer, offset));
+    private static Id128 id(final Field field, final UnsafeBuffer buffer, final int offset) {
+        return new Id128(field.hi(buffer, offset), field.lo(buffer, offset));
     }
 
     /**
@@ -145,7 +125,7 @@ public record Command(
             case LOOKUP -> batch.lookup(operation).flags(flags).idLo(id.lo()).idHi(id.hi());
             case BOOK -> encode(batch.book(operation));
             case RECORD, REFERENCE -> throw new IllegalArgumentException("operation: " + operation.text() + " is no command of its own");
-            case SIZES -> batch.grow(sizes);
+            case SIZES -> sizes.encode(batch.buffer(), batch.append(operation, 0));
         }
     }
 

@@ -5,9 +5,6 @@ import io.suanpan.engine.sbe.AccountCommandEncoder;
 import io.suanpan.engine.sbe.BookCommandEncoder;
 import io.suanpan.engine.sbe.LookupCommandEncoder;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
-import io.suanpan.engine.sbe.RecordCommandEncoder;
-import io.suanpan.engine.sbe.ReferenceCommandEncoder;
-import io.suanpan.engine.sbe.SizesCommandEncoder;
 import io.suanpan.engine.sbe.TransferCommandEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -39,8 +36,6 @@ public final class CommandBatch {
     private final TransferCommandEncoder transfer = new TransferCommandEncoder();
     private final LookupCommandEncoder lookup = new LookupCommandEncoder();
     private final BookCommandEncoder book = new BookCommandEncoder();
-    private final RecordCommandEncoder record = new RecordCommandEncoder();
-    private final ReferenceCommandEncoder reference = new ReferenceCommandEncoder();
     private final FrameWindow window = new FrameWindow(CommandFrame.BYTES);
     private int count;
     private int references;
@@ -157,22 +152,23 @@ public final class CommandBatch {
     @Internal
     public void record(final long[] record) {
         for (int half = 0; half < RecordFrames.FRAMES; half++) {
-            final int offset = next(Operation.RECORD, Operation.Layout.RECORD);
-            this.record.wrapAndApplyHeader(buffer, offset, header).operation((short) Operation.RECORD.number())
-                .half(half * RecordFrames.SECOND).idLo(record[0]).idHi(record[1]);
+            final int offset = append(Operation.RECORD, half * RecordFrames.SECOND);
+            Field.ID.put(buffer, offset, record[1], record[0]);
             RecordFrames.write(buffer, offset, record, half == 1);
         }
     }
 
     /**
-     * Appends a {@link Operation#GROW}.
+     * Appends a command whose fields are all 0, to be filled with {@link Field#put}.
      *
-     * @param sizes new sizes of the tables; 0 = the size stays as it is
+     * @return offset of the new frame
      */
-    void grow(final TableRows sizes) {
-        final int offset = next(Operation.GROW, Operation.Layout.SIZES);
-        new SizesCommandEncoder().wrapAndApplyHeader(buffer, offset, header).operation((short) Operation.GROW.number());
-        sizes.encode(buffer, offset);
+    @Internal
+    public int append(final Operation operation, final int flags) {
+        final int offset = next(operation, operation.layout());
+        lookup.wrapAndApplyHeader(buffer, offset, header).operation((short) operation.number()).flags(flags);
+        header.templateId(operation.layout().templateId());
+        return offset;
     }
 
     /**
@@ -244,18 +240,14 @@ public final class CommandBatch {
             throw new IllegalArgumentException("reference: " + ReferenceFrames.RULE);
         }
         final int commands = count - references;
-        if (index < 0 || index >= commands || !isTransferLike(index)) {
+        if (index < 0 || index >= commands || !mayHaveReference(index)) {
             throw new IllegalArgumentException("reference: command " + index + " is none that can have a reference");
         }
-        final int offset = next(Operation.REFERENCE, Operation.Layout.REFERENCE);
+        final int offset = append(Operation.REFERENCE, (count - index) << 1);
         references++;
-        reference.wrapAndApplyHeader(buffer, offset, header).operation((short) Operation.REFERENCE.number())
-            .distance((count - 1 - index) << 1);
         buffer.putBytes(offset + ReferenceFrames.TEXT, text.getBytes(StandardCharsets.UTF_8));
         for (int leg = ReferenceFrames.commands(window.wrap(buffer, commands), index) - 1; leg >= 0; leg--) {
-            final int command = (index + leg) << CommandFrame.SHIFT;
-            transfer.wrap(buffer, command + CommandFrame.HEADER)
-                .flags(CommandFrame.flags(buffer, command) | TransferFlags.HAS_REFERENCE);
+            CommandFrame.addFlags(buffer, (index + leg) << CommandFrame.SHIFT, TransferFlags.HAS_REFERENCE);
         }
         return this;
     }
@@ -274,9 +266,9 @@ public final class CommandBatch {
         return this;
     }
 
-    private boolean isTransferLike(final int index) {
+    private boolean mayHaveReference(final int index) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, index << CommandFrame.SHIFT));
-        return operation != null && operation.layout() == Operation.Layout.TRANSFER;
+        return operation != null && operation.fields().has(Field.REFERENCE);
     }
 
     /**
@@ -320,13 +312,7 @@ public final class CommandBatch {
     public long mostRows() {
         long rows = 0;
         for (int i = 0; i < count; i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            final int operation = CommandFrame.operation(buffer, offset);
-            if (operation == Operation.TRIAL_BALANCE.number()) {
-                rows += RowMemory.MAX_PAGE;
-            } else if (operation == Operation.ACCOUNT_TRANSFERS.number() || operation == Operation.ACCOUNT_BALANCES.number()) {
-                rows += Math.min(Integer.toUnsignedLong(CommandFrame.rowLimit(buffer, offset)), RowMemory.MAX_PAGE);
-            }
+            rows += CommandFrame.mostRows(buffer, i << CommandFrame.SHIFT);
         }
         return rows;
     }

@@ -287,7 +287,7 @@ public final class CommandBuilder {
         }
         final int number = attempt == 0 ? 1 : attempt;
         final Id128 key = isDerived ? ReferenceIds.id(operation.text(), merchantReference, number) : id;
-        final Id128 other = number != 1 && Payment.isLeg(operation)
+        final Id128 other = number != 1 && operation.fields().has(Field.PREVIOUS_ID)
             ? ReferenceIds.id(operation.text(), merchantReference, number - 1) : reference;
         return new Command(operation, key, flags, debitAccountId, creditAccountId, amount, other, userData128,
             userData64, userData32, timeoutS, ledger, code, creditLimit, overcaptureBps, maxDebitAmount,
@@ -295,7 +295,7 @@ public final class CommandBuilder {
     }
 
     private void requireReference() {
-        if (operation.layout() != Operation.Layout.TRANSFER) {
+        if (!operation.fields().has(Field.REFERENCE)) {
             throw new IllegalArgumentException("merchantReference: " + operation.text() + " has none");
         }
         if (!ReferenceFrames.isValid(merchantReference)) {

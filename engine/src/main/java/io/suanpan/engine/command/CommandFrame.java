@@ -80,6 +80,10 @@ public final class CommandFrame {
         return buffer.getShort(offset + FLAGS, ORDER) & 0xFFFF;
     }
 
+    static void addFlags(final UnsafeBuffer buffer, final int offset, final int flags) {
+        buffer.putShort(offset + FLAGS, (short) (flags(buffer, offset) | flags), ORDER);
+    }
+
     /** Code in the chart of accounts, or of the kind of transfer: 0 to 65,535. */
     public static int code(final UnsafeBuffer buffer, final int offset) {
         return buffer.getShort(offset + CODE, ORDER) & 0xFFFF;
@@ -200,6 +204,16 @@ public final class CommandFrame {
     /** Most rows of a page, unsigned. */
     public static int rowLimit(final UnsafeBuffer buffer, final int offset) {
         return buffer.getInt(offset + ROW_LIMIT, ORDER);
+    }
+
+    /** Most rows that the answer to a command can have. The real number is often much smaller. */
+    public static int mostRows(final UnsafeBuffer buffer, final int offset) {
+        final Operation operation = Operation.ofNumber(operation(buffer, offset));
+        if (operation == null || operation.fields().rows() == null) {
+            return 0;
+        }
+        final long limit = operation.fields().has(Field.LIMIT) ? Field.LIMIT.lo(buffer, offset) : RowMemory.MAX_PAGE;
+        return (int) Math.min(limit, RowMemory.MAX_PAGE);
     }
 
     /** Book date that a command names: epoch day; 0 = now, if the read allows it. */

@@ -7,79 +7,75 @@ import java.util.stream.Stream;
 /**
  * Operation that a command requests. Numbers are part of the wire format and never change after a release. A number says
  * nothing about the kind of its operation. {@link RuleChange} names the operations that older rules refuse.
+ *
+ * <p>Each constant is the one description of its operation. The check of frames, the text format and the roles follow from it.
  */
 public enum Operation {
     /** Creates an account. */
-    OPEN_ACCOUNT(1, Kind.BOOKING, Layout.ACCOUNT),
+    OPEN_ACCOUNT(1, OperationKind.BOOKING, Layout.ACCOUNT, Fields.of(Field.OWN_ACCOUNT_ID).and(Fields.CONTENT).and(Field.CREDIT_LIMIT)),
     /** Posts an amount immediately. */
-    TRANSFER(2, Kind.BOOKING, Layout.TRANSFER),
+    TRANSFER(2, OperationKind.BOOKING, Layout.TRANSFER,
+        Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S).and(Fields.CONTENT)),
     /** Reserves an amount. */
-    HOLD(3, Kind.BOOKING, Layout.TRANSFER),
+    HOLD(3, OperationKind.BOOKING, Layout.TRANSFER,
+        Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S, Field.OVERCAPTURE_BPS).and(Fields.CONTENT)),
     /** Posts all or part of a hold. */
-    CAPTURE(4, Kind.BOOKING, Layout.TRANSFER),
+    CAPTURE(4, OperationKind.BOOKING, Layout.TRANSFER,
+        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL).and(Fields.CONTENT)),
     /** Releases a whole hold. */
-    RELEASE(5, Kind.BOOKING, Layout.TRANSFER),
+    RELEASE(5, OperationKind.BOOKING, Layout.TRANSFER,
+        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT).and(Fields.CONTENT)),
     /** Raises a live hold. */
-    INCREMENT(6, Kind.BOOKING, Layout.TRANSFER),
+    INCREMENT(6, OperationKind.BOOKING, Layout.TRANSFER,
+        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Fields.CONTENT)),
     /** Gives back all or part of a transfer or capture. */
-    REFUND(7, Kind.BOOKING, Layout.TRANSFER),
+    REFUND(7, OperationKind.BOOKING, Layout.TRANSFER, Fields.ORDER.and(Field.ORIGINAL_ID, Field.AMOUNT).and(Fields.USER_DATA)),
     /** Undoes a hold or a posting. If its id is unknown, blocks that id. */
-    REVERSE(8, Kind.BOOKING, Layout.TRANSFER),
+    REVERSE(8, OperationKind.BOOKING, Layout.TRANSFER, Fields.ORDER.and(Field.ORIGINAL_ID).and(Fields.USER_DATA)),
     /** Sets an account's credit limit. */
-    SET_LIMIT(9, Kind.CONTROL, Layout.ACCOUNT),
+    SET_LIMIT(9, OperationKind.CONTROL, Layout.ACCOUNT, Fields.of(Field.ACCOUNT_ID).needs(Field.CREDIT_LIMIT)),
     /** Stops an account's debits, credits or both. */
-    FREEZE(10, Kind.CONTROL, Layout.ACCOUNT),
+    FREEZE(10, OperationKind.CONTROL, Layout.ACCOUNT, Fields.of(Field.ACCOUNT_ID).needs(Field.SIDE)),
     /** Ends a freeze. */
-    UNFREEZE(11, Kind.CONTROL, Layout.ACCOUNT),
+    UNFREEZE(11, OperationKind.CONTROL, Layout.ACCOUNT, Fields.of(Field.ACCOUNT_ID).needs(Field.SIDE)),
     /** Limits what an account may debit in one book date. */
-    SET_VELOCITY(12, Kind.CONTROL, Layout.ACCOUNT),
+    SET_VELOCITY(12, OperationKind.CONTROL, Layout.ACCOUNT, Fields.of(Field.ACCOUNT_ID, Field.MAX_DEBIT_AMOUNT, Field.MAX_DEBIT_COUNT)),
     /** Moves the book date forward. */
-    DAY_CUT(13, Kind.CONTROL, Layout.BOOK),
+    DAY_CUT(13, OperationKind.CONTROL, Layout.BOOK, Fields.of().needs(Field.BOOK_DATE)),
     /**
      * Compares state digests. The id contains the sender's digest at the previous checkpoint in its upper half, and the
      * sequence of that checkpoint in its lower half; 0 = the sender knows none. A ledger that does not have this
      * checkpoint as one of its last two stops. The result contains the ledger's own digest. Only nodes send it, never
      * clients.
      */
-    CHECKPOINT(14, Kind.NODE, Layout.LOOKUP),
+    CHECKPOINT(14, OperationKind.NODE, Layout.LOOKUP, Fields.of(Field.ID)),
     /**
      * Begins a batch for which the node has read the history: it names the last record up to which it was read. The
      * node's own.
      */
-    RECALL(15, Kind.NODE, Layout.LOOKUP),
+    RECALL(15, OperationKind.NODE, Layout.LOOKUP, Fields.of(Field.LAST_RECORD)),
     /** Half of a record that the node has read from the history. The node's own. */
-    RECORD(16, Kind.NODE, Layout.RECORD),
+    RECORD(16, OperationKind.NODE, Layout.RECORD, Fields.of(Field.ID, Field.WORDS, Field.SECOND_HALF)),
     /** Enlarges the ledger's tables, see {@link TableRows}. The node's own. */
-    GROW(17, Kind.NODE, Layout.SIZES),
+    GROW(17, OperationKind.UPKEEP, Layout.SIZES, Fields.of(Field.SIZES)),
     /** Gives an earlier command of the batch its reference, see {@link ReferenceFrames}. Has no effect on the books. */
-    REFERENCE(18, Kind.NODE, Layout.REFERENCE),
+    REFERENCE(18, OperationKind.PART, Layout.REFERENCE, Fields.of(Field.ID)),
     /** Notes an {@link Act} of an operator in the journal. Has no effect on the books. The node's own. */
-    ACT(19, Kind.NODE, Layout.LOOKUP),
+    ACT(19, OperationKind.UPKEEP, Layout.LOOKUP, Fields.of().needs(Field.ACT).needs(Field.KEY)),
     /** Reads one account. */
-    LOOKUP_ACCOUNT(20, Kind.READ, Layout.LOOKUP),
+    LOOKUP_ACCOUNT(20, OperationKind.READ, Layout.LOOKUP, Fields.of(Field.OWN_ACCOUNT_ID)),
     /** Reads one transfer with its current status. */
-    LOOKUP_TRANSFER(21, Kind.READ, Layout.LOOKUP),
+    LOOKUP_TRANSFER(21, OperationKind.READ, Layout.LOOKUP, Fields.of(Field.ID)),
     /** Reads a page of an account's transfers. */
-    ACCOUNT_TRANSFERS(22, Kind.READ, Layout.BOOK),
+    ACCOUNT_TRANSFERS(22, OperationKind.READ, Layout.BOOK, Fields.PAGE.rows("transfers")),
     /** Reads a page of an account's balances after each transfer. */
-    ACCOUNT_BALANCES(23, Kind.READ, Layout.BOOK),
+    ACCOUNT_BALANCES(23, OperationKind.READ, Layout.BOOK, Fields.PAGE.rows("balances")),
     /** Reads an account's balances at the close of a book date. */
-    BALANCES_AT(24, Kind.READ, Layout.BOOK),
+    BALANCES_AT(24, OperationKind.READ, Layout.BOOK, Fields.of(Field.ACCOUNT_ID).needs(Field.BOOK_DATE)),
     /** Reads the sums of all accounts, by ledger and code. */
-    TRIAL_BALANCE(25, Kind.READ, Layout.BOOK),
+    TRIAL_BALANCE(25, OperationKind.AUDIT, Layout.BOOK, Fields.of(Field.BOOK_DATE).rows("rows")),
     /** Raises the {@link RulesVersion} to the number in the lower half of the id; never lowers it. The node's own. */
-    UPGRADE(26, Kind.NODE, Layout.LOOKUP);
-
-    private enum Kind {
-        /** Opens an account or moves money. */
-        BOOKING,
-        /** Act of an operator on the books. */
-        CONTROL,
-        /** Only nodes use it, or it is a part of another command. */
-        NODE,
-        /** Changes nothing. */
-        READ
-    }
+    UPGRADE(26, OperationKind.NODE, Layout.LOOKUP, Fields.of().needs(Field.RULES));
 
     /** SBE message that carries an operation. */
     public enum Layout {
@@ -111,10 +107,10 @@ public enum Operation {
     }
 
     /** Operations that a read-only node refuses, as bits: they open accounts or move money. */
-    public static final int BOOKINGS = bits(operation -> operation.kind == Kind.BOOKING);
+    public static final int BOOKINGS = bits(operation -> operation.kind == OperationKind.BOOKING);
 
-    private static final int CONTROLS = bits(operation -> operation.kind == Kind.CONTROL);
-    private static final int READS = bits(operation -> operation.kind == Kind.READ);
+    private static final int CONTROLS = bits(operation -> operation.kind == OperationKind.CONTROL);
+    private static final int READS = bits(operation -> operation.kind == OperationKind.READ || operation.kind == OperationKind.AUDIT);
     private static final int ON_RECORDS = bits(operation -> operation.layout == Layout.TRANSFER || operation == LOOKUP_TRANSFER);
     private static final Operation[] BY_NUMBER = new Operation[32];
 
@@ -125,14 +121,16 @@ public enum Operation {
     }
 
     private final int number;
-    private final Kind kind;
+    private final OperationKind kind;
     private final Layout layout;
+    private final Fields fields;
     private final String text;
 
-    Operation(final int number, final Kind kind, final Layout layout) {
+    Operation(final int number, final OperationKind kind, final Layout layout, final Fields fields) {
         this.number = number;
         this.kind = kind;
         this.layout = layout;
+        this.fields = fields;
         this.text = name().toLowerCase(Locale.ROOT);
     }
 
@@ -173,7 +171,7 @@ public enum Operation {
 
     /** Whether users cannot ask for the operation: only nodes use it, or it is a part of another command. */
     public boolean isOfNodes() {
-        return kind == Kind.NODE;
+        return kind == OperationKind.NODE || kind == OperationKind.UPKEEP || kind == OperationKind.PART;
     }
 
     /** Whether this operation is a read, which changes nothing. */
@@ -199,6 +197,14 @@ public enum Operation {
      */
     public static Operation ofNumber(final int number) {
         return number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
+    }
+
+    OperationKind kind() {
+        return kind;
+    }
+
+    Fields fields() {
+        return fields;
     }
 
     /** Some operations as bits: one for each, 1 shifted by its number. */

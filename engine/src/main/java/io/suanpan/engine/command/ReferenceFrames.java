@@ -20,7 +20,6 @@ public final class ReferenceFrames {
     /** Offset of the text in its frame. The bytes behind it up to {@link #MAX_BYTES} are 0. */
     public static final int TEXT = CommandFrame.HEADER + ReferenceCommandEncoder.textEncodingOffset();
 
-    private static final int REFERENCE = Operation.REFERENCE.number();
     private static final int DELETE = 0x7F;
 
     private ReferenceFrames() {}
@@ -97,7 +96,8 @@ public final class ReferenceFrames {
         int last = start - 1;
         for (int offset = behind; offset < end; offset += CommandFrame.BYTES) {
             final int command = offset - distance(buffer, offset) * CommandFrame.BYTES;
-            if (CommandFrame.operation(buffer, offset) != REFERENCE || command <= last || command >= behind || !expects(buffer, command)) {
+            if (CommandFrame.operation(buffer, offset) != Operation.REFERENCE.number() || command <= last || command >= behind
+                || !expects(buffer, command)) {
                 return false;
             }
             last = command;
@@ -143,7 +143,7 @@ public final class ReferenceFrames {
         final UnsafeBuffer buffer = commands.buffer();
         for (int i = 0; i < commands.count(); i++) {
             final int offset = commands.offset(i);
-            if (CommandFrame.operation(buffer, offset) == REFERENCE) {
+            if (CommandFrame.operation(buffer, offset) == Operation.REFERENCE.number()) {
                 references = references.isEmpty() ? new HashMap<>() : references;
                 final int first = i - distance(buffer, offset);
                 final String text = text(buffer, offset);

@@ -61,6 +61,11 @@ public final class TableRows {
         return rows[table.ordinal()];
     }
 
+    /** Whether each table can have its number of rows. */
+    boolean isInRange() {
+        return Arrays.stream(TABLES).allMatch(table -> of(table) >= 0 && of(table) <= table.most());
+    }
+
     /**
      * Takes the larger number for each table.
      *

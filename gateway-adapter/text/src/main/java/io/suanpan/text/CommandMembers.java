@@ -3,6 +3,10 @@ package io.suanpan.text;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.FieldType;
+import io.suanpan.engine.command.Fields;
+import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
@@ -12,6 +16,7 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -24,7 +29,13 @@ final class CommandMembers {
     /** Not an operation of the engine either: a chain of transfers and holds with one id. */
     static final String ENTRY = ReferenceIds.ENTRY;
 
+    private static final Fields OF_CLOCK = Fields.of(Field.OP).needs(Field.AT_NS);
+    private static final Fields OF_ENTRY = Fields.ORDER.and(Fields.CONTENT).and(Field.OP, Field.PREVIOUS_ID).needs(Field.LEGS);
+    private static final Field[] ALL_FIELDS = Field.values();
+    private static final Flag[] ALL_FLAGS = Flag.values();
     private static final Map<String, Operation> OPERATIONS = new HashMap<>();
+    private static final Map<String, Field> FIELDS = new HashMap<>();
+    private static final Map<String, Flag> FLAGS = new HashMap<>();
     private static final Map<String, Integer> SIDES = Map.of(
         "debit", AccountFlags.DEBIT_FROZEN,
         "credit", AccountFlags.CREDIT_FROZEN,
@@ -33,16 +44,20 @@ final class CommandMembers {
     private static final int SHOWN = 40;
 
     static {
+        Fields known = OF_CLOCK.and(OF_ENTRY).and(Field.FLAGS);
         for (final Operation operation : Operation.values()) {
             if (!operation.isOfNodes()) {
                 OPERATIONS.put(operation.text(), operation);
+                known = known.and(Fields.of(operation));
             }
         }
+        known.list().forEach(field -> FIELDS.put(field.text(), ALL_FIELDS[field.slot()]));
+        List.of(ALL_FLAGS).forEach(flag -> FLAGS.put(flag.text(), flag));
     }
 
     private final UnsignedText number = new UnsignedText();
-    private final long[] hi = new long[Member.values().length];
-    private final long[] lo = new long[Member.values().length];
+    private final long[] hi = new long[ALL_FIELDS.length];
+    private final long[] lo = new long[ALL_FIELDS.length];
     private final SentId sentId = new SentId();
     private final PaymentLegs legs = new PaymentLegs();
     private CommandMembers defaults;
@@ -81,20 +96,25 @@ final class CommandMembers {
 
     /** Creates a fault for the member, and the leg, that is being read. */
     TextFault faultHere(final String rule) {
-        return current.equals(Member.LEGS.text()) && legs.count() > 0 ? legs.leg(legs.count() - 1).faultHere(rule) : fault(rule);
+        return current.equals(Field.LEGS.text()) && legs.count() > 0 ? legs.leg(legs.count() - 1).faultHere(rule) : fault(rule);
     }
 
-    boolean has(final Member member) {
+    boolean has(final Field member) {
         return (seen & member.bit()) != 0;
     }
 
+    /** Members that have a value, as bits; of a leg also those of its payment. */
+    long given() {
+        return defaults == null ? seen : seen | defaults.seen;
+    }
+
     /** High half of a number; 0 if left out. */
-    long hi(final Member member) {
+    long hi(final Field member) {
         return has(member) ? hi[member.slot()] : defaults != null ? defaults.hi(member) : 0;
     }
 
     /** Low half of a number, a Boolean as 1 or 0, a side as flags of accounts, a date as epoch day; 0 if left out. */
-    long lo(final Member member) {
+    long lo(final Field member) {
         return has(member) ? lo[member.slot()] : defaults != null ? defaults.lo(member) : 0;
     }
 
@@ -105,7 +125,7 @@ final class CommandMembers {
 
     /** The id as JSON, as it was sent, if the answer would show it in another form; otherwise null. */
     String unusualId(final boolean isAccount) {
-        final Member member = has(Member.ACCOUNT_ID) ? Member.ACCOUNT_ID : Member.ID;
+        final Field member = has(Field.ACCOUNT_ID) ? Field.ACCOUNT_ID : Field.ID;
         return sentId.unusual(isAccount, hi(member), lo(member));
     }
 
@@ -123,7 +143,7 @@ final class CommandMembers {
     void read(final JsonParser json) throws IOException, TextFault {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             final String name = json.currentName();
-            final Member member = Member.of(name);
+            final Field member = FIELDS.get(name);
             current = member == null ? shown(name) : name;
             if (member == null) {
                 throw fault("unknown member");
@@ -139,10 +159,10 @@ final class CommandMembers {
 
     /** Value of {@code op}: an operation, {@link #CLOCK}, {@link #ENTRY}, or an unknown name. */
     String op() throws TextFault {
-        if (!has(Member.OP) && leg == 0) {
-            throw judged(Member.OP, "is missing");
+        if (!has(Field.OP) && leg == 0) {
+            throw judged(Field.OP, "is missing");
         }
-        return has(Member.OP) ? op : Operation.TRANSFER.text();
+        return has(Field.OP) ? op : Operation.TRANSFER.text();
     }
 
     /** Finds the operation and checks that the members fit it. */
@@ -151,25 +171,22 @@ final class CommandMembers {
         if (leg > 0) {
             requireLeg(operation);
         } else if (operation == null) {
-            throw judged(Member.OP, "there is no operation " + shown(op));
+            throw judged(Field.OP, "there is no operation " + shown(op));
         }
-        requireOnly(Member.allowed(operation), operation.text());
-        require(Member.required(operation), operation.text());
+        require(Fields.of(operation), Field.OP.bit() | Field.FLAGS.bit(), operation.text());
         deriveId();
         return operation;
     }
 
     /** The time of a clock line. */
     long clockNs() throws TextFault {
-        requireOnly(Member.OP.bit() | Member.AT_NS.bit(), CLOCK);
-        require(Member.AT_NS.bit(), CLOCK);
-        return lo(Member.AT_NS);
+        require(OF_CLOCK, 0, CLOCK);
+        return lo(Field.AT_NS);
     }
 
     /** Checks that the members fit a payment with legs. */
     void requireEntry() throws TextFault {
-        requireOnly(Member.allowedInEntry(), ENTRY);
-        require(Member.LEGS.bit(), ENTRY);
+        require(OF_ENTRY, 0, ENTRY);
         deriveId();
     }
 
@@ -178,27 +195,32 @@ final class CommandMembers {
      * also that of the attempt before.
      */
     private void deriveId() throws TextFault {
-        final boolean isDerived = has(Member.REFERENCE) && !has(Member.ID);
-        if (has(Member.ATTEMPT) && (!isDerived || lo(Member.ATTEMPT) == 0)) {
-            throw judged(Member.ATTEMPT, isDerived ? "must be an integer from 1 to 4294967295"
-                : has(Member.ID) ? "cannot stand beside an id; leave the id out, or use a new one" : "needs a reference");
+        final boolean isDerived = has(Field.REFERENCE) && !has(Field.ID);
+        if (has(Field.ATTEMPT) && (!isDerived || lo(Field.ATTEMPT) == 0)) {
+            throw judged(Field.ATTEMPT, isDerived ? "must be an integer from 1 to 4294967295"
+                : has(Field.ID) ? "cannot stand beside an id; leave the id out, or use a new one" : "needs a reference");
         }
         if (isDerived) {
-            final int attempt = has(Member.ATTEMPT) ? (int) lo(Member.ATTEMPT) : 1;
-            derive(Member.ID, attempt);
+            final int attempt = has(Field.ATTEMPT) ? (int) lo(Field.ATTEMPT) : 1;
+            derive(Field.ID, attempt);
             if (attempt != 1) {
-                if (has(Member.PREVIOUS_ID)) {
-                    throw judged(Member.PREVIOUS_ID, "cannot stand beside an attempt; it follows from the reference");
+                if (has(Field.PREVIOUS_ID)) {
+                    throw judged(Field.PREVIOUS_ID, "cannot stand beside an attempt; it follows from the reference");
                 }
-                derive(Member.PREVIOUS_ID, attempt - 1);
+                derive(Field.PREVIOUS_ID, attempt - 1);
             }
         }
     }
 
-    private void derive(final Member member, final int attempt) {
+    private void derive(final Field member, final int attempt) {
         final Id128 id = ReferenceIds.id(op, reference, attempt);
-        hi[member.slot()] = id.hi();
-        lo[member.slot()] = id.lo();
+        set(member, id.hi(), id.lo());
+    }
+
+    /** Gives a member a value, as if it had been read. */
+    void set(final Field member, final long valueHi, final long valueLo) {
+        hi[member.slot()] = valueHi;
+        lo[member.slot()] = valueLo;
         seen |= member.bit();
     }
 
@@ -206,13 +228,13 @@ final class CommandMembers {
     int flagBits(final Operation operation) throws TextFault {
         int bits = 0;
         for (int left = flags; left != 0; left &= left - 1) {
-            final FlagName name = FlagName.ofSlot(Integer.numberOfTrailingZeros(left));
-            if (leg > 0 && name == FlagName.LINKED) {
-                throw judged(Member.FLAGS, "a leg cannot have the flag linked; all legs succeed or fail together");
+            final Flag name = ALL_FLAGS[Integer.numberOfTrailingZeros(left)];
+            if (leg > 0 && name == Flag.LINKED) {
+                throw judged(Field.FLAGS, "a leg cannot have the flag linked; all legs succeed or fail together");
             }
             final int bit = name.bit(operation);
             if (bit == 0) {
-                throw judged(Member.FLAGS, operation.text() + " has no flag " + name.text());
+                throw judged(Field.FLAGS, operation.text() + " has no flag " + name.text());
             }
             bits |= bit;
         }
@@ -221,43 +243,40 @@ final class CommandMembers {
 
     private void requireLeg(final Operation operation) throws TextFault {
         if (operation == null || !Payment.isLeg(operation)) {
-            throw judged(Member.OP, "a leg must be a transfer or a hold");
+            throw judged(Field.OP, "a leg must be a transfer or a hold");
         }
-        if (has(Member.ID)) {
-            throw judged(Member.ID, "a leg must have none; the node derives it from the id of the entry");
+        if (has(Field.ID)) {
+            throw judged(Field.ID, "a leg must have none; the node derives it from the id of the entry");
         }
-        if (has(Member.REFERENCE)) {
-            throw judged(Member.REFERENCE, "a leg must have none; the reference of the entry is that of all legs");
+        if (has(Field.REFERENCE)) {
+            throw judged(Field.REFERENCE, "a leg must have none; the reference of the entry is that of all legs");
         }
-        if (has(Member.PREVIOUS_ID)) {
-            throw judged(Member.PREVIOUS_ID, "a leg must have none; that of the entry is that of all legs");
+        if (has(Field.PREVIOUS_ID)) {
+            throw judged(Field.PREVIOUS_ID, "a leg must have none; that of the entry is that of all legs");
         }
     }
 
-    private void requireOnly(final long allowed, final String operation) throws TextFault {
-        final long foreign = seen & ~allowed;
+    private void require(final Fields fields, final long alsoAllowed, final String operation) throws TextFault {
+        final long foreign = seen & ~(fields.allowed() | alsoAllowed);
         if (foreign != 0) {
-            throw judged(Member.first(foreign), "is not a member of " + operation);
+            throw judged(ALL_FIELDS[Long.numberOfTrailingZeros(foreign)], "is not a member of " + operation);
         }
-    }
-
-    private void require(final long required, final String operation) throws TextFault {
-        final long missing = required & ~seen;
+        final long missing = fields.required() & ~seen;
         if (missing != 0) {
-            throw judged(Member.first(missing), "is missing; " + operation + " needs it");
+            throw judged(ALL_FIELDS[Long.numberOfTrailingZeros(missing)], "is missing; " + operation + " needs it");
         }
     }
 
-    private void readValue(final JsonParser json, final Member member) throws IOException, TextFault {
+    private void readValue(final JsonParser json, final Field member) throws IOException, TextFault {
         final JsonToken token = json.nextToken();
         if (token == JsonToken.VALUE_NULL) {
             throw fault("must not be null; leave it out instead");
         }
-        switch (member.kind()) {
+        switch (member.type()) {
             case OP -> op = string(json, token, member);
             case TEXT -> next = string(json, token, member);
             case FLAGS -> readFlags(json, token);
-            case BOOLEAN -> readBoolean(token, member);
+            case IF_TRUE, IF_FALSE, PAGE_SIDE -> readBoolean(token, member);
             case SIDE -> readSide(string(json, token, member));
             case DATE -> readDate(string(json, token, member));
             case LEGS -> readLegs(json, token);
@@ -266,25 +285,24 @@ final class CommandMembers {
         }
     }
 
-    private void readBoolean(final JsonToken token, final Member member) throws TextFault {
+    private void readBoolean(final JsonToken token, final Field member) throws TextFault {
         if (token != JsonToken.VALUE_TRUE && token != JsonToken.VALUE_FALSE) {
-            throw fault(member.kind().rule());
+            throw fault(member.type().rule());
         }
-        lo[member.slot()] = token == JsonToken.VALUE_TRUE ? 1 : 0;
-        hi[member.slot()] = 0;
+        set(member, 0, token == JsonToken.VALUE_TRUE ? 1 : 0);
     }
 
     private void readSide(final String side) throws TextFault {
         final Integer bits = SIDES.get(side);
         if (bits == null) {
-            throw fault(Member.Kind.SIDE.rule());
+            throw fault(FieldType.SIDE.rule());
         }
-        lo[Member.SIDE.slot()] = bits;
+        lo[Field.SIDE.slot()] = bits;
     }
 
     private void readReference(final String text) throws TextFault {
         if (!ReferenceFrames.isValid(text)) {
-            throw fault(Member.Kind.REFERENCE.rule());
+            throw fault(FieldType.REFERENCE.rule());
         }
         reference = text;
     }
@@ -293,11 +311,11 @@ final class CommandMembers {
         try {
             final LocalDate date = text.length() == DATE_LENGTH ? LocalDate.parse(text) : null;
             if (date == null || date.getYear() == 0) {
-                throw fault(Member.Kind.DATE.rule());
+                throw fault(FieldType.DATE.rule());
             }
-            lo[Member.BOOK_DATE.slot()] = date.toEpochDay();
+            lo[Field.BOOK_DATE.slot()] = date.toEpochDay();
         } catch (final DateTimeException e) {
-            throw fault(Member.Kind.DATE.rule());
+            throw fault(FieldType.DATE.rule());
         }
     }
 
@@ -306,38 +324,38 @@ final class CommandMembers {
             throw fault("is not a member of a leg");
         }
         if (token != JsonToken.START_ARRAY || !legs.read(json, this, index)) {
-            throw fault(Member.Kind.LEGS.rule());
+            throw fault(FieldType.LEGS.rule());
         }
     }
 
     private void readFlags(final JsonParser json, final JsonToken token) throws IOException, TextFault {
         if (token != JsonToken.START_ARRAY) {
-            throw fault(Member.Kind.FLAGS.rule());
+            throw fault(FieldType.FLAGS.rule());
         }
         for (JsonToken next = json.nextToken(); next != JsonToken.END_ARRAY; next = json.nextToken()) {
-            final String text = string(json, next, Member.FLAGS);
-            final FlagName flag = FlagName.of(text);
+            final String text = string(json, next, Field.FLAGS);
+            final Flag flag = FLAGS.get(text);
             if (flag == null) {
                 throw fault("there is no flag " + shown(text));
             }
-            if ((flags & flag.slotBit()) != 0) {
+            if ((flags & 1 << flag.ordinal()) != 0) {
                 throw fault(text + " appears twice");
             }
-            flags |= flag.slotBit();
+            flags |= 1 << flag.ordinal();
         }
     }
 
-    private String string(final JsonParser json, final JsonToken token, final Member member)
+    private String string(final JsonParser json, final JsonToken token, final Field member)
         throws IOException, TextFault {
         if (token != JsonToken.VALUE_STRING) {
-            throw fault(member.kind().rule());
+            throw fault(member.type().rule());
         }
         return json.getText();
     }
 
-    private void readNumber(final JsonParser json, final JsonToken token, final Member member)
+    private void readNumber(final JsonParser json, final JsonToken token, final Field member)
         throws IOException, TextFault {
-        final Member.Kind kind = member.kind();
+        final FieldType kind = member.type();
         if (token == JsonToken.VALUE_NUMBER_FLOAT) {
             throw fault("must be an integer without fraction and exponent");
         }
@@ -348,13 +366,12 @@ final class CommandMembers {
         final int offset = json.getTextOffset();
         final int length = json.getTextLength();
         final boolean read = number.decimal(text, offset, length)
-            || (kind.mayBeUuid() && token == JsonToken.VALUE_STRING && number.uuid(text, offset, length));
-        if (!read || !kind.admits(number.hi(), number.lo())) {
+            || (kind.isId() && token == JsonToken.VALUE_STRING && number.uuid(text, offset, length));
+        if (!read || (!kind.isId() && (number.hi() != 0 || Long.compareUnsigned(number.lo(), kind.most()) > 0))) {
             throw fault(kind.rule());
         }
-        hi[member.slot()] = number.hi();
-        lo[member.slot()] = number.lo();
-        if (member == Member.ID || member == Member.ACCOUNT_ID) {
+        set(member, number.hi(), number.lo());
+        if (member == Field.ID || member == Field.ACCOUNT_ID) {
             sentId.keep(text, offset, length, token == JsonToken.VALUE_STRING);
         }
     }
@@ -365,7 +382,7 @@ final class CommandMembers {
     }
 
     /** A fault that showed once the object had ended. */
-    private TextFault judged(final Member member, final String rule) {
+    private TextFault judged(final Field member, final String rule) {
         return new TextFault(index, leg, member.text(), rule);
     }
 

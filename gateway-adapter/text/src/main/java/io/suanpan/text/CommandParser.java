@@ -10,6 +10,9 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.FieldType;
+import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Operation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +30,7 @@ import java.util.Map;
  */
 public final class CommandParser {
     /** Latest time a script may set its clock to, in nanoseconds since 1970: room is left for the stamps that follow. */
-    public static final long MAX_CLOCK_NS = Long.MAX_VALUE - (1L << 32);
+    public static final long MAX_CLOCK_NS = FieldType.CLOCK.most();
 
     private static final int NUMBER_LENGTH = 64;
     private static final int STRING_LENGTH = 256;
@@ -130,7 +133,7 @@ public final class CommandParser {
             return TextLine.of(TextLine.Kind.OBJECT, echoes, payments);
         }
         if (!clockAllowed) {
-            throw new TextFault(-1, Member.OP.text(), "clock is allowed only in scripts");
+            throw new TextFault(-1, Field.OP.text(), "clock is allowed only in scripts");
         }
         return TextLine.clock(members.clockNs());
     }
@@ -144,7 +147,7 @@ public final class CommandParser {
             }
             members.read(json);
             if (CommandMembers.CLOCK.equals(members.op())) {
-                throw new TextFault(index, Member.OP.text(), "clock is not allowed in an array");
+                throw new TextFault(index, Field.OP.text(), "clock is not allowed in an array");
             }
             append(batch);
             index++;
@@ -160,8 +163,8 @@ public final class CommandParser {
         final Operation operation = members.operation();
         requireRoom(batch, 1);
         echo(batch.count(), operation == Operation.DAY_CUT
-            ? '"' + LocalDate.ofEpochDay(members.lo(Member.BOOK_DATE)).toString() + '"'
-            : members.unusualId(ResultFormatter.namesAccount(operation)));
+            ? '"' + LocalDate.ofEpochDay(members.lo(Field.BOOK_DATE)).toString() + '"'
+            : members.unusualId(Fields.of(operation).at(0).type() == FieldType.ACCOUNT));
         refer(batch.count());
         CommandEncoding.append(members, operation, batch);
     }
@@ -171,7 +174,7 @@ public final class CommandParser {
         final PaymentLegs legs = members.legs();
         final int first = batch.count();
         if (first > 0 && batch.isLinked(first - 1)) {
-            throw new TextFault(members.index(), Member.OP.text(),
+            throw new TextFault(members.index(), Field.OP.text(),
                 "the command before an entry must not be linked");
         }
         requireRoom(batch, legs.count());
@@ -180,7 +183,7 @@ public final class CommandParser {
             final CommandMembers leg = legs.leg(i);
             CommandEncoding.append(leg, leg.operation(), batch);
         }
-        batch.payment(first, members.hi(Member.ID), members.lo(Member.ID));
+        batch.payment(first, members.hi(Field.ID), members.lo(Field.ID));
         if (payments.isEmpty()) {
             payments = new HashMap<>();
         }

@@ -3,13 +3,14 @@ package io.suanpan.text;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.FieldType;
+import io.suanpan.engine.command.Fields;
+import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.PageFlags;
-import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TableRows;
-import io.suanpan.engine.command.TransferFlags;
 import java.time.LocalDate;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -19,6 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * are not readable. The reference of a command is in another frame, so the caller must write it. Stateless.
  */
 public final class CommandWriter {
+    private static final Flag[] FLAGS = Flag.values();
+
     private CommandWriter() {}
 
     /**
@@ -34,140 +37,68 @@ public final class CommandWriter {
         out.endObject();
     }
 
-    /**
-     * Writes the members of a command into an object that the caller has opened.
-     *
-     * @param buffer buffer with a well-formed frame
-     * @param offset start of the frame
-     * @param out    receives the members
-     */
+    /** Writes the members of a command into an object that the caller has opened, see {@link #write}. */
     public static void writeMembers(final UnsafeBuffer buffer, final int offset, final JsonBytes out) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, offset));
-        out.name("op").text(operation.text());
-        if (ResultFormatter.namesAccount(operation)) {
-            out.name(ResultFormatter.keyMember(operation)).unsigned(CommandFrame.idLo(buffer, offset));
-        } else if (operation == Operation.ACT) {
-            out.name("act").text(Act.text(CommandFrame.idLo(buffer, offset))).name("key").unsigned(CommandFrame.idHi(buffer, offset));
-        } else if (operation == Operation.UPGRADE) {
-            out.name("rules").unsigned(CommandFrame.idLo(buffer, offset));
-        } else if (operation.layout() != Operation.Layout.BOOK && operation.layout() != Operation.Layout.SIZES) {
-            out.name("id").id(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset));
-        }
-        switch (operation.layout()) {
-            case ACCOUNT -> writeAccount(buffer, offset, operation, out);
-            case TRANSFER -> writeTransfer(buffer, offset, operation, out);
-            case LOOKUP, RECORD, REFERENCE -> {}
-            case BOOK -> writeBook(buffer, offset, operation, out);
-            case SIZES -> writeSizes(buffer, offset, out);
-        }
-        writeFlags(buffer, offset, operation, out);
-    }
-
-    private static void writeSizes(final UnsafeBuffer buffer, final int offset, final JsonBytes out) {
-        final TableRows sizes = TableRows.decode(buffer, offset);
-        for (final LedgerTable table : LedgerTable.values()) {
-            unlessZero(table.text(), sizes.of(table), out);
-        }
-    }
-
-    private static void writeAccount(
-        final UnsafeBuffer buffer, final int offset, final Operation operation, final JsonBytes out) {
-        switch (operation) {
-            case SET_LIMIT -> out.name("credit_limit").unsigned(CommandFrame.creditLimit(buffer, offset));
-            case FREEZE, UNFREEZE -> out.name("side").text(side(CommandFrame.flags(buffer, offset)));
-            case SET_VELOCITY -> {
-                unlessZero("max_debit_amount", CommandFrame.maxDebitAmount(buffer, offset), out);
-                unlessZero("max_debit_count", Integer.toUnsignedLong(CommandFrame.maxDebitCount(buffer, offset)), out);
-            }
-            default -> {
-                writeContent(buffer, offset, out);
-                unlessZero("credit_limit", CommandFrame.creditLimit(buffer, offset), out);
+        final Fields fields = Fields.of(operation);
+        out.name(Field.OP.text()).text(operation.text());
+        for (int i = 0; i < fields.count(); i++) {
+            final Field field = fields.at(i);
+            if (field.type() == FieldType.SIZES) {
+                writeSizes(TableRows.decode(buffer, offset), out);
+            } else if (fields.requires(field) || (i == 0 && field.type().isId()) || isGiven(field, buffer, offset)) {
+                writeValue(field.type(), field.hi(buffer, offset), field.lo(buffer, offset), out.name(field.text()));
             }
         }
-    }
-
-    private static void writeTransfer(
-        final UnsafeBuffer buffer, final int offset, final Operation operation, final JsonBytes out) {
-        unlessZero(Payment.isLeg(operation) ? "previous_id"
-            : operation == Operation.REFUND || operation == Operation.REVERSE ? "original_id" : "hold_id",
-            CommandFrame.referenceHi(buffer, offset), CommandFrame.referenceLo(buffer, offset), out);
-        unlessZero("debit_account_id", CommandFrame.debitAccountId(buffer, offset), out);
-        unlessZero("credit_account_id", CommandFrame.creditAccountId(buffer, offset), out);
-        if (operation != Operation.REVERSE && CommandFrame.amount(buffer, offset) != CommandFrame.ALL) {
-            out.name("amount").unsigned(CommandFrame.amount(buffer, offset));
-        }
-        unlessZero("timeout_s", Integer.toUnsignedLong(CommandFrame.timeoutS(buffer, offset)), out);
-        unlessZero("overcapture_bps", CommandFrame.overcaptureBps(buffer, offset), out);
-        if ((CommandFrame.flags(buffer, offset) & TransferFlags.NOT_FINAL) != 0) {
-            out.name("final").bool(false);
-        }
-        writeContent(buffer, offset, out);
-    }
-
-    private static void writeBook(
-        final UnsafeBuffer buffer, final int offset, final Operation operation, final JsonBytes out) {
-        if (operation == Operation.ACCOUNT_TRANSFERS || operation == Operation.ACCOUNT_BALANCES) {
-            writePage(buffer, offset, out);
-        } else if (operation != Operation.TRIAL_BALANCE || CommandFrame.bookDate(buffer, offset) != 0) {
-            out.name("book_date").text(LocalDate.ofEpochDay(Math.max(0, CommandFrame.bookDate(buffer, offset))).toString());
-        }
-    }
-
-    private static void writePage(final UnsafeBuffer buffer, final int offset, final JsonBytes out) {
         final int flags = CommandFrame.flags(buffer, offset);
-        unlessZero("from", CommandFrame.fromTimestamp(buffer, offset), out);
-        unlessZero("to", CommandFrame.toTimestamp(buffer, offset), out);
-        out.name("limit").plain(Math.min(Integer.toUnsignedLong(CommandFrame.rowLimit(buffer, offset)), RowMemory.MAX_PAGE));
-        if ((flags & PageFlags.REVERSED) != 0) {
-            out.name("reversed").bool(true);
-        }
-        if ((flags & (PageFlags.DEBITS | PageFlags.CREDITS)) != (PageFlags.DEBITS | PageFlags.CREDITS)) {
-            out.name("debits").bool((flags & PageFlags.DEBITS) != 0).name("credits").bool((flags & PageFlags.CREDITS) != 0);
+        for (final Flag flag : FLAGS) {
+            if ((flags & flag.bit(operation)) != 0) {
+                writeFlags(operation, flags, out);
+                break;
+            }
         }
     }
 
-    private static String side(final int flags) {
-        return switch (flags & (AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN)) {
-            case AccountFlags.DEBIT_FROZEN -> "debit";
-            case AccountFlags.CREDIT_FROZEN -> "credit";
-            default -> "both";
+    /** Writes the member {@code flags}, with the names that the bits have for an operation. */
+    static void writeFlags(final Operation operation, final int flags, final JsonBytes out) {
+        out.name(Field.FLAGS.text()).startArray();
+        for (final Flag flag : FLAGS) {
+            if ((flags & flag.bit(operation)) != 0) {
+                out.text(flag.text());
+            }
+        }
+        out.endArray();
+    }
+
+    /** Whether a field differs from one that is left out. */
+    private static boolean isGiven(final Field field, final UnsafeBuffer buffer, final int offset) {
+        return switch (field.type()) {
+            case REFERENCE, WORDS, HALF -> false;
+            case ROWS -> true;
+            case AMOUNT -> field.lo(buffer, offset) != CommandFrame.ALL;
+            case PAGE_SIDE -> Field.DEBITS.lo(buffer, offset) == 0 || Field.CREDITS.lo(buffer, offset) == 0;
+            default -> (field.hi(buffer, offset) | field.lo(buffer, offset)) != 0;
         };
     }
 
-    private static void writeContent(final UnsafeBuffer buffer, final int offset, final JsonBytes out) {
-        unlessZero("ledger", Integer.toUnsignedLong(CommandFrame.ledger(buffer, offset)), out);
-        unlessZero("code", CommandFrame.code(buffer, offset), out);
-        unlessZero("user_data_128",
-            CommandFrame.userData128Hi(buffer, offset), CommandFrame.userData128Lo(buffer, offset), out);
-        unlessZero("user_data_64", CommandFrame.userData64(buffer, offset), out);
-        unlessZero("user_data_32", Integer.toUnsignedLong(CommandFrame.userData32(buffer, offset)), out);
-    }
-
-    private static void writeFlags(
-        final UnsafeBuffer buffer, final int offset, final Operation operation, final JsonBytes out) {
-        final boolean ofAccount = operation == Operation.OPEN_ACCOUNT;
-        final int all = CommandFrame.flags(buffer, offset) & (ofAccount ? -1 : ~TransferFlags.HAS_REFERENCE);
-        final int flags = ofAccount || Payment.isLeg(operation) ? all : all & TransferFlags.LINKED;
-        if (flags == 0) {
-            return;
-        }
-        out.name("flags");
-        if (ofAccount) {
-            FlagName.writeAccountFlags(out, flags);
-        } else {
-            FlagName.writeTransferFlags(out, flags);
+    private static void writeValue(final FieldType type, final long hi, final long lo, final JsonBytes out) {
+        switch (type) {
+            case ID, SHORT_ID -> out.id(hi, lo);
+            case ROWS -> out.plain(Math.min(lo, RowMemory.MAX_PAGE));
+            case DATE -> out.text(LocalDate.ofEpochDay(Math.max(0, (int) lo)).toString());
+            case IF_TRUE, PAGE_SIDE -> out.bool(lo != 0);
+            case IF_FALSE -> out.bool(lo == 0);
+            case SIDE -> out.text(lo == AccountFlags.DEBIT_FROZEN ? "debit" : lo == AccountFlags.CREDIT_FROZEN ? "credit" : "both");
+            case ACT -> out.text(Act.text(lo));
+            default -> out.unsigned(lo);
         }
     }
 
-    private static void unlessZero(final String name, final long value, final JsonBytes out) {
-        if (value != 0) {
-            out.name(name).unsigned(value);
-        }
-    }
-
-    private static void unlessZero(final String name, final long hi, final long lo, final JsonBytes out) {
-        if ((hi | lo) != 0) {
-            out.name(name).id(hi, lo);
+    private static void writeSizes(final TableRows sizes, final JsonBytes out) {
+        for (final LedgerTable table : LedgerTable.values()) {
+            if (sizes.of(table) != 0) {
+                out.name(table.text()).unsigned(sizes.of(table));
+            }
         }
     }
 }

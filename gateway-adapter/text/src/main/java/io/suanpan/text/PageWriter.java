@@ -1,5 +1,6 @@
 package io.suanpan.text;
 
+import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowPage;
 import io.suanpan.engine.sbe.BalanceRowDecoder;
@@ -21,11 +22,7 @@ final class PageWriter {
         if (page.truncatedAt() != 0) {
             out.name("truncated_at").plain(page.truncatedAt());
         }
-        out.name(switch (operation) {
-            case ACCOUNT_TRANSFERS -> "transfers";
-            case ACCOUNT_BALANCES -> "balances";
-            default -> "rows";
-        }).startArray();
+        out.name(Fields.of(operation).rows()).startArray();
         for (int i = 0; i < rows.count(); i++) {
             out.startObject();
             switch (operation) {

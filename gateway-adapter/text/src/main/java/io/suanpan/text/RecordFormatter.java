@@ -19,9 +19,8 @@ final class RecordFormatter {
     /** Writes an account from its ledger on. */
     static void writeAccount(final AccountResultDecoder account, final JsonBytes out) {
         out.name("ledger").plain(account.ledger())
-            .name("code").plain(account.code())
-            .name("flags");
-        FlagName.writeAccountFlags(out, account.flags());
+            .name("code").plain(account.code());
+        CommandWriter.writeFlags(Operation.OPEN_ACCOUNT, account.flags(), out);
         out.name("user_data_128").id(account.userData128Hi(), account.userData128Lo())
             .name("user_data_64").unsigned(account.userData64())
             .name("user_data_32").plain(account.userData32());
@@ -70,8 +69,8 @@ final class RecordFormatter {
         if (transfer.overcaptureBps() != 0) {
             out.name("overcapture_bps").plain(transfer.overcaptureBps());
         }
-        out.name("ledger").plain(transfer.ledger()).name("code").plain(transfer.code()).name("flags");
-        FlagName.writeTransferFlags(out, transfer.flags());
+        out.name("ledger").plain(transfer.ledger()).name("code").plain(transfer.code());
+        CommandWriter.writeFlags(Operation.TRANSFER, transfer.flags(), out);
         out.name("book_date");
         writeBookDate(transfer.bookDate(), out);
         out.name("timestamp").plain(transfer.recordTimestamp());

@@ -1,8 +1,11 @@
 package io.suanpan.text;
 
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.PaymentResult;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.FieldType;
+import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.PaymentResult;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
@@ -161,14 +164,14 @@ public final class ResultFormatter {
     private static void writeKey(final TextLine line, final ResultBatch results, final int index, final JsonBytes out) {
         final UnsafeBuffer buffer = results.frames().buffer();
         final int offset = results.frames().offset(index);
-        final Operation operation = Operation.ofNumber(ResultFrame.operation(buffer, offset));
+        final Field subject = Fields.of(Operation.ofNumber(ResultFrame.operation(buffer, offset))).at(0);
         final String echo = line.echoes().get(index);
         if (echo != null) {
-            out.name(keyMember(operation)).literal(echo);
-        } else if (namesAccount(operation)) {
-            out.name(keyMember(operation)).unsigned(ResultFrame.idLo(buffer, offset));
-        } else if (operation.layout() != Operation.Layout.BOOK) {
-            out.name(keyMember(operation)).id(ResultFrame.idHi(buffer, offset), ResultFrame.idLo(buffer, offset));
+            out.name(subject.text()).literal(echo);
+        } else if (subject.type() == FieldType.ACCOUNT) {
+            out.name(subject.text()).unsigned(ResultFrame.idLo(buffer, offset));
+        } else if (subject.type() != FieldType.DATE) {
+            out.name(Field.ID.text()).id(ResultFrame.idHi(buffer, offset), ResultFrame.idLo(buffer, offset));
         }
     }
 
@@ -231,22 +234,5 @@ public final class ResultFormatter {
 
     private static void writeOk(final long sequence, final JsonBytes out) {
         out.name("result").text(ResultCode.OK.text()).name("sequence").plain(sequence);
-    }
-
-    /** Whether a command is about one account, whose id is written as an integer. */
-    static boolean namesAccount(final Operation operation) {
-        return switch (operation) {
-            case LOOKUP_ACCOUNT, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES, BALANCES_AT -> true;
-            default -> operation.layout() == Operation.Layout.ACCOUNT;
-        };
-    }
-
-    /** The member that names the subject of a command. */
-    static String keyMember(final Operation operation) {
-        return switch (operation) {
-            case DAY_CUT -> "book_date";
-            case OPEN_ACCOUNT, LOOKUP_ACCOUNT -> "id";
-            default -> namesAccount(operation) ? "account_id" : "id";
-        };
     }
 }

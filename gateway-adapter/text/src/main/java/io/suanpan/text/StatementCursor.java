@@ -1,17 +1,15 @@
 package io.suanpan.text;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.ResultBatch;
-import io.suanpan.engine.sbe.BookCommandEncoder;
 import java.util.List;
 
 /** The {@code next} of a statement: where the next page begins, and how the first one was requested. Stateless. */
 final class StatementCursor {
-    private static final List<Member> CONTENT = List.of(Member.FROM, Member.TO, Member.REVERSED, Member.DEBITS, Member.CREDITS);
+    private static final List<Field> CONTENT = List.of(Field.FROM, Field.TO, Field.REVERSED, Field.DEBITS, Field.CREDITS);
     private static final int NUMBERS = 4;
-    private static final int FLAGS = PageFlags.REVERSED | PageFlags.DEBITS | PageFlags.CREDITS;
 
     private StatementCursor() {}
 
@@ -19,26 +17,29 @@ final class StatementCursor {
     static void write(final ResultBatch results, final int index, final JsonBytes out) {
         final Command next = results.nextPage(index);
         if (next != null) {
-            out.name(Member.NEXT.text()).text(Cursor.write(list(next.operation(), next.id().lo()), results.sequence(index),
+            out.name(Field.NEXT.text()).text(Cursor.write(list(next.operation(), next.id().lo()), results.sequence(index),
                 next.fromTimestamp(), next.toTimestamp(), next.flags(), next.rowLimit()));
         }
     }
 
-    /** Encodes the page that a {@code next} requests. A new limit replaces that of the page before. */
-    static void encode(
-        final CommandMembers members, final Operation operation, final int flags, final BookCommandEncoder encoder) throws TextFault {
-        for (final Member member : CONTENT) {
+    /** Gives the members the values that their {@code next} contains. A new limit replaces that of the page before. */
+    static void read(final CommandMembers members, final Operation operation, final long accountId) throws TextFault {
+        for (final Field member : CONTENT) {
             if (members.has(member)) {
                 throw new TextFault(members.index(), member.text(), "must be left out, because next contains it");
             }
         }
-        final long[] place = Cursor.place(list(operation, CommandEncoding.accountId(members)), NUMBERS, members.next());
+        final long[] place = Cursor.place(list(operation, accountId), NUMBERS, members.next());
         if (place == null) {
-            throw new TextFault(members.index(), Member.NEXT.text(),
+            throw new TextFault(members.index(), Field.NEXT.text(),
                 "must be the unchanged next of an answer to " + operation.text() + " for the same account");
         }
-        encoder.fromTimestamp(place[0]).toTimestamp(place[1]).flags(flags | ((int) place[2] & FLAGS))
-            .rowLimit(CommandEncoding.rowLimit(members, place[3]));
+        members.set(Field.FROM, 0, place[0]);
+        members.set(Field.TO, 0, place[1]);
+        for (final Field flag : List.of(Field.REVERSED, Field.DEBITS, Field.CREDITS)) {
+            members.set(flag, 0, place[2] & flag.flags());
+        }
+        members.set(Field.LIMIT, 0, members.has(Field.LIMIT) ? members.lo(Field.LIMIT) : place[3]);
     }
 
     private static String list(final Operation operation, final long accountId) {

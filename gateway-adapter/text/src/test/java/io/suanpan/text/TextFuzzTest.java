@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.Jazzer;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
@@ -93,8 +95,8 @@ class TextFuzzTest {
     private Path dictionary() throws IOException {
         final Stream<String> words = Stream.of(
             Arrays.stream(Operation.values()).map(Operation::text),
-            Arrays.stream(Member.values()).map(Member::text),
-            Arrays.stream(FlagName.values()).map(FlagName::text),
+            Arrays.stream(Field.values()).map(Field::text),
+            Arrays.stream(Flag.values()).map(Flag::text),
             Stream.of("entry", "clock", "debit", "both", "2026-11-11", "9223372036854775807", "18446744073709551616",
                 "01932c07-209c-7f3e-8a5e-5d1f0a5b6c7d"))
             .flatMap(word -> word);

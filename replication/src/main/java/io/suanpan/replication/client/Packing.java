@@ -3,7 +3,6 @@ package io.suanpan.replication.client;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ring.Intake;
 
 /**
@@ -13,10 +12,6 @@ import io.suanpan.engine.ring.Intake;
  * thread only; allocates nothing.
  */
 final class Packing {
-    private static final int ACCOUNT_TRANSFERS = Operation.ACCOUNT_TRANSFERS.number();
-    private static final int ACCOUNT_BALANCES = Operation.ACCOUNT_BALANCES.number();
-    private static final int TRIAL_BALANCE = Operation.TRIAL_BALANCE.number();
-
     private final Intake intake;
     private final InFlight inFlight;
     private final int messageCommands;
@@ -79,12 +74,7 @@ final class Packing {
         for (int i = 0; i < count; i++) {
             final int operation = CommandFrame.operation(window.buffer(), window.offset(i));
             hasControl |= isControl(operation);
-            if (operation == TRIAL_BALANCE) {
-                rows += RowMemory.MAX_PAGE;
-            } else if (operation == ACCOUNT_TRANSFERS || operation == ACCOUNT_BALANCES) {
-                rows += Math.min(
-                    Integer.toUnsignedLong(CommandFrame.rowLimit(window.buffer(), window.offset(i))), RowMemory.MAX_PAGE);
-            }
+            rows += CommandFrame.mostRows(window.buffer(), window.offset(i));
         }
     }
 }

@@ -1,0 +1,182 @@
+package io.suanpan.engine.command;
+
+import java.nio.ByteOrder;
+import java.util.Locale;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Field of a command: its name in the text format, its type, and its place in a frame. Each {@link Operation} lists its fields.
+ * If several members of a JSON object are missing or foreign, the error names the first in this order.
+ */
+public enum Field {
+    /** Name of the operation. */
+    OP(FieldType.OP),
+    /** Idempotency key. */
+    ID(FieldType.ID, CommandFrame.ID_LO),
+    /** Id of the account that is opened or read. */
+    OWN_ACCOUNT_ID(ID, FieldType.ACCOUNT),
+    /** Account to debit. */
+    DEBIT_ACCOUNT_ID(FieldType.ACCOUNT, CommandFrame.DEBIT_ACCOUNT_ID),
+    /** Account to credit. */
+    CREDIT_ACCOUNT_ID(FieldType.ACCOUNT, CommandFrame.CREDIT_ACCOUNT_ID),
+    /** Account that a command is about. */
+    ACCOUNT_ID(FieldType.ACCOUNT, CommandFrame.ID_LO),
+    /** Amount to move. */
+    AMOUNT(FieldType.AMOUNT, CommandFrame.AMOUNT),
+    /** Hold to capture, release or raise. */
+    HOLD_ID(FieldType.ID, CommandFrame.REFERENCE_LO),
+    /** Payment to refund or reverse. */
+    ORIGINAL_ID(FieldType.ID, CommandFrame.REFERENCE_LO),
+    /** Declined attempt before this one. */
+    PREVIOUS_ID(FieldType.ID, CommandFrame.REFERENCE_LO),
+    /** The capture releases the rest of the hold. */
+    FINAL(FieldType.IF_FALSE, TransferFlags.NOT_FINAL),
+    /** Opaque. */
+    USER_DATA_128(FieldType.ID, CommandFrame.USER_DATA_128_LO),
+    /** Opaque. */
+    USER_DATA_64(FieldType.U64, CommandFrame.USER_DATA_64),
+    /** Opaque. */
+    USER_DATA_32(FieldType.U32, CommandFrame.USER_DATA_32),
+    /** Life of a hold. */
+    TIMEOUT_S(FieldType.U32, CommandFrame.TIMEOUT_S),
+    /** Share that captures may take on top of a hold. */
+    OVERCAPTURE_BPS(FieldType.U16, CommandFrame.OVERCAPTURE_BPS),
+    /** Currency. */
+    LEDGER(FieldType.U32, CommandFrame.LEDGER),
+    /** Kind of account or transfer. */
+    CODE(FieldType.U16, CommandFrame.CODE),
+    /** Amount by which an account may pass its guard. */
+    CREDIT_LIMIT(FieldType.U63, CommandFrame.CREDIT_LIMIT),
+    /** Largest sum of debits in one book date. */
+    MAX_DEBIT_AMOUNT(FieldType.U63, CommandFrame.MAX_DEBIT_AMOUNT),
+    /** Most debits in one book date. */
+    MAX_DEBIT_COUNT(FieldType.U32, CommandFrame.MAX_DEBIT_COUNT),
+    /** Sides of a freeze. */
+    SIDE(FieldType.SIDE, AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN),
+    /** Book date to begin or to read. */
+    BOOK_DATE(FieldType.DATE, CommandFrame.BOOK_DATE),
+    /** First nanosecond of a statement. */
+    FROM(FieldType.U63, CommandFrame.FROM_TIMESTAMP),
+    /** Last nanosecond of a statement. */
+    TO(FieldType.U63, CommandFrame.TO_TIMESTAMP),
+    /** Most rows of a page. */
+    LIMIT(FieldType.ROWS, CommandFrame.ROW_LIMIT),
+    /** The newest row comes first. */
+    REVERSED(FieldType.IF_TRUE, PageFlags.REVERSED),
+    /** The page has debits. */
+    DEBITS(FieldType.PAGE_SIDE, PageFlags.DEBITS),
+    /** The page has credits. */
+    CREDITS(FieldType.PAGE_SIDE, PageFlags.CREDITS),
+    /** Cursor of the next page. */
+    NEXT(FieldType.TEXT),
+    /** Legs of a payment. */
+    LEGS(FieldType.LEGS),
+    /** Flags that have names. */
+    FLAGS(FieldType.FLAGS),
+    /** Order number. */
+    REFERENCE(FieldType.REFERENCE, TransferFlags.HAS_REFERENCE),
+    /** Number of the attempt, from which the id follows. */
+    ATTEMPT(FieldType.U32),
+    /** Time of a script's clock. */
+    AT_NS(FieldType.CLOCK),
+    /** Last record up to which the history was read. */
+    LAST_RECORD(ID, FieldType.SHORT_ID),
+    /** Half of a record. */
+    WORDS(FieldType.WORDS, CommandFrame.DEBIT_ACCOUNT_ID),
+    /** This is the second half of a record. */
+    SECOND_HALF(FieldType.HALF, RecordFrames.SECOND),
+    /** New sizes of the tables. */
+    SIZES(FieldType.SIZES, CommandFrame.DEBIT_ACCOUNT_ID),
+    /** Act of an operator. */
+    ACT(FieldType.ACT, CommandFrame.ID_LO),
+    /** Number of the key that has asked for an act. */
+    KEY(FieldType.U64, CommandFrame.ID_HI),
+    /** Number of a {@link RulesVersion}. */
+    RULES(FieldType.U64, CommandFrame.ID_LO);
+
+    private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
+
+    private final FieldType type;
+    private final int place;
+    private final String text;
+    private final int slot;
+
+    /** Creates a field that only the text format has. */
+    Field(final FieldType type) {
+        this(type, 0);
+    }
+
+    /** Creates a field. Its place is the offset in a frame or, if its type has no bytes, its bits in the frame's flags. */
+    Field(final FieldType type, final int place) {
+        this.type = type;
+        this.place = place;
+        this.text = name().toLowerCase(Locale.ROOT);
+        this.slot = ordinal();
+    }
+
+    /** Creates a field with the name and place of another, and a narrower type. */
+    Field(final Field other, final FieldType type) {
+        this.type = type;
+        this.place = other.place;
+        this.text = other.text;
+        this.slot = other.slot;
+    }
+
+    /** Type of the values. */
+    public FieldType type() {
+        return type;
+    }
+
+    /** Name in the text format. */
+    public String text() {
+        return text;
+    }
+
+    /** Number of the name: 0 to 63. */
+    public int slot() {
+        return slot;
+    }
+
+    /** Bit of the name in a set of fields. */
+    public long bit() {
+        return 1L << slot;
+    }
+
+    /** Offset in a frame; 0 = the field has no bytes there. */
+    public int offset() {
+        return type.bytes() == 0 ? 0 : place;
+    }
+
+    /** Bits that the field uses in the flags of a frame. */
+    public int flags() {
+        return type.bytes() == 0 ? place : 0;
+    }
+
+    /** Reads the unsigned value from the frame at an offset: of an id the lower half, of a flag its bits. */
+    public long lo(final UnsafeBuffer buffer, final int frame) {
+        return switch (offset() == 0 ? 0 : type.bytes()) {
+            case 0 -> CommandFrame.flags(buffer, frame) & flags();
+            case Short.BYTES -> buffer.getShort(frame + place, ORDER) & 0xFFFF;
+            case Integer.BYTES -> buffer.getInt(frame + place, ORDER) & 0xFFFF_FFFFL;
+            default -> buffer.getLong(frame + place, ORDER);
+        };
+    }
+
+    /** Reads the upper half of an id; 0 for other types. */
+    public long hi(final UnsafeBuffer buffer, final int frame) {
+        return type == FieldType.ID ? buffer.getLong(frame + place + Long.BYTES, ORDER) : 0;
+    }
+
+    /** Writes the value into the frame at an offset. Only ids have an upper half; a flag adds its bits. */
+    public void put(final UnsafeBuffer buffer, final int frame, final long hi, final long lo) {
+        switch (offset() == 0 ? 0 : type.bytes()) {
+            case 0 -> CommandFrame.addFlags(buffer, frame, (int) lo & flags());
+            case Short.BYTES -> buffer.putShort(frame + place, (short) lo, ORDER);
+            case Integer.BYTES -> buffer.putInt(frame + place, (int) lo, ORDER);
+            default -> buffer.putLong(frame + place, lo, ORDER);
+        }
+        if (type == FieldType.ID) {
+            buffer.putLong(frame + place + Long.BYTES, hi, ORDER);
+        }
+    }
+}
