@@ -40,6 +40,7 @@
         <module>backoffice</module>
         <module>node</module>
         <module>benchmarks</module>
+        <module>distribution</module>
     </modules>
 
     <properties>
@@ -754,19 +755,6 @@
                 <test.forks>1</test.forks>
                 <test.jit>${test.campaign-jit}</test.jit>
             </properties>
-        </profile>
-        <!-- The package contains the Java runtime of the machine that builds it. -->
-        <profile>
-            <id>linux-x64</id>
-            <activation>
-                <os>
-                    <name>linux</name>
-                    <arch>amd64</arch>
-                </os>
-            </activation>
-            <modules>
-                <module>distribution</module>
-            </modules>
         </profile>
         <!-- mvn package -Prelease: also jars of sources and Javadoc. The module distribution adds the SBOM and the image. -->
         <profile>

@@ -12,11 +12,12 @@
     <!-- It has no classes. Its packaging is jar nevertheless, because Jib skips modules with the packaging pom. -->
     <artifactId>suanpan-distribution</artifactId>
     <name>Suanpan :: distribution</name>
-    <description>The package with its own Java runtime, the container image, and their list of libraries.</description>
+    <description>The jars of the program, the package with its own Java runtime, the container image, and their list of libraries.</description>
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <program.lib>${project.build.directory}/libs</program.lib>
         <package.name>suanpan-${project.version}</package.name>
         <package.gzip-level>1</package.gzip-level>
         <!-- Any image with sh, coreutils, grep, sed, glibc, libstdc++ and zlib. tar://FILE needs no registry. -->
@@ -26,21 +27,21 @@
     <dependencies>
         <dependency>
             <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-node</artifactId>
+        </dependency>
+        <!-- Tools. The scope provided puts a module, and those of its libraries that the node lacks, into the directory tools. -->
+        <dependency>
+            <groupId>io.suanpan</groupId>
             <artifactId>suanpan-benchmarks</artifactId>
             <version>${project.version}</version>
+            <scope>provided</scope>
             <exclusions>
-                <!-- 88 MiB, with the libraries of all platforms. -->
+                <!-- The node has it, for one platform or for all. -->
                 <exclusion>
                     <groupId>org.rocksdb</groupId>
                     <artifactId>rocksdbjni</artifactId>
                 </exclusion>
             </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>org.rocksdb</groupId>
-            <artifactId>rocksdbjni</artifactId>
-            <version>${rocksdb.version}</version>
-            <classifier>linux64</classifier>
         </dependency>
     </dependencies>
 
@@ -54,25 +55,29 @@
                 </configuration>
             </plugin>
             <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>exec-maven-plugin</artifactId>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>package</id>
+                        <id>node</id>
                         <phase>package</phase>
                         <goals>
-                            <goal>exec</goal>
+                            <goal>copy-dependencies</goal>
                         </goals>
                         <configuration>
-                            <executable>${project.basedir}/make-package</executable>
-                            <arguments>
-                                <argument>${java.home}</argument>
-                                <argument>${project.build.directory}</argument>
-                                <argument>${package.name}</argument>
-                                <argument>${project.build.outputTimestamp}</argument>
-                                <argument>${package.gzip-level}</argument>
-                                <classpath/>
-                            </arguments>
+                            <includeScope>runtime</includeScope>
+                            <outputDirectory>${program.lib}</outputDirectory>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>tools</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy-dependencies</goal>
+                        </goals>
+                        <configuration>
+                            <includeScope>provided</includeScope>
+                            <outputDirectory>${program.lib}/tools</outputDirectory>
                         </configuration>
                     </execution>
                 </executions>
@@ -81,6 +86,66 @@
     </build>
 
     <profiles>
+        <!-- The package contains the Java runtime of the machine that builds it. The launcher needs only the jars. -->
+        <profile>
+            <id>linux-x64</id>
+            <activation>
+                <os>
+                    <name>linux</name>
+                    <arch>amd64</arch>
+                </os>
+                <property>
+                    <name>!program.lib</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-node</artifactId>
+                    <exclusions>
+                        <!-- 88 MiB, with the libraries of all platforms. -->
+                        <exclusion>
+                            <groupId>org.rocksdb</groupId>
+                            <artifactId>rocksdbjni</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>org.rocksdb</groupId>
+                    <artifactId>rocksdbjni</artifactId>
+                    <version>${rocksdb.version}</version>
+                    <classifier>linux64</classifier>
+                </dependency>
+            </dependencies>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>exec-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>package</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <configuration>
+                                    <executable>${project.basedir}/make-package</executable>
+                                    <arguments>
+                                        <argument>${java.home}</argument>
+                                        <argument>${project.build.directory}</argument>
+                                        <argument>${package.name}</argument>
+                                        <argument>${project.build.outputTimestamp}</argument>
+                                        <argument>${package.gzip-level}</argument>
+                                        <argument>${program.lib}</argument>
+                                    </arguments>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <id>release</id>
             <properties>
@@ -119,7 +184,7 @@
                             </to>
                             <container>
                                 <format>OCI</format>
-                                <!-- Jib writes the jars to libs below it, in layers of their own. -->
+                                <!-- Jib writes the node's jars to libs below it, in layers of their own. -->
                                 <appRoot>/opt/suanpan</appRoot>
                                 <mainClass>io.suanpan.node.Main</mainClass>
                                 <!-- The launcher replaces itself with Java, which is then process 1 and receives SIGTERM. -->
@@ -145,7 +210,7 @@
                                     <path>
                                         <from>${project.build.directory}/${package.name}</from>
                                         <into>/opt/suanpan</into>
-                                        <excludes>libs/**</excludes>
+                                        <excludes>libs/*.jar</excludes>
                                     </path>
                                     <path>
                                         <from>${project.build.directory}/volume</from>

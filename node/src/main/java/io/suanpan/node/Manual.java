@@ -25,7 +25,7 @@ public final class Manual {
      */
     public static void main(final String[] args) throws IOException {
         final PrintWriter nobody = new PrintWriter(Writer.nullWriter());
-        final CommandLine line = new SuanpanCommand(Terminal.ofProcess(), nobody, nobody).commandLine();
+        final CommandLine line = new SuanpanCommand(Terminal.ofProcess(), nobody, nobody).commandLine(SuanpanCommand.HELP);
         final StringBuilder verbs = new StringBuilder();
         line.getSubcommands().values().forEach(verb -> describe(verb.getCommandSpec(), verbs));
         Files.writeString(Path.of(args[1]),

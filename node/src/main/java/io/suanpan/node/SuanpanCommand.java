@@ -14,7 +14,6 @@ import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.UpgradeVerb;
-import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
 import io.suanpan.node.cli.books.AuditVerb;
@@ -30,7 +29,6 @@ import io.suanpan.node.cli.lists.HoldsVerb;
 import io.suanpan.node.cluster.NoAnswerException;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -40,7 +38,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Root of the command line. The node's own subcommands are classes in {@code subcommands}; {@link ServiceLoader} adds
+ * Root of the command line. The node's own subcommands are classes in {@code subcommands}; {@link Tools} adds
  * those of other modules.
  */
 @Command(
@@ -73,6 +71,8 @@ import picocli.CommandLine.ParseResult;
         HelpCommand.class,
     })
 public final class SuanpanCommand implements Terminal.Owner {
+    static final String HELP = "help";
+
     private final Terminal terminal;
     private final PrintWriter out;
     private final PrintWriter err;
@@ -98,17 +98,17 @@ public final class SuanpanCommand implements Terminal.Owner {
      */
     public int run(final String... args) {
         try {
-            return commandLine().execute(args);
+            return commandLine(args.length == 0 ? HELP : args[0]).execute(args);
         } catch (final Error e) { // picocli handles exceptions. After an Error, remaining threads must not keep the process alive
             return onFault("suanpan", e);
         }
     }
 
-    /** Parser with all subcommands. */
-    CommandLine commandLine() {
+    /** Parser for a command line that begins with a word. It has the tools, unless that word names a verb of the node. */
+    CommandLine commandLine(final String first) {
         final CommandLine line = new CommandLine(this);
-        for (final Verb verb : ServiceLoader.load(Verb.class)) {
-            line.addSubcommand(verb);
+        if (HELP.equals(first) || !line.getSubcommands().containsKey(first)) {
+            Tools.load().forEach(line::addSubcommand);
         }
         addHelp(line);
         line.getCommandSpec().addOption(OptionSpec.builder("--version").versionHelp(true).description("Shows the version.").build())

@@ -1,0 +1,45 @@
+package io.suanpan.node;
+
+import io.suanpan.node.cli.Verb;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+
+/**
+ * Verbs of other modules, such as {@code bench}. Their jars are in the directory {@code tools} beside the node's jar, and
+ * never on the class path. So neither a serving node nor a node that a tool starts has their libraries.
+ */
+final class Tools {
+    private Tools() {}
+
+    /** Loads the verbs. Their class loader becomes that of the calling thread, where libraries look for drivers. */
+    static ServiceLoader<Verb> load() {
+        try {
+            final Path directory = Path.of(Tools.class.getProtectionDomain().getCodeSource().getLocation().toURI()).resolveSibling("tools");
+            if (Files.isDirectory(directory)) {
+                Thread.currentThread().setContextClassLoader(new URLClassLoader(jars(directory), Tools.class.getClassLoader()));
+            }
+            return ServiceLoader.load(Verb.class);
+        } catch (final IOException | URISyntaxException e) {
+            throw new ServiceConfigurationError("cannot read the directory tools beside the jars of the program", e);
+        }
+    }
+
+    private static URL[] jars(final Path directory) throws IOException {
+        final List<URL> jars = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jar")) {
+            for (final Path file : files) {
+                jars.add(file.toUri().toURL());
+            }
+        }
+        return jars.toArray(URL[]::new);
+    }
+}
