@@ -51,8 +51,7 @@ import picocli.CommandLine.Spec;
     commandListHeading = "%nCommands:%n",
     footer = {"", "More options: suanpan bench help run|cluster|snapshots|parts|reports",
         "Exit codes: 0 measured, 1 a check failed or the rate was missed, 2 usage."})
-public final class BenchVerb implements Verb {
-    private CommandSpec spec;
+public final class BenchVerb extends Verb {
 
     @Mixin
     private BenchOptions options;
@@ -74,8 +73,7 @@ public final class BenchVerb implements Verb {
 
     @Spec
     void spec(final CommandSpec value) {
-        spec = value;
-        spec.parser().overwrittenOptionsAllowed(true); // options after a scenario file replace those in it
+        value.parser().overwrittenOptionsAllowed(true); // options after a scenario file replace those in it
     }
 
     /** Searches the highest rate, with the options that were parsed. */
@@ -90,7 +88,7 @@ public final class BenchVerb implements Verb {
         BenchOptions.require(isPlainRun() || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
             "not possible with suites, drills, snapshots or parts");
         if (parts.micro() != null) {
-            return MicroBenchmarks.run(parts.micro(), spec.commandLine().getErr());
+            return MicroBenchmarks.run(parts.micro(), err());
         }
         options.settings(null);
         report.check();
@@ -115,14 +113,14 @@ public final class BenchVerb implements Verb {
     }
 
     private int runOnce() throws IOException, InterruptedException {
-        final ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), Terminal.of(spec).errInteractive());
+        final ProgressLine progress = new ProgressLine(err(), Terminal.of(spec).errInteractive());
         final Report result = report.repeat() == 1 ? run(progress).put("version", BuildInfo.load().version())
-            : Suite.of(Map.of("run", ReportOptions.arguments(spec))).repeat(report.repeat(), spec.commandLine().getErr()).get(0);
+            : Suite.of(Map.of("run", ReportOptions.arguments(spec))).repeat(report.repeat(), err()).get(0);
         progress.clear();
         final String durability = result.text("durability");
         final String kind = result.isSearch() ? "search" : result.text("scenario");
         report.keep(List.of(result), List.of(), kind + (durability.isEmpty() ? "" : "-" + durability), spec);
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         out.print(choice.format() == OutputFormat.JSON ? Json.write(result.members()) + '\n' : ReportText.of(result));
         out.flush();
         return result.isGood() ? ExitCode.OK : ExitCode.FAILED;
@@ -185,10 +183,10 @@ public final class BenchVerb implements Verb {
     }
 
     private int runSuite() throws IOException, InterruptedException {
-        final List<Report> reports = suite().repeat(report.repeat(), spec.commandLine().getErr());
+        final List<Report> reports = suite().repeat(report.repeat(), err());
         final List<TargetResult> verdicts = Targets.judge(reports);
         report.keep(reports, verdicts, suiteName(), spec);
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         switch (choice.format()) {
             case TEXT -> verdicts.forEach(verdict -> out.printf("%-8s %-52s %s%n%-61s target: %s%n", verdict.met() ? "met" : "NOT MET",
                 verdict.what(), verdict.measured(), "", verdict.target()));

@@ -8,18 +8,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan bench compare}: compares two reports. */
 @Command(name = "compare", description = "Compares two reports, and prints the figures that changed beyond noise.",
     footer = {"", "Both must come from the same machine. For small changes, repeat each benchmark five times or more.",
         "Exit codes: 0 nothing is worse, 1 a figure is worse, 2 usage."})
-final class CompareVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+final class CompareVerb extends Verb {
     @Parameters(index = "0", paramLabel = "BEFORE", description = "Folder that --report wrote, or a folder with several of them.")
     private Path before;
 
@@ -34,7 +29,7 @@ final class CompareVerb implements Verb {
         } catch (final IOException e) {
             throw VerbException.badInput(e.getMessage());
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         comparison.lines().forEach(out::println);
         out.println(comparison.isWorse() ? "Worse than before." : "Nothing is worse than before.");
         out.flush();

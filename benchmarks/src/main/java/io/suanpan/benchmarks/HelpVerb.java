@@ -3,19 +3,15 @@ package io.suanpan.benchmarks;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
 import java.lang.reflect.Field;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /** {@code suanpan bench help}: shows all options of one topic. The first page of help hides most of them. */
 @Command(name = "help", description = "Shows all options of a topic.")
-final class HelpVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+final class HelpVerb extends Verb {
     @Parameters(paramLabel = "run|cluster|snapshots|parts|reports", description = "The topic.")
     private Topic topic;
 
@@ -52,7 +48,7 @@ final class HelpVerb implements Verb {
             .autoWidth(true);
         spec.parent().options().stream().filter(topic::contains)
             .forEach(option -> page.addOption(OptionSpec.builder(option).hidden(false).build()));
-        new CommandLine(page).usage(spec.commandLine().getOut());
+        new CommandLine(page).usage(out());
         return ExitCode.OK;
     }
 }

@@ -29,21 +29,16 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan plan}: calculates the machines for a load. */
 @Command(name = "plan", sortOptions = false, usageHelpAutoWidth = true, customSynopsis = "suanpan plan --payments=N [OPTIONS]",
     descriptionHeading = "%n", description = {"Calculates which machines a load needs.",
         "It first measures this machine and the disk of the working directory, for about two minutes.", ""},
     footer = {"", "Exit codes: 0 yes or probably, 1 any other answer, 2 usage."})
-public final class PlanVerb implements Verb {
+public final class PlanVerb extends Verb {
     private static final double DAY_SECONDS = 86_400;
     private static final double TOLERANCE = 0.2;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--payments", paramLabel = "N", description = "Payments a second at the peak.")
     private double payments;
@@ -77,14 +72,14 @@ public final class PlanVerb implements Verb {
         description = "Time of a forced write on the disk that you plan to use (default: as measured).")
     private double forceSeconds;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "5",
+    @Option(names = "--seconds", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "5",
         description = "Duration of each measured period (default ${DEFAULT-VALUE}).")
     private double seconds;
 
     @Option(names = "--from", paramLabel = "DIR", description = "Measures nothing, and uses this report folder of plan or bench.")
     private Path from;
 
-    @Option(names = "--check", paramLabel = "DIR",
+    @Option(names = "--check", order = Verb.RARE, paramLabel = "DIR",
         description = "Tests the planner: predicts the throughput in this report folder from that of --from, within 20 %%.")
     private Path check;
 
@@ -105,7 +100,7 @@ public final class PlanVerb implements Verb {
         require(!Files.isRegularFile(report), "--report", "must be a directory");
         final Calibration calibration = from == null ? calibrate(wish) : read("--from", from);
         final Report plan = new Plan(wish, calibration).report();
-        spec.commandLine().getOut().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : ReportText.of(plan))
+        out().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : ReportText.of(plan))
             .flush();
         final ReportFolder folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), "plan", ReportOptions.command(spec),
             calibration.source().environment());
@@ -128,7 +123,7 @@ public final class PlanVerb implements Verb {
     }
 
     private Calibration calibrate(final Wish wish) throws IOException, InterruptedException {
-        final PrintWriter err = spec.commandLine().getErr();
+        final PrintWriter err = err();
         err.println("Measuring this machine: first the engine alone, then a node through its TCP port.");
         final List<Report> runs = Suite.of(Calibration.runs(wish, seconds)).repeat(1, err);
         try {
@@ -150,7 +145,7 @@ public final class PlanVerb implements Verb {
         final double predicted = known.predict(other.forceUs(), other.cores());
         final double measured = Calibration.ceiling(other.engine());
         final double error = predicted / measured - 1;
-        spec.commandLine().getOut().printf(Locale.ROOT, "%s, forced write %s: %s predicted, %s measured (%+.0f %%)%n",
+        out().printf(Locale.ROOT, "%s, forced write %s: %s predicted, %s measured (%+.0f %%)%n",
             other.source().machine(), Unit.MICROSECONDS.text(other.forceUs()), Unit.RATE.text(predicted), Unit.RATE.text(measured),
             100 * error).flush();
         return Math.abs(error) <= TOLERANCE ? ExitCode.OK : ExitCode.FAILED;

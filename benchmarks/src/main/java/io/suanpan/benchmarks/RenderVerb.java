@@ -7,17 +7,12 @@ import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan bench render}: writes the pages of existing reports again. */
 @Command(name = "render", description = "Writes the HTML pages of existing reports again.")
-final class RenderVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+final class RenderVerb extends Verb {
     @Parameters(paramLabel = "DIR", description = "Folder that --report wrote, or a folder with several of them, which also gets an index.")
     private Path directory;
 
@@ -27,7 +22,7 @@ final class RenderVerb implements Verb {
     @Override
     public Integer call() {
         try {
-            spec.commandLine().getOut().printf("%s%n", ReportFolder.render(directory, hasPlots)).flush();
+            out().printf("%s%n", ReportFolder.render(directory, hasPlots)).flush();
             return ExitCode.OK;
         } catch (final IOException e) {
             throw VerbException.badInput(e.getMessage());

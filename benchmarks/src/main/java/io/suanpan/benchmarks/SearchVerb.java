@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
 /** {@code suanpan bench search}: finds the highest rate that holds a limit of latency. */
@@ -19,10 +17,7 @@ import picocli.CommandLine.Unmatched;
     customSynopsis = "suanpan bench search --p99=TIME [--times=N] [OPTIONS OF BENCH]",
     footer = {"", "A period lasts --seconds (default 60). --rate or --payments adds a period at that rate. A search takes about 5 minutes.",
         "Exit codes: 0 found, 1 no rate held the limit or a check failed, 2 usage."})
-final class SearchVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+final class SearchVerb extends Verb {
     @ParentCommand
     private BenchVerb bench;
 

@@ -2,11 +2,13 @@ package io.suanpan.node;
 
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.cli.Verb;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -35,7 +37,7 @@ public final class Manual {
 
     private static void describe(final CommandSpec verb, final StringBuilder page) {
         page.append(".SS ").append(roff(verb.qualifiedName())).append(roff(verb.usageMessage().description()));
-        for (final ArgSpec argument : verb.args()) {
+        for (final ArgSpec argument : verb.args().stream().sorted(Comparator.comparing(Manual::isRare)).toList()) {
             if (!argument.hidden() && !(argument instanceof OptionSpec option && option.usageHelp())) {
                 page.append(".TP\n.B ").append(roff(label(argument))).append(roff(argument.description()));
                 page.append(argument.required() ? "Required.\n" : "");
@@ -47,6 +49,10 @@ public final class Manual {
             }
         }
         verb.subcommands().values().forEach(below -> describe(below.getCommandSpec(), page));
+    }
+
+    private static boolean isRare(final ArgSpec argument) {
+        return argument instanceof OptionSpec option && option.order() == Verb.RARE;
     }
 
     private static String label(final ArgSpec argument) {

@@ -27,6 +27,8 @@ import io.suanpan.node.cli.keys.KeysVerb;
 import io.suanpan.node.cli.lists.AccountsVerb;
 import io.suanpan.node.cli.lists.HoldsVerb;
 import io.suanpan.node.cluster.NoAnswerException;
+import io.suanpan.node.compose.OpeningException;
+import io.suanpan.node.config.SettingsException;
 import java.io.PrintWriter;
 import java.net.URI;
 import picocli.CommandLine;
@@ -44,31 +46,30 @@ import picocli.CommandLine.ParseResult;
 @Command(
     name = "suanpan",
     description = "In-memory ledger for payments. No acknowledged payment is lost.",
-    synopsisSubcommandLabel = "VERB",
     commandListHeading = "%nVerbs:%n",
     footer = {"", "Exit codes: 0 success, 1 failure, 2 wrong usage or bad input."},
     subcommands = {
         ServeVerb.class,
-        StandbyVerb.class,
-        Iso8583Verb.class,
         ExecVerb.class,
+        ClusterVerb.class,
+        KeysVerb.class,
+        BackupVerb.class,
+        VersionVerb.class,
+        HelpCommand.class,
         ExportVerb.class,
         StatementVerb.class,
         ReconcileVerb.class,
+        AuditVerb.class,
         HoldsVerb.class,
         AccountsVerb.class,
         SnapshotVerb.class,
-        BackupVerb.class,
         GrowVerb.class,
         UpgradeVerb.class,
-        KeysVerb.class,
-        ClusterVerb.class,
-        AuditVerb.class,
         JournalVerb.class,
         HistoryVerb.class,
         MigrateVerb.class,
-        VersionVerb.class,
-        HelpCommand.class,
+        StandbyVerb.class,
+        Iso8583Verb.class,
     })
 public final class SuanpanCommand implements Terminal.Owner {
     static final String HELP = "help";
@@ -110,7 +111,7 @@ public final class SuanpanCommand implements Terminal.Owner {
         if (HELP.equals(first) || !line.getSubcommands().containsKey(first)) {
             Tools.load().forEach(line::addSubcommand);
         }
-        addHelp(line);
+        HelpPages.add(line);
         line.getCommandSpec().addOption(OptionSpec.builder("--version").versionHelp(true).description("Shows the version.").build())
             .versionProvider(() -> new String[] {"suanpan " + BuildInfo.load().text()});
         return line.registerConverter(URI.class, NodeUrl::parse)
@@ -127,13 +128,6 @@ public final class SuanpanCommand implements Terminal.Owner {
         return terminal;
     }
 
-    private static void addHelp(final CommandLine line) {
-        if (!(line.getCommand() instanceof HelpCommand)) {
-            line.getCommandSpec().addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("Shows this help.").build());
-        }
-        line.getSubcommands().values().forEach(SuanpanCommand::addHelp);
-    }
-
     private int onUsageError(final ParameterException error, final String[] args) {
         final CommandLine line = error.getCommandLine();
         err.println(nameOf(line) + ": " + error.getMessage());
@@ -148,9 +142,10 @@ public final class SuanpanCommand implements Terminal.Owner {
             err.println(nameOf(line) + ": " + end.getMessage());
             return end.exitCode();
         }
-        if (failure instanceof NoAnswerException || failure instanceof UnknownRulesException) {
+        if (failure instanceof SettingsException || failure instanceof OpeningException || failure instanceof NoAnswerException
+            || failure instanceof UnknownRulesException) {
             err.println(nameOf(line) + ": " + failure.getMessage());
-            return ExitCode.FAILED;
+            return failure instanceof SettingsException ? ExitCode.USAGE : ExitCode.FAILED;
         }
         return onFault(nameOf(line), failure);
     }

@@ -41,6 +41,8 @@ class SuanpanCommandTest {
         "help sell              | 2 | Unknown subcommand 'sell'",
         "version --format xml   | 2 | suanpan version: Invalid value for option '--format'",
         "version now            | 2 | suanpan version: Unmatched argument",
+        "keys                   | 2 | suanpan keys: name one of: create, list, revoke",
+        "history rebuild --config none | 2 | suanpan history rebuild: none: no such file",
         "stub refuse            | 2 | suanpan stub: line 3: no such op",
         "stub fail              | 1 | suanpan stub: the disk is full",
         "stub break             | 1 | java.lang.IllegalStateException: slot claimed twice",
@@ -55,6 +57,18 @@ class SuanpanCommandTest {
     void shouldShowAFailureAsOneLineWithoutAStack() {
         run(Terminal.NONE, "stub fail");
         assertEquals("suanpan stub: the disk is full", err.toString().strip());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "help         | (?s).*\\nVerbs:\\n  serve .*books:\\n  export .*node:\\n  snapshot .*tools:\\n  standby .*\\n  stub .*",
+        "serve --help | (?s).*  --config.*  --http.*\\nFor special cases:\\n +--archive.*  --insecure.*",
+        "keys --help  | (?s)(?!.*special cases).*create.*",
+    })
+    void shouldShowFirstWhatMostUsersNeed(final String line, final String page) {
+        run(Terminal.NONE, line);
+
+        assertTrue(out.toString().matches(page), out::toString);
     }
 
     @Test

@@ -8,7 +8,8 @@ import picocli.CommandLine.Option;
 
 /** Option for the archive directories of a journal, for {@code @Mixin}. */
 public final class ArchiveChoice {
-    @Option(names = "--archive", paramLabel = "DIR", description = "Archive with earlier journal files. You can repeat this option.")
+    @Option(names = "--archive", order = Verb.RARE, paramLabel = "DIR",
+        description = "Archive with earlier journal files. You can repeat this option.")
     private List<Path> archives = new ArrayList<>();
 
     /** Directories of the archives, which must exist; empty = the option is not set. */

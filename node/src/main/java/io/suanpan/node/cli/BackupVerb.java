@@ -6,29 +6,22 @@ import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.queue.JournalFullException;
 import io.suanpan.node.compose.NodeBackup;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
 import io.suanpan.snapshot.format.SnapshotException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan backup}: copies the data directory of a standalone node. */
 @Command(name = "backup", description = "Copies the snapshot, the history and the journal of a standalone node, which may run meanwhile.",
     footer = {"", "The backup is a data directory. To restore it, copy it and start a node on the copy."})
-public final class BackupVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class BackupVerb extends Verb {
     @Option(names = "--data", paramLabel = "DIR", description = "Data directory of the node (default: ./data).")
     private Path data;
 
@@ -41,17 +34,14 @@ public final class BackupVerb implements Verb {
     @Override
     public Integer call() {
         try {
-            final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
+            final NodeSettings settings = NodeSettings.of(config);
             final Path from = data == null ? settings.data() : data;
             check(from);
             final NodeBackup backup = makeAndNote(settings, from);
-            final PrintWriter out = spec.commandLine().getOut();
-            out.println("snapshot  " + (backup.snapshotSequence() == 0 ? "none" : "sequence " + backup.snapshotSequence()));
-            out.println("journal   sequence " + backup.journal().firstSequence() + " to " + backup.journal().lastSequence());
-            out.println("the backup in " + to + " is complete");
+            out().println("snapshot  " + (backup.snapshotSequence() == 0 ? "none" : "sequence " + backup.snapshotSequence()));
+            out().println("journal   sequence " + backup.journal().firstSequence() + " to " + backup.journal().lastSequence());
+            out().println("the backup in " + to + " is complete");
             return ExitCode.OK;
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
         } catch (final AccessDeniedException e) {
             throw VerbException.failed("no backup was made: access to " + e.getFile() + " is denied", e);
         } catch (final NoSuchFileException e) {

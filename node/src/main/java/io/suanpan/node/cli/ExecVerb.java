@@ -32,24 +32,19 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan exec}: one line of commands in, one line of results out, in order. */
 @Command(name = "exec", description = "Runs commands, one JSON line each, and prints one line of results for each.",
     footer = {"", "An invalid line ends the run with exit code 2. The lines before it stay applied.",
         "Without --data there is room for 100,000 accounts, 100,000 open holds and the newest 400,000 transfers. To change this, set "
             + "ledger in --config."})
-public final class ExecVerb implements Verb {
+public final class ExecVerb extends Verb {
     /** Capacities for scripts: a tenth of a node's, so that a short script starts quickly. */
     private static final Map<String, String> TABLES = Map.of(
         "accounts", "100000", "transfers", "400000", "holds", "100000", "velocities", "10000");
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--data", paramLabel = "DIR",
         description = "Data directory with the journal. Without this option all data is lost at the end.")
@@ -58,21 +53,21 @@ public final class ExecVerb implements Verb {
     @Mixin
     private ArchiveChoice archive;
 
-    @Option(names = "--durability", paramLabel = "LEVEL", description = "With --data: process or disk (default: disk).")
+    @Option(names = "--durability", order = Verb.RARE, paramLabel = "LEVEL", description = "With --data: process or disk (default: disk).")
     private Durability durability;
 
     @Option(names = "--config", paramLabel = "FILE",
         description = "Settings file (HOCON); the rest has defaults. The section http has no effect here.")
     private Path config;
 
-    @Option(names = "--from-genesis", description = "With --data: replay the whole journal, and ignore snapshots.")
+    @Option(names = "--from-genesis", order = Verb.RARE, description = "With --data: replay the whole journal, and ignore snapshots.")
     private boolean fromGenesis;
 
-    @Option(names = "--until-sequence", paramLabel = "N",
+    @Option(names = "--until-sequence", order = Verb.RARE, paramLabel = "N",
         description = "With --data: read the books as they were after this command. Only reads are allowed.")
     private Long untilSequence;
 
-    @Option(names = "--until-time", paramLabel = "T",
+    @Option(names = "--until-time", order = Verb.RARE, paramLabel = "T",
         description = "With --data: read the books as they were at this time. Only reads are allowed.")
     private String untilTime;
 

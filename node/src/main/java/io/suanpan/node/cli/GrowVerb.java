@@ -4,25 +4,18 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.sizes.SizesRequest;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan grow}: enlarges the ledger's tables of a running node or cluster. */
 @Command(name = "grow",
     description = "Enlarges tables of a running node, or of all members of a cluster. Prints the new sizes as one JSON line.",
     footer = {"", "Commands wait meanwhile; none is lost. Tables cannot shrink.",
         "Exit code 1 if nothing was done, for example because a member has too little memory."})
-public final class GrowVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class GrowVerb extends Verb {
     @Option(names = "--accounts", paramLabel = "N", description = "Maximum number of accounts.")
     private int accounts;
 
@@ -32,13 +25,13 @@ public final class GrowVerb implements Verb {
     @Option(names = "--holds", paramLabel = "N", description = "Maximum number of open holds.")
     private int holds;
 
-    @Option(names = "--groups", paramLabel = "N", description = "Maximum number of pairs of ledger and code.")
+    @Option(names = "--groups", order = Verb.RARE, paramLabel = "N", description = "Maximum number of pairs of ledger and code.")
     private int groups;
 
-    @Option(names = "--closings", paramLabel = "N", description = "Number of closing balances in memory.")
+    @Option(names = "--closings", order = Verb.RARE, paramLabel = "N", description = "Number of closing balances in memory.")
     private int closings;
 
-    @Option(names = "--velocities", paramLabel = "N", description = "Maximum number of accounts with velocity limits.")
+    @Option(names = "--velocities", order = Verb.RARE, paramLabel = "N", description = "Maximum number of accounts with velocity limits.")
     private int velocities;
 
     @Option(names = "--node", paramLabel = "URL", defaultValue = "http://127.0.0.1:8711",
@@ -52,13 +45,11 @@ public final class GrowVerb implements Verb {
     public Integer call() throws InterruptedException {
         final TableRows sizes = TableRows.of(this::size);
         if (sizes.equals(TableRows.NONE)) {
-            throw new ParameterException(spec.commandLine(), "a size is missing, for example --accounts 5000000");
+            throw usage("a size is missing, for example --accounts 5000000");
         }
         final HttpResponse<String> response = new NodeClient().post(node, new SizesRequest(sizes, false).path(false), wait.start(spec),
             () -> node + " to enlarge its tables");
-        final PrintWriter out = spec.commandLine().getOut();
-        out.print(response.body());
-        out.flush();
+        out().print(response.body());
         return response.statusCode() < 300 ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -1,39 +1,24 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.node.compose.HistoryRebuild;
-import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
 import java.nio.file.Path;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan history}: the history of a standalone node. */
-@Command(name = "history", description = "Rebuilds the history of a standalone node.", synopsisSubcommandLabel = "rebuild",
+@Command(name = "history", description = "Rebuilds the history of a standalone node.",
     subcommands = HistoryVerb.Rebuild.class)
-public final class HistoryVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "name one of: rebuild");
-    }
-
+public final class HistoryVerb extends Verb {
     /** {@code suanpan history rebuild}: rebuilds a damaged or deleted history. */
     @Command(name = "rebuild", description = "Rebuilds a damaged or deleted history from the journal and its archives.",
         footer = {"",
             "A standalone node may run meanwhile. It uses the new history as soon as it is finished. A member of a cluster must be "
                 + "stopped. The rebuild needs as much memory as the node, and time for a replay of the whole journal."})
-    static final class Rebuild implements Verb {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Rebuild extends Verb {
         @Mixin
         private JournalChoice journal;
 
@@ -42,14 +27,12 @@ public final class HistoryVerb implements Verb {
 
         @Override
         public Integer call() {
-            final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
-            try (ProgressReport progress = ProgressReport.onStandardError("rebuilding", Terminal.of(spec).errInteractive())) {
+            final NodeSettings settings = NodeSettings.of(config);
+            try (ProgressReport progress = progress("rebuilding")) {
                 final HistoryRebuild.Result result = new HistoryRebuild(settings, journal.files(), progress).run();
-                spec.commandLine().getOut().println(String.format(Locale.ROOT, "rebuilt: %,d records up to command %d",
+                out().println(String.format(Locale.ROOT, "rebuilt: %,d records up to command %d",
                     result.records(), result.sequence()));
                 return ExitCode.OK;
-            } catch (final OpeningException e) {
-                throw VerbException.failed(e.getMessage(), e);
             }
         }
     }

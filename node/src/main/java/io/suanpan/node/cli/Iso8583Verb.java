@@ -2,7 +2,6 @@ package io.suanpan.node.cli;
 
 import io.suanpan.iso8583.IsoServer;
 import io.suanpan.iso8583.IsoSettings;
-import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.serve.Protection;
 import io.suanpan.node.serve.ShutdownSignal;
 import java.io.IOException;
@@ -10,23 +9,19 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan iso8583}: runs the adapter for card switches until a signal ends it. */
 @Command(name = "iso8583", description = "Connects a card switch to a running node, with ISO 8583 over TCP.",
     footer = {"", "If the node has keys and TLS, set SUANPAN_KEY and SUANPAN_CERTIFICATE.", "Guide: docs/integrate/iso8583.md"})
-public final class Iso8583Verb implements Verb {
+public final class Iso8583Verb extends Verb {
     private static final long REFRESH_MS = 200;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--config", paramLabel = "FILE", required = true, description = "Settings file of the adapter (HOCON).")
     private Path config;
 
-    @Option(names = "--insecure", description = "Start although other machines can reach the port without TLS or without a key.")
+    @Option(names = "--insecure", order = Verb.RARE,
+        description = "Start although other machines can reach the port without TLS or without a key.")
     private boolean isInsecure;
 
     @Override
@@ -38,7 +33,7 @@ public final class Iso8583Verb implements Verb {
             return ExitCode.OK;
         } catch (final IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
-        } catch (final OpeningException | IOException e) {
+        } catch (final IOException e) {
             throw VerbException.failed(e.getMessage(), e);
         }
     }
@@ -50,7 +45,7 @@ public final class Iso8583Verb implements Verb {
         try (IsoServer server = new IsoServer(settings, System.getenv("SUANPAN_KEY"), certificate, Clock.systemUTC())) {
             server.open();
             shutdown.install();
-            spec.commandLine().getOut()
+            out()
                 .println("ready at " + settings.host() + ":" + server.port() + ", metrics at " + server.metricsUrl());
             while (!shutdown.await(REFRESH_MS)) {
                 server.refresh();

@@ -15,18 +15,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan serve}: runs a node with an HTTP server until a signal ends it. */
 @Command(name = "serve", description = "Runs a node that accepts commands over HTTP: standalone, or as a member of a cluster.",
     footer = {"", "SIGTERM or SIGINT ends it. It answers all accepted commands first."})
-public final class ServeVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class ServeVerb extends Verb {
     @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON); the rest has defaults.")
     private Path config;
 
@@ -39,14 +34,14 @@ public final class ServeVerb implements Verb {
     @Mixin
     private ArchiveChoice archive;
 
-    @Option(names = "--from-genesis", description = "Replay the whole journal, and ignore snapshots.")
+    @Option(names = "--from-genesis", order = Verb.RARE, description = "Replay the whole journal, and ignore snapshots.")
     private boolean fromGenesis;
 
-    @Option(names = "--until-input-ends",
+    @Option(names = "--until-input-ends", order = Verb.RARE,
         description = "Also stop when standard input ends, for example because the parent process has ended.")
     private boolean untilInputEnds;
 
-    @Option(names = "--insecure",
+    @Option(names = "--insecure", order = Verb.RARE,
         description = "Start although other machines can reach the node without TLS or without a key.")
     private boolean isInsecure;
 

@@ -11,7 +11,6 @@ import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
 import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotFacts;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -21,18 +20,13 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan snapshot}: takes a snapshot of a running node, or of a stopped node's directory. */
 @Command(name = "snapshot", description = "Takes a snapshot, and prints the result as one JSON line.",
     subcommands = SnapshotVerb.ListVerb.class,
     footer = {"", "A running node takes snapshots automatically. Exit code 1 if the snapshot failed."})
-public final class SnapshotVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class SnapshotVerb extends Verb {
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "data", description = "Directory of a stopped node (default: ./data).")
     private Path data;
 
@@ -53,7 +47,7 @@ public final class SnapshotVerb implements Verb {
     private int ofDirectory() {
         try (NodeEngine engine = StoppedNode.open(spec, data, config)) {
             final SnapshotOutcome outcome = engine.snapshotter().request().join();
-            print(SnapshotJson.outcome(outcome, true));
+            out().print(new String(SnapshotJson.outcome(outcome, true), StandardCharsets.UTF_8));
             return outcome.kind() == Kind.TAKEN || outcome.kind() == Kind.SKIPPED ? ExitCode.OK : ExitCode.FAILED;
         }
     }
@@ -61,23 +55,14 @@ public final class SnapshotVerb implements Verb {
     private int ofNode() throws InterruptedException {
         final HttpResponse<String> response = new NodeClient().post(node, SnapshotResource.PATH, wait.start(spec),
             () -> node + " to take the snapshot");
-        print(response.body().getBytes(StandardCharsets.UTF_8));
+        out().print(response.body());
         return response.statusCode() < 300 ? ExitCode.OK : ExitCode.FAILED;
-    }
-
-    private void print(final byte[] line) {
-        final PrintWriter out = spec.commandLine().getOut();
-        out.print(new String(line, StandardCharsets.UTF_8));
-        out.flush();
     }
 
     /** {@code suanpan snapshot list}: lists snapshots. */
     @Command(name = "list", description = "Lists the snapshots of a directory, newest first.")
-    static final class ListVerb implements Verb {
+    static final class ListVerb extends Verb {
         private static final double MIB = 1 << 20;
-
-        @Spec
-        private CommandSpec spec;
 
         @Option(names = "--data", paramLabel = "DIR", defaultValue = "data", description = "Data directory (default: ./data).")
         private Path data;
@@ -92,12 +77,10 @@ public final class SnapshotVerb implements Verb {
         @Override
         public Integer call() {
             final List<CatalogEntry> entries = new SnapshotCatalog(data).list().stream().map(this::checked).toList();
-            final PrintWriter out = spec.commandLine().getOut();
             switch (choice.format()) {
-                case TEXT -> entries.forEach(entry -> out.println(text(entry)));
-                case JSON -> out.print(new String(SnapshotJson.list(entries, null), StandardCharsets.UTF_8));
+                case TEXT -> entries.forEach(entry -> out().println(text(entry)));
+                case JSON -> out().print(new String(SnapshotJson.list(entries, null), StandardCharsets.UTF_8));
             }
-            out.flush();
             return entries.stream().allMatch(entry -> entry.fault() == null) ? ExitCode.OK : ExitCode.FAILED;
         }
 

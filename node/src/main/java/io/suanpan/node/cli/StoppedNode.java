@@ -7,7 +7,6 @@ import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -26,11 +25,9 @@ final class StoppedNode {
             throw VerbException.badInput(data + ": has no journal. Name a directory with --data, or a running node with --node");
         }
         try (ProgressReport progress = ProgressReport.onStandardError("recovering", Terminal.of(spec).errInteractive())) {
-            final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
+            final NodeSettings settings = NodeSettings.of(config);
             final Durability durability = settings.durability() == Durability.MEMORY ? Durability.DISK : settings.durability();
             return new EngineOpening(settings).keptIn(data, durability).takingSnapshots().progress(progress).open();
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
         } catch (final OpeningException e) {
             throw VerbException.failed(e.getMessage(), e);
         }

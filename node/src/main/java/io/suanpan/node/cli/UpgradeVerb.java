@@ -12,7 +12,6 @@ import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.rules.RulesResource;
 import io.suanpan.replication.member.MemberParts;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -22,20 +21,15 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan upgrade}: switches a ledger to the newest rules, or shows what they would have changed. */
 @Command(name = "upgrade", description = "Switches a node or cluster to the newest rules of this build. Prints one JSON line.",
     footer = {"", "Payments continue meanwhile. This cannot be undone: afterwards, older builds cannot open the data.",
         "Exit code 1 if nothing was done, for example because a member runs an older build. See docs/operate/upgrade.md."})
-public final class UpgradeVerb implements Verb {
+public final class UpgradeVerb extends Verb {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--node", paramLabel = "URL",
         description = "The running node or any member of the cluster, such as http://127.0.0.1:8711, instead of a directory.")
@@ -64,15 +58,14 @@ public final class UpgradeVerb implements Verb {
     }
 
     private int tryRules() {
-        final PrintWriter out = spec.commandLine().getOut();
         final RulesTrial.Report report;
-        try (ProgressReport progress = ProgressReport.onStandardError("replaying", Terminal.of(spec).errInteractive())) {
-            report = new RulesTrial(journal.files(), out::println).run(progress);
+        try (ProgressReport progress = progress("replaying")) {
+            report = new RulesTrial(journal.files(), out()::println).run(progress);
         } catch (final AuditFailedException | DamagedJournalException | StateException e) {
             throw VerbException.failed(e.getMessage(), e);
         }
-        out.flush();
-        spec.commandLine().getErr().printf(Locale.ROOT,
+        out().flush();
+        err().printf(Locale.ROOT,
             "The ledger follows the rules of %s.%nReplayed sequences %,d to %,d under version %d. Different results: %,d. %s%n",
             RulesResource.describe(report.rules()), report.first(), report.last(), RulesVersion.NEWEST.number(), report.different(),
             report.isSameState() ? "All balances would be the same." : "The books would differ.");
@@ -106,9 +99,7 @@ public final class UpgradeVerb implements Verb {
     }
 
     private int print(final int status, final String line) {
-        final PrintWriter out = spec.commandLine().getOut();
-        out.print(line);
-        out.flush();
+        out().print(line);
         return status == OK ? ExitCode.OK : ExitCode.FAILED;
     }
 }

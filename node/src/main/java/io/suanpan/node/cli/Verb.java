@@ -1,14 +1,49 @@
 package io.suanpan.node.cli;
 
+import io.suanpan.node.compose.ProgressReport;
+import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /**
- * Subcommand of the command line: a class with a public constructor without arguments and picocli's
- * {@code @Command(name, description)}. {@link #call()} does the work and returns an {@link ExitCode}. It throws
- * {@link VerbException} for a fault that the user should read as one line. Any other exception is a defect and is
+ * Subcommand of the command line: a class with picocli's {@code @Command(name, description)}. {@link #call()} does the
+ * work and returns an {@link ExitCode}. It throws {@link VerbException} for a fault that the user should read as one line;
+ * invalid settings and a directory that cannot be opened end it in the same way. Any other exception is a defect and is
  * printed with its stack trace.
- *
- * <p>A subcommand gets its streams from picocli's {@code @Spec} ({@code spec.commandLine().getOut()}) and its terminal
- * from {@link Terminal#of}, so that tests can read its output.
  */
-public interface Verb extends Callable<Integer> {}
+public abstract class Verb implements Callable<Integer> {
+    /** The {@code order} of an option that few users need. Help shows these options apart, after the others. */
+    public static final int RARE = 1;
+
+    /** Declaration of this subcommand, and its place in the command line. */
+    @Spec
+    protected CommandSpec spec;
+
+    /** Asks for a subcommand. Verbs that have work of their own replace this. */
+    @Override
+    public Integer call() throws Exception {
+        throw usage("name one of: " + String.join(", ", spec.subcommands().keySet()));
+    }
+
+    /** Receiver of results. */
+    protected final PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    /** Receiver of messages. */
+    protected final PrintWriter err() {
+        return spec.commandLine().getErr();
+    }
+
+    /** Starts to show the progress of a task. */
+    protected final ProgressReport progress(final String task) {
+        return ProgressReport.onStandardError(task, Terminal.of(spec).errInteractive());
+    }
+
+    /** Creates the exception for options that cannot be used like this. */
+    protected final ParameterException usage(final String rule) {
+        return new ParameterException(spec.commandLine(), rule);
+    }
+}

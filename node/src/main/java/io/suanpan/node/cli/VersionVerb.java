@@ -4,21 +4,16 @@ import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan version}: shows the version of the program, its Java version and the machine. */
 @Command(name = "version", description = "Prints the versions of Suanpan, Java and the operating system.")
-public final class VersionVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class VersionVerb extends Verb {
     @Mixin
     private OutputFormat.Choice choice;
 
     @Override
     public Integer call() {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         switch (choice.format()) {
             case TEXT -> printText(BuildInfo.load(), out);
             case JSON -> out.println(toJson(BuildInfo.load()));

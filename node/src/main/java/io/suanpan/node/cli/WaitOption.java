@@ -8,7 +8,7 @@ import picocli.CommandLine.ParameterException;
 
 /** Option {@code --wait} of all subcommands that wait for running nodes, for {@code @Mixin}. */
 public final class WaitOption {
-    @Option(names = "--wait", paramLabel = "SECONDS",
+    @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS",
         description = "How long to wait for answers of the nodes (default: ${DEFAULT-VALUE}).")
     private long seconds;
 

@@ -12,7 +12,6 @@ import io.suanpan.replication.upkeep.UpkeepContext;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Settings of a cluster member. Read-only; creates new contexts. */
@@ -28,10 +27,8 @@ public final class ClusterSettings {
 
     /** Addresses of all members, by member id; empty = this node is not in a cluster. */
     public List<MemberAddress> members() {
-        final Slot<List<MemberAddress>> members = new Slot<>();
-        reader.texts("cluster.members", texts -> members.accept(
-            texts.isEmpty() ? List.of() : MemberAddress.parse(String.join(",", texts), DEFAULT_BASE_PORT)));
-        return members.value;
+        return reader.convertedTexts("cluster.members",
+            texts -> texts.isEmpty() ? List.of() : MemberAddress.parse(String.join(",", texts), DEFAULT_BASE_PORT));
     }
 
     /**
@@ -42,7 +39,7 @@ public final class ClusterSettings {
     public ClusterMemberContext member() {
         final ClusterMemberContext member = new ClusterMemberContext().members(members()).network(network()).upkeep(upkeep());
         reader.integer("cluster.member-id", member::memberId);
-        reader.choice("cluster.durability", ClusterDurability.class, ClusterDurability::text, member::durability);
+        member.durability(reader.named("cluster.durability", ClusterDurability.class, ClusterDurability::text));
         reader.choice("cluster.timeouts", TimeoutsName.class, name -> member.timeouts(name.timeouts()));
         reader.integer("cluster.max-sessions", member::maxSessions);
         reader.integer("cluster.local-reads", member::localReads);
@@ -53,16 +50,12 @@ public final class ClusterSettings {
 
     /** Whether a member forwards commands to the leader; false = it answers with the leader's address. */
     public boolean forward() {
-        final Slot<Boolean> forward = new Slot<>();
-        reader.bool("cluster.forward", forward);
-        return forward.value;
+        return reader.bool("cluster.forward");
     }
 
     /** HTTP addresses of the members, by member id, without a final slash; empty = not configured. */
     public List<String> httpAddresses() {
-        final Slot<List<String>> addresses = new Slot<>();
-        reader.texts("cluster.http-addresses", texts -> addresses.accept(texts.stream().map(ClusterSettings::httpAddress).toList()));
-        return addresses.value;
+        return reader.convertedTexts("cluster.http-addresses", texts -> texts.stream().map(ClusterSettings::httpAddress).toList());
     }
 
     private static String httpAddress(final String text) {
@@ -86,9 +79,7 @@ public final class ClusterSettings {
 
     /** Largest lag with which a member is still ready, in bytes of the log. */
     public long readyLagBytes() {
-        final Slot<Long> bytes = new Slot<>();
-        reader.bytes("cluster.ready-lag-bytes", bytes::accept);
-        return bytes.value;
+        return reader.bytes("cluster.ready-lag-bytes");
     }
 
     /** Checks that members and HTTP addresses fit together. The message begins with the name of a setting. */
@@ -159,16 +150,6 @@ public final class ClusterSettings {
         if (!members().isEmpty()) {
             member();
             reader.together("cluster", this::requireAddresses);
-        }
-    }
-
-    /** Receiver of the value of a setting. */
-    private static final class Slot<T> implements Consumer<T> {
-        private T value;
-
-        @Override
-        public void accept(final T given) {
-            value = given;
         }
     }
 }

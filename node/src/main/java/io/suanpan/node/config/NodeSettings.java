@@ -82,6 +82,11 @@ public final class NodeSettings {
         }
     }
 
+    /** Reads the file that an option names, as {@link #read} does; null = the defaults. */
+    public static NodeSettings of(final Path file) {
+        return file == null ? defaults() : read(file);
+    }
+
     /** The directory of the journal. */
     public Path data() {
         return Path.of(reader().text("node.data"));
@@ -89,9 +94,7 @@ public final class NodeSettings {
 
     /** Failures that an acknowledged command survives. */
     public Durability durability() {
-        final Durability[] durability = new Durability[1];
-        reader().choice("node.durability", Durability.class, value -> durability[0] = value);
-        return durability[0];
+        return reader().named("node.durability", Durability.class, Durability::text);
     }
 
     /** Commands between two checkpoints with digests; 0 = never. */
@@ -101,10 +104,7 @@ public final class NodeSettings {
 
     /** Limits for the free space on the disk of the data directory. */
     public DiskLimits disk() {
-        final long[] bytes = new long[2];
-        reader().bytes("node.warn-free-bytes", value -> bytes[0] = notNegative(value));
-        reader().bytes("node.reserve-free-bytes", value -> bytes[1] = notNegative(value));
-        return new DiskLimits(bytes[0], bytes[1]);
+        return new DiskLimits(reader().bytes("node.warn-free-bytes"), reader().bytes("node.reserve-free-bytes"));
     }
 
     /**
@@ -191,12 +191,8 @@ public final class NodeSettings {
 
     /** Retention rules for {@code journal retain}. */
     public RetentionRules retention() {
-        final long[] rules = new long[3];
-        final SettingsReader reader = reader();
-        reader.time("journal.keep-for", TimeUnit.SECONDS, value -> rules[0] = notNegative(value));
-        reader.bytes("journal.keep-bytes", value -> rules[1] = notNegative(value));
-        reader.time("journal.must-keep-for", TimeUnit.SECONDS, value -> rules[2] = notNegative(value));
-        return new RetentionRules(rules[0], rules[1], rules[2]);
+        return new RetentionRules(reader().time("journal.keep-for", TimeUnit.SECONDS), reader().bytes("journal.keep-bytes"),
+            reader().time("journal.must-keep-for", TimeUnit.SECONDS));
     }
 
     /** Directory to which a running node archives the closed files of its journal; null = it does not archive them. */
@@ -212,13 +208,6 @@ public final class NodeSettings {
         reader().bytes("history.cache-bytes", history::cacheBytes);
         reader().time(KEEP_FOR, TimeUnit.MILLISECONDS, history::keepForMs);
         return history;
-    }
-
-    private static long notNegative(final long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException("must not be negative");
-        }
-        return value;
     }
 
     /** New settings for snapshots. */
@@ -288,9 +277,7 @@ public final class NodeSettings {
 
     /** Whether a node starts although other machines can reach it without TLS or without a key. */
     public boolean insecure() {
-        final boolean[] isInsecure = new boolean[1];
-        reader().bool("security.insecure", value -> isInsecure[0] = value);
-        return isInsecure[0];
+        return reader().bool("security.insecure");
     }
 
     /** New settings of the HTTP server. */

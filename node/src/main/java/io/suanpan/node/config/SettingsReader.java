@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads values from a configuration, and names the setting in every error. */
 final class SettingsReader {
@@ -49,6 +49,10 @@ final class SettingsReader {
         set(name, () -> to.accept(config.getString(name)));
     }
 
+    <T> T convertedTexts(final String name, final Function<List<String>, T> conversion) {
+        return of(name, () -> conversion.apply(config.getStringList(name)));
+    }
+
     void texts(final String name, final Consumer<List<String>> to) {
         set(name, () -> to.accept(config.getStringList(name)));
     }
@@ -57,8 +61,12 @@ final class SettingsReader {
         set(name, () -> to.accept(config.getInt(name)));
     }
 
+    boolean bool(final String name) {
+        return of(name, () -> config.getBoolean(name));
+    }
+
     void bool(final String name, final Consumer<Boolean> to) {
-        set(name, () -> to.accept(config.getBoolean(name)));
+        set(name, () -> to.accept(bool(name)));
     }
 
     void number(final String name, final LongConsumer to) {
@@ -76,6 +84,10 @@ final class SettingsReader {
         });
     }
 
+    long bytes(final String name) {
+        return of(name, () -> notNegative(config.getBytes(name)));
+    }
+
     void bytes(final String name, final LongConsumer to) {
         set(name, () -> to.accept(config.getBytes(name)));
     }
@@ -84,32 +96,39 @@ final class SettingsReader {
         set(name, () -> to.accept(Math.toIntExact(config.getBytes(name))));
     }
 
+    long time(final String name, final TimeUnit unit) {
+        return of(name, () -> notNegative(duration(name, unit)));
+    }
+
     void time(final String name, final TimeUnit unit, final LongConsumer to) {
-        set(name, () -> {
-            final String text = config.getValue(name).unwrapped().toString().strip();
-            if (Character.isDigit(text.charAt(text.length() - 1))) {
-                throw new IllegalArgumentException("needs a unit, for example 30 s or 5 minutes");
-            }
-            to.accept(config.getDuration(name, unit));
-        });
+        set(name, () -> to.accept(duration(name, unit)));
+    }
+
+    private long duration(final String name, final TimeUnit unit) {
+        final String text = config.getValue(name).unwrapped().toString().strip();
+        if (text.matches("(.*\\d)?")) {
+            throw new IllegalArgumentException("needs a unit, for example 30 s or 5 minutes");
+        }
+        return config.getDuration(name, unit);
+    }
+
+    private static long notNegative(final long value) {
+        if (value < 0) {
+            throw new IllegalArgumentException("must not be negative");
+        }
+        return value;
     }
 
     <E extends Enum<E>> void choice(final String name, final Class<E> type, final Consumer<E> to) {
-        choice(name, type, SettingsReader::text, to);
+        set(name, () -> to.accept(named(name, type, constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))));
     }
 
-    <E extends Enum<E>> void choice(final String name, final Class<E> type, final Function<E, String> naming, final Consumer<E> to) {
-        set(name, () -> {
-            final String text = config.getString(name);
-            for (final E constant : type.getEnumConstants()) {
-                if (naming.apply(constant).equals(text)) {
-                    to.accept(constant);
-                    return;
-                }
-            }
-            throw new IllegalArgumentException("must be one of " + List.of(type.getEnumConstants()).stream()
-                .map(naming).collect(Collectors.joining(", ")) + ": " + text);
-        });
+    <E extends Enum<E>> E named(final String name, final Class<E> type, final Function<E, String> naming) {
+        final List<String> words = Stream.of(type.getEnumConstants()).map(naming).toList();
+        if (!words.contains(text(name))) {
+            throw refusal(name, new IllegalArgumentException("must be one of " + String.join(", ", words) + ": " + text(name)));
+        }
+        return type.getEnumConstants()[words.indexOf(text(name))];
     }
 
     int[] integers(final String name) {
@@ -127,10 +146,6 @@ final class SettingsReader {
             final String setting = e.getMessage().substring(0, e.getMessage().indexOf(':')).replace('_', '-');
             throw refusal(section + '.' + setting, e);
         }
-    }
-
-    private static String text(final Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private void set(final String name, final Runnable set) {

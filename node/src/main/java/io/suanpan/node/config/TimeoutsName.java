@@ -1,6 +1,7 @@
 package io.suanpan.node.config;
 
 import io.suanpan.replication.member.Timeouts;
+import java.util.Locale;
 
 /** Timeouts between members of a cluster, by their name in the configuration. */
 public enum TimeoutsName {
@@ -11,7 +12,14 @@ public enum TimeoutsName {
     /** For many members on few and noisy cores. */
     PATIENT;
 
-    Timeouts timeouts() {
+    /** The name in settings, options and reports. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The timeouts of this name. */
+    public Timeouts timeouts() {
         return switch (this) {
             case DEFAULT -> Timeouts.DEFAULT;
             case FAST -> Timeouts.FAST;

@@ -1,16 +1,11 @@
 package io.suanpan.node.cli;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Stub for a subcommand of another module. It does what its argument says. */
 @Command(name = "stub", description = "Does what it is told.")
-public final class StubVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class StubVerb extends Verb {
     @Parameters(index = "0")
     private String order;
 
@@ -21,7 +16,7 @@ public final class StubVerb implements Verb {
             case "refuse" -> throw VerbException.badInput("line 3: no such op");
             case "break" -> throw new IllegalStateException("slot claimed twice");
             default -> {
-                spec.commandLine().getOut().println(Terminal.of(spec));
+                out().println(Terminal.of(spec));
                 yield ExitCode.OK;
             }
         };

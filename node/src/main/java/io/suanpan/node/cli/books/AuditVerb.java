@@ -27,18 +27,13 @@ import java.util.List;
 import java.util.SortedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan audit}: proves from the files that no posting was lost, changed or invented. */
 @Command(name = "audit", description = "Recomputes all balances from the journal and compares them with the live state.",
     footer = {"", "The live state is the newest snapshot of the directory, or that of --against or --node. With --export it checks "
         + "only the given files. If anything differs, it prints the first difference and the posting that caused it; exit code 1."})
-public final class AuditVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class AuditVerb extends Verb {
     @Mixin
     private JournalChoice journal;
 

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.ColumnMap;
 import io.suanpan.backoffice.reconcile.bill.MappedBill;
 import io.suanpan.backoffice.reconcile.bill.WeChatBill;
+import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
@@ -21,7 +22,7 @@ final class BillOptions {
     @Option(names = "--map", paramLabel = "FILE", description = "With csv: HOCON file with the meaning of each column.")
     private Path map;
 
-    @Option(names = "--amount", paramLabel = "settled|ordered", defaultValue = "settled",
+    @Option(names = "--amount", order = Verb.RARE, paramLabel = "settled|ordered", defaultValue = "settled",
         description = "With wechat and alipay: compare the amount that the channel pays out (default), or that of the order.")
     private Bill.AmountChoice amount;
 

@@ -8,19 +8,14 @@ import java.time.LocalDate;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan export}: writes all postings of one book date. */
 @Command(name = "export",
     description = "Writes the postings of a book date from the journal: two lines each, one for the debit and one for the credit.",
     footer = {"", "The last line is a footer with counts and the SHA-256 of all lines before it. A file without a footer is incomplete."})
-public final class ExportVerb implements Verb {
+public final class ExportVerb extends Verb {
     private static final String NONE = "none";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--book-date", required = true, paramLabel = "D",
         description = "YYYY-MM-DD, a closed day or the current one; none: before the first day-cut.")

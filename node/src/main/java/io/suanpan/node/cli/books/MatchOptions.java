@@ -3,6 +3,7 @@ package io.suanpan.node.cli.books;
 import io.suanpan.backoffice.reconcile.KeyField;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileContext;
+import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -30,27 +31,27 @@ final class MatchOptions {
         description = "Transfer codes of payments through the channel (default: all transfers that debit the account).")
     private Set<Integer> codes = Set.of();
 
-    @Option(names = "--correction-code", paramLabel = "N", defaultValue = "70",
+    @Option(names = "--correction-code", order = Verb.RARE, paramLabel = "N", defaultValue = "70",
         description = "Transfer code of corrections, which are not compared (default: ${DEFAULT-VALUE}).")
     private int correctionCode;
 
-    @Option(names = "--key", paramLabel = "user_data_128|user_data_64|transfer_id", defaultValue = "USER_DATA_128",
+    @Option(names = "--key", order = Verb.RARE, paramLabel = "user_data_128|user_data_64|transfer_id", defaultValue = "USER_DATA_128",
         description = "Field of the postings with the number of the order or refund (default: user_data_128).")
     private KeyField key;
 
-    @Option(names = "--number", paramLabel = "hash|uuid|decimal",
+    @Option(names = "--number", order = Verb.RARE, paramLabel = "hash|uuid|decimal",
         description = "Format of this number (default: hash; with user_data_64: decimal).")
     private OrderNumber number;
 
-    @Option(names = "--keys", paramLabel = "FILE",
+    @Option(names = "--keys", order = Verb.RARE, paramLabel = "FILE",
         description = "Instead of --key: CSV file of the gateway with transfer_id,merchant_order_no.")
     private Path keys;
 
-    @Option(names = "--by", paramLabel = "merchant|channel", defaultValue = "merchant",
+    @Option(names = "--by", order = Verb.RARE, paramLabel = "merchant|channel", defaultValue = "merchant",
         description = "Whether it is the number of the merchant or of the channel (default: ${DEFAULT-VALUE}).")
     private Party by;
 
-    @Option(names = "--add-legs",
+    @Option(names = "--add-legs", order = Verb.RARE,
         description = "Add up postings with the same number, as legs of one payment, instead of reporting duplicates.")
     private boolean addLegs;
 

@@ -27,22 +27,18 @@ import java.nio.file.Path;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan reconcile}: compares a book date's postings with a channel's bill. */
 @Command(name = "reconcile", sortOptions = false, description = "Compares the postings of a book date with the bill of a payment channel.",
     footer = {"", "Exit codes: 0 no differences, 1 differences or a failure, 2 wrong usage or bad input.",
         "It changes no balance. Check the corrections, then run them with suanpan exec."})
-public final class ReconcileVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class ReconcileVerb extends Verb {
     @Mixin
     private JournalChoice journal;
 
-    @Option(names = "--ours", paramLabel = "EXPORT.csv", description = "Read this export of the book date instead of the journal.")
+    @Option(names = "--ours", order = Verb.RARE, paramLabel = "EXPORT.csv",
+        description = "Read this export of the book date instead of the journal.")
     private Path ours;
 
     @Mixin
@@ -61,7 +57,7 @@ public final class ReconcileVerb implements Verb {
     @Option(names = "--suspense", paramLabel = "ACCOUNT", description = "With --corrections: the suspense account.")
     private Long suspense;
 
-    @Option(names = "--work", paramLabel = "DIR",
+    @Option(names = "--work", order = Verb.RARE, paramLabel = "DIR",
         description = "Directory for temporary files, with twice the space of both inputs (default: the system's temporary directory).")
     private Path work;
 

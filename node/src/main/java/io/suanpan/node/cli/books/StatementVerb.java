@@ -6,18 +6,13 @@ import io.suanpan.node.cli.Verb;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan statement}: writes all postings of one account, of any age. */
 @Command(name = "statement", description = "Writes the postings of an account from the journal, one line each.",
     footer = {"", "T is an instant such as 2026-11-11T00:00:00Z, or nanoseconds since 1970.",
         "The last line is a footer with counts and the SHA-256 of all lines before it. A file without a footer is incomplete."})
-public final class StatementVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class StatementVerb extends Verb {
     @Option(names = "--account", required = true, paramLabel = "N", description = "Account of the statement.")
     private long account;
 

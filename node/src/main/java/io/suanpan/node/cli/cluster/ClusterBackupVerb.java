@@ -12,19 +12,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan cluster backup}: copies a cluster's log, snapshots and history, until a signal ends it. */
 @Command(name = "backup", description = "Copies the log, the snapshots and the history of a cluster into a directory, continuously.",
     footer = {"", "SIGTERM or SIGINT ends it. Started again on the same directory, it continues. It prints its progress when that "
         + "changes. With --once it gives up when it could copy nothing for --wait seconds.",
         "To create a member's directory from the copy, end the backup and run suanpan cluster seed."})
-public final class ClusterBackupVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class ClusterBackupVerb extends Verb {
     @Mixin
     private SourceOptions source;
 
@@ -48,7 +43,7 @@ public final class ClusterBackupVerb implements Verb {
     public Integer call() throws InterruptedException {
         final BackupContext context = source.backup().directory(to);
         try {
-            return new BackupRun(context, nodes.uris(), spec.commandLine().getOut(), choice.format() == OutputFormat.JSON,
+            return new BackupRun(context, nodes.uris(), out(), choice.format() == OutputFormat.JSON,
                 once ? () -> wait.start(spec) : null).run()
                     ? ExitCode.OK : ExitCode.FAILED;
         } catch (final DirectoryInUseException | UncheckedIOException e) {

@@ -7,28 +7,22 @@ import io.suanpan.node.cli.WaitOption;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.ClusterReport;
 import io.suanpan.node.cluster.Deadline;
-import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan cluster purge}: deletes the part of the log that no member needs, on all members. */
 @Command(name = "purge",
     description = "Deletes the part of the log that no member needs: the part before the oldest snapshot that all members keep.",
     footer = {"", "After that, a member that is empty or too far behind must be seeded from a backup before it can join.",
         "Exit code 1 if the leader refuses, for example because a member is down, or if a member does not follow in time."})
-public final class ClusterPurgeVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class ClusterPurgeVerb extends Verb {
     @Mixin
     private NodeOptions nodes;
 
-    @Option(names = "--force", description = "Delete the log even if a member that is down needs it.")
+    @Option(names = "--force", order = Verb.RARE, description = "Delete the log even if a member that is down needs it.")
     private boolean forced;
 
     @Mixin
@@ -42,11 +36,10 @@ public final class ClusterPurgeVerb implements Verb {
         if (!answer.containsKey("log_start") || "refused".equals(answer.get("outcome"))) {
             throw VerbException.failed("the log was not purged: " + answer.get("reason"), null);
         }
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(answer.get("outcome").equals("purged") ? "log files that the leader has deleted: " + answer.get("files")
+        out().println(answer.get("outcome").equals("purged") ? "log files that the leader has deleted: " + answer.get("files")
             : "nothing to delete: the members need all log files");
         if (answer.containsKey("reason")) {
-            out.println(answer.get("reason"));
+            out().println(answer.get("reason"));
         }
         return await(cluster, Long.parseLong(answer.get("log_start")), deadline) ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -57,11 +50,9 @@ public final class ClusterPurgeVerb implements Verb {
             final ClusterReport now = cluster.ask();
             return hasFollowed(now, logStart) || deadline.isOver() ? now : null;
         });
-        final PrintWriter out = spec.commandLine().getOut();
-        report.nodes().forEach(node -> out.println(node.fault() != null ? node.node() + " " + node.fault()
+        report.nodes().forEach(node -> out().println(node.fault() != null ? node.node() + " " + node.fault()
             : String.format(Locale.ROOT, "member %d: the log begins at %,d%s", node.member(), node.logStart(),
                 node.logStart() < logStart ? ", earlier than on the leader; it may still follow" : "")));
-        out.flush();
         return hasFollowed(report, logStart);
     }
 

@@ -5,28 +5,21 @@ import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import io.suanpan.replication.seed.MemberSeed;
 import io.suanpan.replication.seed.SeedException;
 import io.suanpan.replication.seed.SeedReport;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan cluster seed}: creates a member's directory from a backup. */
 @Command(name = "seed",
     description = "Creates the directory of a member from a backup, a standby or a stopped member.",
     footer = {"", "The new directory must not exist, or must be empty. Any member can use it: cluster.member-id decides. Start the new "
         + "member only while a majority of the others runs."})
-public final class ClusterSeedVerb implements Verb {
+public final class ClusterSeedVerb extends Verb {
     private static final double MIB = 1 << 20;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--from", paramLabel = "DIR", required = true,
         description = "Directory of the backup, standby or member. No process may use it.")
@@ -42,26 +35,22 @@ public final class ClusterSeedVerb implements Verb {
     @Override
     public Integer call() {
         try {
-            final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
+            final NodeSettings settings = NodeSettings.of(config);
             print(MemberSeed.seed(from, to, settings.journal()));
             return ExitCode.OK;
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
         } catch (final SeedException | DirectoryInUseException e) {
             throw VerbException.failed(e.getMessage(), e);
         }
     }
 
     private void print(final SeedReport report) {
-        final PrintWriter out = spec.commandLine().getOut();
-        out.printf(Locale.ROOT, "log       position %,d to %,d, %.1f MiB copied%n", report.logStart(), report.logEnd(),
+        out().printf(Locale.ROOT, "log       position %,d to %,d, %.1f MiB copied%n", report.logStart(), report.logEnd(),
             report.bytes() / MIB);
-        out.println("snapshot  " + (report.snapshot() < 0 ? "none: the member will replay the log from its beginning"
+        out().println("snapshot  " + (report.snapshot() < 0 ? "none: the member will replay the log from its beginning"
             : String.format(Locale.ROOT, "position %,d, sequence %,d", report.snapshot(), report.sequence()))
             + (report.passedOver() == 0 ? "" : ", " + report.passedOver() + " newer ones ignored: the journal ends before them"));
-        out.printf(Locale.ROOT, "journal   %s%n", report.journalEnd() < report.journalStart()
+        out().printf(Locale.ROOT, "journal   %s%n", report.journalEnd() < report.journalStart()
             ? "begins at sequence " + report.journalStart()
             : "sequence " + report.journalStart() + " to " + report.journalEnd());
-        out.flush();
     }
 }

@@ -3,22 +3,17 @@ package io.suanpan.node.cli.cluster;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.WaitOption;
+import io.suanpan.node.cluster.ClusterSnapshot;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.MemberReport;
-import io.suanpan.node.cluster.ClusterSnapshot;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan cluster snapshot}: lets all members take a snapshot at the same log position. */
 @Command(name = "snapshot", description = "Takes a snapshot on all members, and waits until the leader has it.",
     footer = {"", "Commands wait meanwhile. A member that starts again loads its newest snapshot and replays the log after it.",
         "If the leader changes, the new leader is asked, unless the snapshot was already taken."})
-public final class ClusterSnapshotVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class ClusterSnapshotVerb extends Verb {
     @Mixin
     private NodeOptions nodes;
 
@@ -29,7 +24,7 @@ public final class ClusterSnapshotVerb implements Verb {
     public Integer call() throws InterruptedException {
         final Deadline deadline = wait.start(spec);
         final MemberReport leader = new ClusterSnapshot(nodes.nodes()).take(deadline);
-        spec.commandLine().getOut().printf("snapshot taken in %d ms, at sequence %d or earlier%n", deadline.elapsedMs(), leader.sequence());
+        out().printf("snapshot taken in %d ms, at sequence %d or earlier%n", deadline.elapsedMs(), leader.sequence());
         return ExitCode.OK;
     }
 }

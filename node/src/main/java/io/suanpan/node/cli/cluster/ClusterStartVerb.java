@@ -6,17 +6,13 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.node.local.MemberProcesses;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code suanpan cluster start}: runs all members of a cluster on this machine, each in its own process, until a signal
@@ -24,12 +20,9 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "start", description = "Starts all members of a cluster on this machine, each in its own process.",
     footer = {"", "SIGTERM or SIGINT ends them. If a member ends earlier, a message says so, and it is not started again."})
-public final class ClusterStartVerb implements Verb {
+public final class ClusterStartVerb extends Verb {
     private static final int MOST_MEMBERS = 7;
     private static final int LAST_PORT = 65_535;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--local", paramLabel = "N", defaultValue = "3", description = "Number of members: 1, 3, 5 or 7 (default: 3).")
     private int count;
@@ -37,10 +30,12 @@ public final class ClusterStartVerb implements Verb {
     @Option(names = "--data", paramLabel = "DIR", description = "Data directory; each member has a directory in it (default: ./data).")
     private Path data;
 
-    @Option(names = "--base-port", paramLabel = "PORT", description = "First UDP port; each member uses ten (default: 9100).")
+    @Option(names = "--base-port", order = Verb.RARE, paramLabel = "PORT",
+        description = "First UDP port; each member uses ten (default: 9100).")
     private int basePort = ClusterSettings.DEFAULT_BASE_PORT;
 
-    @Option(names = "--timeouts", paramLabel = "NAME", description = "How fast a failed leader is replaced: default, fast or patient.")
+    @Option(names = "--timeouts", order = Verb.RARE, paramLabel = "NAME",
+        description = "How fast a failed leader is replaced: default, fast or patient.")
     private TimeoutsName timeouts;
 
     @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON) for all members; the rest has defaults.")
@@ -49,15 +44,12 @@ public final class ClusterStartVerb implements Verb {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
+            final NodeSettings settings = NodeSettings.of(config);
             final HttpContext http = settings.http();
             requirePorts(http.port());
-            final MemberProcesses cluster = new MemberProcesses(count, data == null ? settings.data() : data, spec.commandLine().getOut(),
-                spec.commandLine().getErr());
+            final MemberProcesses cluster = new MemberProcesses(count, data == null ? settings.data() : data, out(), err());
             return cluster.config(config).basePort(basePort).timeouts(timeouts).http(http.host(), http.port()).run()
                 ? ExitCode.OK : ExitCode.FAILED;
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
         } catch (final IOException e) {
             throw VerbException.failed(e.getMessage(), e);
         }
@@ -65,17 +57,13 @@ public final class ClusterStartVerb implements Verb {
 
     private void requirePorts(final int httpPort) {
         if (count < 1 || count > MOST_MEMBERS || count % 2 == 0) {
-            throw refused("--local: must be 1, 3, 5 or 7, is " + count);
+            throw usage("--local: must be 1, 3, 5 or 7, is " + count);
         }
         if (basePort < 1 || basePort + count * MemberAddress.PORTS - 1 > LAST_PORT) {
-            throw refused("--base-port: must leave ten ports for each member, is " + basePort);
+            throw usage("--base-port: must leave ten ports for each member, is " + basePort);
         }
         if (httpPort + count - 1 > LAST_PORT) {
-            throw refused("http.port: must leave a port for each member, is " + httpPort);
+            throw usage("http.port: must leave a port for each member, is " + httpPort);
         }
-    }
-
-    private ParameterException refused(final String rule) {
-        return new ParameterException(spec.commandLine(), rule);
     }
 }

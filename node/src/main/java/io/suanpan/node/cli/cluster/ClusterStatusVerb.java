@@ -5,20 +5,14 @@ import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.WaitOption;
 import io.suanpan.node.cluster.ClusterReport;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan cluster status}: shows each node's role and progress, and whether their state digests match. */
 @Command(name = "status", description = "Prints the role, term, applied sequence, lag, journal and digest of each member.",
     footer = {"", "It asks again until every member has answered or --wait is over. Exit code 1 if a member does not answer or is "
         + "not ready, if there is no leader, or if the states of two members differ at the same sequence."})
-public final class ClusterStatusVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class ClusterStatusVerb extends Verb {
     @Mixin
     private NodeOptions nodes;
 
@@ -31,12 +25,7 @@ public final class ClusterStatusVerb implements Verb {
     @Override
     public Integer call() throws InterruptedException {
         final ClusterReport report = nodes.nodes().ask(wait.start(spec));
-        final PrintWriter out = spec.commandLine().getOut();
-        switch (choice.format()) {
-            case TEXT -> out.print(report.text());
-            case JSON -> out.print(report.json());
-        }
-        out.flush();
+        out().print(choice.format() == OutputFormat.JSON ? report.json() : report.text());
         return report.fault() == null ? ExitCode.OK : ExitCode.FAILED;
     }
 }

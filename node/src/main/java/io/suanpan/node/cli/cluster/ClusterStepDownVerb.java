@@ -11,17 +11,12 @@ import io.suanpan.node.cluster.MemberReport;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan cluster step-down}: lets the leader step down, so that another member is elected. */
 @Command(name = "step-down", description = "Makes the leader step down, so that another member becomes the leader.",
     footer = {"", "Commands wait until the election is over; none is lost. The cluster chooses the new leader.",
         "Exit code 1 if there is no majority without the old leader, or if it is not back in time."})
-public final class ClusterStepDownVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class ClusterStepDownVerb extends Verb {
     @Mixin
     private NodeOptions nodes;
 
@@ -40,12 +35,12 @@ public final class ClusterStepDownVerb implements Verb {
         final MemberReport leader = deadline.await(() -> "another member to replace member " + before.member(),
             "Member " + before.member() + " has left the cluster for a moment and comes back automatically. See suanpan cluster status.",
             () -> successor(cluster.ask(), before));
-        spec.commandLine().getOut().printf("member %d is the leader of term %d, after %d ms%n", leader.member(), leader.term(),
+        out().printf("member %d is the leader of term %d, after %d ms%n", leader.member(), leader.term(),
             deadline.elapsedMs());
         deadline.await(() -> "member " + before.member() + " to come back as a follower",
             "It may still come back. See suanpan cluster status, and the log of member " + before.member() + ".",
             () -> cluster.ask().nodes().stream().anyMatch(node -> isBack(node, before)) ? before : null);
-        spec.commandLine().getOut().printf("member %d is back as a follower, after %d ms%n", before.member(), deadline.elapsedMs());
+        out().printf("member %d is back as a follower, after %d ms%n", before.member(), deadline.elapsedMs());
         return ExitCode.OK;
     }
 

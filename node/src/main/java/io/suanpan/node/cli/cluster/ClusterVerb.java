@@ -6,14 +6,10 @@ import io.suanpan.node.cli.VerbException;
 import io.suanpan.replication.member.ClusterFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan cluster}: commands for clusters, in which each member has the whole state. */
 @Command(name = "cluster", description = "Starts a cluster on this machine, and operates any cluster.",
@@ -28,22 +24,11 @@ import picocli.CommandLine.Spec;
         ClusterVerb.DescribeVerb.class,
     },
     footer = {"", "To run members on several machines, start each with suanpan serve and set cluster.members."})
-public final class ClusterVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "name one of: start, status, snapshot, purge, step-down, backup, seed, describe");
-    }
-
+public final class ClusterVerb extends Verb {
     /** {@code suanpan cluster describe}: describes a member's directory. */
     @Command(name = "describe", description = "Prints the cluster data in a member's directory: terms, snapshots, mark files.",
         footer = {"", "The member may be running. The output is that of Aeron's ClusterTool."})
-    static final class DescribeVerb implements Verb {
-        @Spec
-        private CommandSpec spec;
-
+    static final class DescribeVerb extends Verb {
         @Option(names = "--data", paramLabel = "DIR", defaultValue = "data", description = "Directory of the member (default: ./data).")
         private Path data;
 
@@ -55,9 +40,7 @@ public final class ClusterVerb implements Verb {
             }
             final ByteArrayOutputStream text = new ByteArrayOutputStream();
             files.describe(new PrintStream(text, true, StandardCharsets.UTF_8));
-            final PrintWriter out = spec.commandLine().getOut();
-            out.print(text.toString(StandardCharsets.UTF_8));
-            out.flush();
+            out().print(text.toString(StandardCharsets.UTF_8));
             return ExitCode.OK;
         }
     }

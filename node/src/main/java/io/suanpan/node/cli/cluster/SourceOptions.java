@@ -3,7 +3,6 @@ package io.suanpan.node.cli.cluster;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.member.MemberAddress;
 import java.nio.file.Path;
@@ -27,11 +26,7 @@ final class SourceOptions {
     private Path config;
 
     NodeSettings settings() {
-        try {
-            return config == null ? NodeSettings.defaults() : NodeSettings.read(config);
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
-        }
+        return NodeSettings.of(config);
     }
 
     /** A fresh context without a directory. */
@@ -39,7 +34,7 @@ final class SourceOptions {
         try {
             return settings().cluster().backup().members(MemberAddress.parse(String.join(",", from), ClusterSettings.DEFAULT_BASE_PORT))
                 .address(MemberAddress.parse(at, ClusterSettings.DEFAULT_BASE_PORT).get(0));
-        } catch (final SettingsException | IllegalArgumentException e) {
+        } catch (final  IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
         }
     }

@@ -22,9 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code suanpan standby}: runs a node that copies a cluster's log from another site and has no vote, until a signal
@@ -34,10 +32,7 @@ import picocli.CommandLine.Spec;
     description = "Runs a standby: it copies the log of a cluster, applies it and writes a journal, but has no vote.",
     footer = {"", "SIGTERM or SIGINT ends it. Started again on the same directory, it continues. If the cluster is lost, end the standby "
         + "and create new members from its directory with suanpan cluster seed."})
-public final class StandbyVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+public final class StandbyVerb extends Verb {
     @Mixin
     private SourceOptions source;
 
@@ -50,7 +45,7 @@ public final class StandbyVerb implements Verb {
     @Option(names = "--http", paramLabel = "[HOST:]PORT", description = "Address and port of the HTTP server (default: 127.0.0.1:8711).")
     private String address;
 
-    @Option(names = "--insecure",
+    @Option(names = "--insecure", order = Verb.RARE,
         description = "Start although other machines can reach the standby without TLS or without a key.")
     private boolean isInsecure;
 

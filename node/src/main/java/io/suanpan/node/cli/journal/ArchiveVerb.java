@@ -25,19 +25,14 @@ import java.util.function.LongConsumer;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan journal archive}: archives closed journal files. */
 @Command(name = "archive", description = "Moves closed journal files to an archive: compressed, checked and with a manifest.",
     footer = {"", "It deletes a file from the data directory when its archive was read back and recovery no longer needs the "
         + "file. Without --up-to or --all-closed it archives only such files. If it is interrupted, the next run continues."})
-final class ArchiveVerb implements Verb {
+final class ArchiveVerb extends Verb {
     private static final int PASSES = 3;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "data", description = "Directory of the journal (default: ./data).")
     private Path data;

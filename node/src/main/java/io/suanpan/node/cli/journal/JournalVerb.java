@@ -12,31 +12,17 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan journal}: commands for the journal of a stopped node. */
 @Command(name = "journal", description = "Checks, prints, archives or deletes journal files.",
-    synopsisSubcommandLabel = "verify|dump|archive|retain",
     subcommands = {VerifyVerb.class, JournalVerb.Dump.class, ArchiveVerb.class, RetainVerb.class})
-public final class JournalVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "name one of: verify, dump, archive, retain");
-    }
-
+public final class JournalVerb extends Verb {
     /** {@code suanpan journal dump}: prints the commands of a journal. */
     @Command(name = "dump", description = "Prints the commands of a journal, one JSON line each.",
         footer = {"", "Lines with the same \"batch\" were submitted together."})
-    static final class Dump implements Verb {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Dump extends Verb {
         @Mixin
         private JournalChoice journal;
 

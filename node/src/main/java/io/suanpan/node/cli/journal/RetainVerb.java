@@ -24,20 +24,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan journal retain}: deletes old journal files. */
 @Command(name = "retain", description = "Deletes the oldest journal files that are no longer needed. The settings of the journal decide.",
     footer = {"", "It deletes a file if the file is older than journal.keep-for or beyond journal.keep-bytes, no snapshot needs it, and "
         + "it is archived. Without an archive it must be older than journal.must-keep-for. --force skips the check of archive and "
         + "age, but never deletes a file that a snapshot needs."})
-final class RetainVerb implements Verb {
+final class RetainVerb extends Verb {
     private static final double MIB = 1 << 20;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "data", description = "Directory of the journal (default: ./data).")
     private Path data;
@@ -53,7 +48,7 @@ final class RetainVerb implements Verb {
     @Option(names = "--dry-run", description = "Show what would be deleted, and delete nothing.")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "Delete files even if they are not archived or too new.")
+    @Option(names = "--force", order = Verb.RARE, description = "Delete files even if they are not archived or too new.")
     private boolean force;
 
     @Override

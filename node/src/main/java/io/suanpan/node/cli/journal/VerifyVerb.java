@@ -13,23 +13,18 @@ import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.SnapshotRange;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan journal verify}: checks a journal. */
 @Command(name = "verify", description = "Checks a journal: checksums, chain, sequences, archives, and the digests by replay.",
     footer = {"", "If anything is damaged, it prints the first damaged place; exit code 1."})
-final class VerifyVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
+final class VerifyVerb extends Verb {
     @Mixin
     private JournalChoice journal;
 

@@ -3,7 +3,6 @@ package io.suanpan.node.cli.keys;
 import io.suanpan.access.KeyFile;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
@@ -28,9 +27,9 @@ final class KeyFileChoice {
     /** Does the work, and turns its exceptions into messages for the user. */
     <T> T change(final Change<T> change) {
         try {
-            final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
+            final NodeSettings settings = NodeSettings.of(config);
             return change.apply(settings.keys(data == null ? settings.data() : data));
-        } catch (final SettingsException | IllegalArgumentException e) {
+        } catch (final  IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
         } catch (final IOException e) {
             throw VerbException.failed(e.getMessage(), e);

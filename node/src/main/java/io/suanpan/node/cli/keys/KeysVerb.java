@@ -14,32 +14,18 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan keys}: the keys with which clients use a node. */
-@Command(name = "keys", description = "Creates, lists and revokes the keys of a node.", synopsisSubcommandLabel = "create|list|revoke",
+@Command(name = "keys", description = "Creates, lists and revokes the keys of a node.",
     subcommands = {KeysVerb.Create.class, KeysVerb.ListVerb.class, KeysVerb.Revoke.class})
-public final class KeysVerb implements Verb {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "name one of: create, list, revoke");
-    }
-
+public final class KeysVerb extends Verb {
     /** {@code suanpan keys create}: creates a key. */
     @Command(name = "create", description = "Creates a key and prints it. The node stores only its hash.",
         footer = {"", "A node that started without any key needs keys from its next start on. A node that started with keys accepts the "
             + "new one within a second."})
-    static final class Create implements Verb {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Create extends Verb {
         @Parameters(paramLabel = "NAME", description = "Name of the client, for lists and metrics.")
         private String name;
 
@@ -48,10 +34,11 @@ public final class KeysVerb implements Verb {
                 + "(everything).")
         private Role role;
 
-        @Option(names = "--rate", paramLabel = "N", description = "Most commands a second, on each node. Default: no limit.")
+        @Option(names = "--rate", order = Verb.RARE, paramLabel = "N",
+            description = "Most commands a second, on each node. Default: no limit.")
         private int rate;
 
-        @Option(names = "--certificate", paramLabel = "FILE",
+        @Option(names = "--certificate", order = Verb.RARE, paramLabel = "FILE",
             description = "Create no key, but let the client use this certificate (PEM) instead.")
         private Path certificate;
 
@@ -68,18 +55,15 @@ public final class KeysVerb implements Verb {
                 return ExitCode.OK;
             }
             final String key = file.change(keys -> keys.create(name, role, rate));
-            spec.commandLine().getOut().println(key);
-            spec.commandLine().getErr().println("Nobody can read this key again: keep it in a safe place.");
+            out().println(key);
+            err().println("Nobody can read this key again: keep it in a safe place.");
             return ExitCode.OK;
         }
     }
 
     /** {@code suanpan keys revoke}: revokes a key. */
     @Command(name = "revoke", description = "Revokes a key. A running node refuses it within a second, and ends its connections.")
-    static final class Revoke implements Verb {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Revoke extends Verb {
         @Parameters(paramLabel = "NAME", description = "Name of the key.")
         private String name;
 
@@ -89,18 +73,15 @@ public final class KeysVerb implements Verb {
         @Override
         public Integer call() {
             final KeyRow key = file.change(keys -> keys.revoke(name));
-            spec.commandLine().getOut().println("revoked: key " + key.number() + ", " + name);
+            out().println("revoked: key " + key.number() + ", " + name);
             return ExitCode.OK;
         }
     }
 
     /** {@code suanpan keys list}: lists all keys. */
     @Command(name = "list", description = "Lists all keys, also revoked ones. The journal has their numbers.")
-    static final class ListVerb implements Verb {
+    static final class ListVerb extends Verb {
         private static final int FIRST_BYTES = 1_024;
-
-        @Spec
-        private CommandSpec spec;
 
         @Mixin
         private KeyFileChoice file;
@@ -111,7 +92,7 @@ public final class KeysVerb implements Verb {
         @Override
         public Integer call() {
             final List<KeyRow> keys = file.change(all -> all.read());
-            final PrintWriter out = spec.commandLine().getOut();
+            final PrintWriter out = out();
             switch (choice.format()) {
                 case TEXT -> {
                     print(out, "key", "name", "role", "rate", "created", "revoked");

@@ -5,18 +5,13 @@ import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan accounts}: lists accounts of one code whose balance is not zero. */
 @Command(name = "accounts", description = "Lists the accounts of a code whose balance is not zero. The account whose last posting is "
     + "oldest comes first.", footer = {"", "Amounts are in the smallest unit of the currency."})
-public final class AccountsVerb implements Verb {
+public final class AccountsVerb extends Verb {
     private static final String FORMAT = "%-20s  %14s  %6s  %14s  %14s  %14s  %15s";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--code", required = true, paramLabel = "N", description = "Code of the accounts in the chart of accounts.")
     private int code;

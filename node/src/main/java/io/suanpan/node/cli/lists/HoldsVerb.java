@@ -5,18 +5,13 @@ import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code suanpan holds}: lists open holds. */
 @Command(name = "holds", description = "Lists the open holds of a running node, oldest first.",
     footer = {"", "Amounts are in the smallest unit of the currency."})
-public final class HoldsVerb implements Verb {
+public final class HoldsVerb extends Verb {
     private static final String FORMAT = "%-20s  %-20s  %14s  %14s  %12s  %5s  %s";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--account", paramLabel = "N", description = "Only holds that debit or credit this account.")
     private Long account;

@@ -57,7 +57,6 @@ final class ListOptions {
                 out.println("There are more: use a larger --limit.");
             }
         }
-        out.flush();
         return ExitCode.OK;
     }
 
