@@ -13,9 +13,10 @@ import io.suanpan.engine.command.PaymentResult;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
-import io.suanpan.engine.ledger.LedgerReplay;
+import io.suanpan.engine.ledger.LedgerRecovery;
 import io.suanpan.engine.ledger.books.BookSizes;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.NoLog;
@@ -46,8 +47,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * }</pre>
  *
  * <p>Without a log in the context, all data is lost when the process ends. With a log, {@link #open} restores
- * everything that the log kept. All methods are thread-safe. {@link #submit(CommandBatch, ResultHandler)} is the
- * fastest one: it allocates only when it must search the history.
+ * everything that the log kept. With a journal, the engine also keeps a history beside it, so that it never pays an id twice.
+ * All methods are thread-safe. {@link #submit(CommandBatch, ResultHandler)} is the fastest one: it allocates only when it must
+ * search the history.
  */
 public final class Suanpan implements AutoCloseable {
     private final Ring ring;
@@ -70,12 +72,15 @@ public final class Suanpan implements AutoCloseable {
      */
     public static Suanpan open(final SuanpanContext context) {
         final CommandLog log = context.commandLog() == null ? new NoLog() : context.commandLog();
+        LedgerRecovery recovery = null;
         try {
             JvmFlags.requireWithoutJournal();
-            return open(context.conclude(), log);
+            final SuanpanContext concluded = context.conclude();
+            recovery = new LedgerRecovery(concluded.ledger(), log, concluded.state(), concluded.replayProgress, concluded.history());
+            return open(concluded, log, recovery);
         } catch (final RuntimeException | Error e) {
+            close(recovery == null ? context.history() : recovery.history(), e);
             close(log, e);
-            close(context.history(), e);
             throw e;
         }
     }
@@ -92,27 +97,19 @@ public final class Suanpan implements AutoCloseable {
         }
     }
 
-    private static Suanpan open(final SuanpanContext context, final CommandLog log) {
-        final Ledger ledger = new Ledger(context.ledger());
-        context.state().accept(ledger);
-        if (ledger.sequence() == 0 && log.beginsInFormatOne()) {
-            ledger.rules(RulesVersion.V1);
+    private static Suanpan open(final SuanpanContext context, final CommandLog log, final LedgerRecovery recovery) {
+        final Ledger ledger = recovery.run();
+        final String warning = new IdMemory(ledger).warning();
+        if (warning != null) {
+            context.warnings.accept(warning);
         }
-        if (context.history() != null) {
-            ledger.history(context.history());
-        }
-        final LedgerReplay replay = new LedgerReplay(ledger);
-        log.replay(ledger.sequence(), (frames, digestSequence, digest, bookDate) -> {
-            replay.onEntry(frames, digestSequence, digest, bookDate);
-            context.replayProgress.accept(ledger.sequence());
-        });
         final long sequence = ledger.sequence();
         final long declined = ledger.declined();
         final EpochNanoClock clock = context.clock() == null ? SteadyClock.ofMachine(ledger.timestamp()) : context.clock();
         final Ring ring = new Ring(ledger, log, new RingSettings(
             context.ringCommands(), context.entryCommands(), context.entryIntervalNs(), context.claimTimeoutNs(), context.threadingMode(),
             context.idleStrategy(), clock, IntStream.of(context.cores()).boxed().toList(),
-            context.pinning(), context.faultHandler(), context.onDrained(), context.history()));
+            context.pinning(), context.faultHandler(), context.onDrained(), recovery.history()));
         return new Suanpan(ring, new RingStatus(ring, clock, sequence, declined), context.ledger().sizes());
     }
 

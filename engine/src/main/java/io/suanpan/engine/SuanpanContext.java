@@ -1,5 +1,6 @@
 package io.suanpan.engine;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.CommandLog;
@@ -22,6 +23,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class SuanpanContext extends Context<SuanpanContext> {
     LongConsumer replayProgress = sequence -> {};
+    Consumer<String> warnings = text -> System.getLogger(Suanpan.class.getName()).log(System.Logger.Level.WARNING, text);
     private LedgerContext ledger = new LedgerContext();
     private CommandLog commandLog;
     private RecordHistory history;
@@ -65,7 +67,8 @@ public final class SuanpanContext extends Context<SuanpanContext> {
     /**
      * Sets the history, so that the ledger forgets nothing. The engine closes it.
      *
-     * @param value history of this ledger, whose context must be {@link LedgerContext#remembersAll}; null = none
+     * @param value history of this ledger. null = a journal opens one in its directory, unless {@link LedgerContext#remembersAll}
+     *              turns that off. With any other log, a history needs that setting to be true
      */
     public SuanpanContext history(final RecordHistory value) {
         history = value;
@@ -249,6 +252,13 @@ public final class SuanpanContext extends Context<SuanpanContext> {
 
     public Consumer<Ledger> onDrained() {
         return onDrained;
+    }
+
+    /** Sets the receiver of warnings at the start. By default they go to the {@link System.Logger}. */
+    @Internal
+    public SuanpanContext warnings(final Consumer<String> value) {
+        warnings = value;
+        return this;
     }
 
     /**

@@ -238,6 +238,12 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
+    @Internal
+    public String forgetting() {
+        return store.forgetting();
+    }
+
+    @Override
     public ReferenceLog references() {
         return references;
     }
@@ -287,12 +293,7 @@ public final class DiskHistory implements RecordHistory {
         filling.after = ordinal;
     }
 
-    /**
-     * Lets an empty history begin after records that a ledger without a history has forgotten. Their ids count as new, as they did
-     * for that ledger. Before the ledger gets this history.
-     *
-     * @param ordinal last forgotten record; 0 = none
-     */
+    @Override
     @Internal
     public void beginAfterForgotten(final long ordinal) {
         store.beginAfterForgotten(ordinal);

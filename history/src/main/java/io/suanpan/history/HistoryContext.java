@@ -29,7 +29,7 @@ public final class HistoryContext extends Context<HistoryContext> {
      * that the ledger never waits for it.
      */
     public static int segmentRowsFor(final LedgerContext ledger) {
-        return Math.min(USUAL_SEGMENT_ROWS, ledger.recordsInMemory() / (2 * DiskHistory.SEGMENTS));
+        return Math.min(USUAL_SEGMENT_ROWS, ledger.sizes().withHistory().transfers() / (2 * DiskHistory.SEGMENTS));
     }
 
     /** Sets the directory, which is created if it does not exist. Only the history may use it. */

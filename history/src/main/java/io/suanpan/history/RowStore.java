@@ -117,6 +117,11 @@ final class RowStore implements AutoCloseable {
         return Math.max(catalog.lost(), damaged.get());
     }
 
+    String forgetting() {
+        return keepForMs > 0 ? "it forgets ids after " + keepForMs / 1_000 + " s"
+            : deleted().last() > 0 ? "its history lacks the first " + deleted().last() + " records" : null;
+    }
+
     Catalog.Deleted deleted() {
         return catalog.deleted();
     }

@@ -4,6 +4,9 @@ import io.suanpan.engine.JvmFlags;
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.ledger.LedgerRecovery;
+import io.suanpan.engine.ledger.RecoveryGuide;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
@@ -24,10 +27,10 @@ import io.suanpan.journal.recovery.RecoveryReport;
  * <p>Allocates nothing and takes no lock in steady state. {@code append} and {@code commit} wait only if the disk is
  * too slow. The first failure is final: every later call throws an exception.
  */
-public final class ChronicleCommandLog implements CommandLog {
-    private final JournalContext context;
-    private final DirectoryLock lock;
-    private final EntryOrder order;
+public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
+    private JournalContext context;
+    private DirectoryLock lock;
+    private EntryOrder order = new EntryOrder();
     private EntryStore store;
     private RecoveryReport recovery;
     private Throwable failure;
@@ -36,7 +39,6 @@ public final class ChronicleCommandLog implements CommandLog {
     private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock) {
         this.context = context;
         this.lock = lock;
-        this.order = new EntryOrder();
     }
 
     /**
@@ -55,7 +57,7 @@ public final class ChronicleCommandLog implements CommandLog {
         FormatOneJournal.admit(context);
         final DirectoryLock lock = DirectoryLock.take(context.directory());
         try {
-            ParametersCheck.check(context);
+            ParametersCheck.checkExceptHistory(context);
             WritingCheck.check(context);
             return new ChronicleCommandLog(context, lock);
         } catch (final RuntimeException e) {
@@ -78,9 +80,33 @@ public final class ChronicleCommandLog implements CommandLog {
         if (recovery != null || closed) {
             throw new IllegalStateException("the journal was already replayed, or is closed");
         }
+        ParametersCheck.check(context);
         final Recovery run = new Recovery(context, lock, order, after);
         store = run.run(handler);
         recovery = run.report();
+    }
+
+    @Override
+    @Internal
+    public Ledger recover(final LedgerRecovery steps) {
+        return new JournalHistory(this, context, steps).recover();
+    }
+
+    /** Changes the settings, before the {@link #replay}. */
+    void context(final JournalContext value) {
+        context = value;
+    }
+
+    /** Closes a journal of format 1 and opens it again, so that the next entry begins a file with today's parameters. */
+    void leaveFormatOne() {
+        final long last = lastSequence();
+        close();
+        context = context.conclude().parameters(FormatOneParameters.migrated(context.parameters())).migrating();
+        lock = DirectoryLock.take(context.directory());
+        closed = false;
+        store = null;
+        order = new EntryOrder();
+        store = new Recovery(context, lock, order, last).run((frames, digestSequence, digest, bookDate) -> {});
     }
 
     /** Last sequence in the log; 0 = none. */

@@ -28,7 +28,7 @@ public final class JournalContext extends Context<JournalContext> {
     private static final int MAX_BLOCK_BYTES = 1 << 30;
     private static final long MAX_ROLL_BYTES = 64L << 30;
     /** The largest batch of a client, and the recall that a node puts in front of it. */
-    private static final int LARGEST_BATCH = 8_191;
+    static final int LARGEST_BATCH = 8_191;
     /** Smallest round size of a ring for the largest batches. It is always accepted, and gets the few blocks that they lack. */
     private static final long ENOUGH_RING_BYTES = 4L << 20;
 

@@ -4,7 +4,6 @@ import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
-import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -15,16 +14,27 @@ final class ParametersCheck {
     private ParametersCheck() {}
 
     static void check(final JournalContext context) {
-        final List<JournalFile> files = JournalFile.list(context.directory().resolve(JournalContext.QUEUE_DIRECTORY));
-        if (files.isEmpty()) {
-            return;
+        final SortedMap<String, String> journaled = journaled(context);
+        if (journaled != null) {
+            compare(journaled, FormatOneParameters.migrated(context.parameters()));
         }
-        try (JournalWalk walk = new JournalWalk(files.subList(0, 1))) {
+    }
+
+    /** Also accepts a journal with a history if the given parameters have none: the engine may still add one. */
+    static void checkExceptHistory(final JournalContext context) {
+        final SortedMap<String, String> journaled = journaled(context);
+        final SortedMap<String, String> given = FormatOneParameters.migrated(context.parameters());
+        if (journaled != null) {
+            compare(journaled, FormatOneParameters.isWithoutHistory(journaled) ? given : FormatOneParameters.withHistory(given));
+        }
+    }
+
+    /** Parameters of the first file, as they are after a migration; null = the journal is new. */
+    static SortedMap<String, String> journaled(final JournalContext context) {
+        try (JournalWalk walk = new JournalWalk(
+            JournalFile.list(context.directory().resolve(JournalContext.QUEUE_DIRECTORY)).stream().limit(1).toList())) {
             walk.next();
-            if (walk.parameters() != null) {
-                compare(FormatOneParameters.migrated(Parameters.decode(walk.parameters())),
-                    FormatOneParameters.migrated(context.parameters()));
-            }
+            return walk.parameters() == null ? null : FormatOneParameters.migrated(Parameters.decode(walk.parameters()));
         }
     }
 

@@ -1,7 +1,8 @@
-/** Durable log of command batches on Chronicle Queue. Uses only the engine. */
+/** Durable log of command batches on Chronicle Queue. Uses the engine, and opens a history for an engine that has none. */
 @Internal(except = {
     "ChronicleCommandLog", "CommitStatus", "JournalContext", "JournalFiles", "JournalProgress", "JournalReader",
     "ParametersMismatchException"})
 package io.suanpan.journal;
 
 import io.suanpan.engine.api.Internal;
+

@@ -1,7 +1,9 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
+import io.suanpan.engine.log.ReferenceLog;
 import io.suanpan.engine.state.ImageMemory;
 import io.suanpan.engine.state.StateCapture;
 import io.suanpan.engine.state.StateException;
@@ -29,7 +31,6 @@ import java.util.function.Supplier;
 final class SnapshotRun {
     private final SnapshotContext context;
     private final SnapshotCatalog catalog;
-    private final SortedMap<String, String> parameters;
     private final Consumer<SnapshotPhase> phases;
     private final LedgerThread ledger;
     private final SnapshotTrigger trigger;
@@ -37,6 +38,8 @@ final class SnapshotRun {
     private final long startNs = System.nanoTime();
     private StateCapture capture;
     private SnapshotFacts facts;
+    private SortedMap<String, String> parameters;
+    private ReferenceLog references;
 
     SnapshotRun(
         final SnapshotContext context, final SnapshotCatalog catalog, final SortedMap<String, String> parameters,
@@ -91,6 +94,9 @@ final class SnapshotRun {
         }
         capture = new StateCapture(tables[0], memory.get());
         facts = ledger.ask(this::begin);
+        if (references != null) {
+            references.force(); // the journal after the snapshot does not have the references before it
+        }
         phases.accept(SnapshotPhase.BEGUN);
         return true;
     }
@@ -98,6 +104,8 @@ final class SnapshotRun {
     /** On the ledger's thread. */
     private SnapshotFacts begin(final Ledger asked) {
         asked.begin(capture);
+        parameters = new IdMemory(asked).parameters(parameters);
+        references = new IdMemory(asked).references();
         return new SnapshotFacts(capture.sequence(), capture.timestamp(), capture.digest(), capture.bookDate(),
             asked.accounts(), asked.transfers(), asked.holds(), context.clock().time());
     }

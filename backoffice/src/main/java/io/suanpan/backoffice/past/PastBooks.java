@@ -63,7 +63,7 @@ public final class PastBooks implements Submitter, AutoCloseable {
             while (true) {
                 final PastLog log = new PastLog(files, until, progress);
                 try {
-                    final Suanpan engine = Suanpan.open(context.commandLog(log).state(fresh -> {
+                    final Suanpan engine = Suanpan.open(context.commandLog(log).warnings(unused -> {}).state(fresh -> {
                         choice.load(fresh);
                         log.startsAt(fresh.sequence(), fresh.timestamp());
                     }));

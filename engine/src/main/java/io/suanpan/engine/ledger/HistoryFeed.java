@@ -17,7 +17,7 @@ final class HistoryFeed {
     private final Books books;
     private final RecordTable records;
     private final Retention retention;
-    private final RecordHistory history;
+    final RecordHistory history;
     /** Last record that the history has received. */
     private long fed;
     /** Last record that the history had written at the end of the last call. */

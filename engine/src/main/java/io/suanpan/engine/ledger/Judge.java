@@ -10,6 +10,7 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.answers.Reads;
 import io.suanpan.engine.ledger.answers.ResultWriter;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FormatOneBooks;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.rules.AccountRules;
 import io.suanpan.engine.ledger.rules.BareRecords;
@@ -170,7 +171,10 @@ final class Judge {
         }
         if (operation == UPGRADE) {
             final long wanted = CommandFrame.idLo(commands, command);
-            if (!books.rules().has(RuleChange.HISTORY)) {
+            if (FormatOneBooks.isMarked(commands, command)) {
+                books.beginHistory();
+                books.formatOne.end(commands, command);
+            } else if (!books.rules().has(RuleChange.HISTORY)) {
                 books.formatOne.end(commands, command);
             }
             books.rules(RulesVersion.of(Math.max(books.rules().number(), wanted)));

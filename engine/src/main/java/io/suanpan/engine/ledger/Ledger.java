@@ -30,6 +30,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Ledger {
     final Books books;
+    final boolean remembersAll;
+    HistoryFeed history;
     private final Lookahead lookahead;
     private final RowMemory rows;
     private final Judge judge;
@@ -37,9 +39,7 @@ public final class Ledger {
     private final Checkpoints checkpoints;
     private final LedgerState state;
 
-    private final boolean remembersAll;
 
-    private HistoryFeed history;
     private long sequence;
     private long timestamp;
 

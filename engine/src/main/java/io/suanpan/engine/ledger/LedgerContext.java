@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.books.BookSizes;
@@ -41,9 +42,9 @@ public final class LedgerContext extends Context<LedgerContext> {
     private IdTime idTime = IdTime.NONE;
     private long toleratedDivergence;
     private boolean remembersAll;
+    private boolean refusesHistory;
     private boolean beginsInFormatOne;
-    /** More records than the ledger can make while a batch waits for the history. */
-    private int leastWithHistory = 1 << 18;
+    private int leastWithHistory = BookSizes.LEAST_WITH_HISTORY;
 
     /**
      * Sets the capacity for accounts.
@@ -257,6 +258,7 @@ public final class LedgerContext extends Context<LedgerContext> {
         all.putAll(FormatOneParameters.migrated(parameters));
         final LedgerContext context = new LedgerContext();
         context.beginsInFormatOne = FormatOneParameters.are(parameters);
+        context.remembersAll = Boolean.parseBoolean(all.get("remembers_all"));
         return context
             .accounts(Integer.parseInt(all.get("accounts")))
             .transfers(Integer.parseInt(all.get("transfers")))
@@ -266,19 +268,27 @@ public final class LedgerContext extends Context<LedgerContext> {
             .velocities(Integer.parseInt(all.get("velocities")))
             .retentionS(Long.parseLong(all.get("retention_s")))
             .keepForS(Long.parseLong(all.getOrDefault(KEEP_FOR, "0")))
-            .idTime(IdTime.valueOf(all.get("id_time").toUpperCase(Locale.ROOT)))
-            .remembersAll(Boolean.parseBoolean(all.get("remembers_all")));
+            .idTime(IdTime.valueOf(all.get("id_time").toUpperCase(Locale.ROOT)));
     }
 
     /**
      * Sets whether a history has every record that leaves the memory. The ledger then forgets nothing: it answers
-     * {@link io.suanpan.engine.command.ResultCode#RECALL_NEEDED} if it needs an older record.
+     * {@link io.suanpan.engine.command.ResultCode#RECALL_NEEDED} if it needs an older record. Without this call, an
+     * engine has a history if it has a journal.
      *
-     * @param value true = no id is ever new again; {@link #retentionS} and {@link #idTime} have no effect
+     * @param value true = no id is ever new again; {@link #retentionS} and {@link #idTime} have no effect. false = the engine
+     *              gets no history, and pays a forgotten id again
      */
     public LedgerContext remembersAll(final boolean value) {
         remembersAll = value;
+        refusesHistory = !value;
         return this;
+    }
+
+    /** Whether the caller has turned the history off. */
+    @Internal
+    public boolean refusesHistory() {
+        return refusesHistory;
     }
 
     public boolean remembersAll() {

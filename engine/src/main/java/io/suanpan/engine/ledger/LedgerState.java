@@ -25,16 +25,19 @@ import java.util.stream.Stream;
 final class LedgerState {
     private static final int BALANCES = 4;
     private static final String RULES = "rules";
+    private static final String LATE_HISTORY = "history.late";
     private static final LedgerTable[] TABLES = LedgerTable.values();
     private static final String[] SIZES = Stream.of(TABLES).map(table -> "sizes." + table.text()).toArray(String[]::new);
 
     private final Books books;
     private final Checkpoints checkpoints;
+    private final boolean beganWithoutHistory;
     private final long[] record = new long[RecordTable.ROW];
 
     LedgerState(final Books books, final Checkpoints checkpoints) {
         this.books = books;
         this.checkpoints = checkpoints;
+        beganWithoutHistory = !books.retention.remembersAll();
     }
 
     /** The tables as they are now; when they grow, there are new ones. */
@@ -60,6 +63,9 @@ final class LedgerState {
     /** Gives empty books the rules and the sizes of a state. */
     void size(final StateScalars scalars) {
         books.rules(rules(scalars));
+        if (scalars.getOrZero(LATE_HISTORY) != 0) {
+            books.beginHistory();
+        }
         books.grow(TableRows.of(table -> (int) scalars.getOrZero(SIZES[table.ordinal()])));
     }
 
@@ -76,6 +82,9 @@ final class LedgerState {
         books.retention.note(scalars);
         books.recordBooks.note(scalars);
         checkpoints.note(scalars);
+        if (beganWithoutHistory && books.retention.remembersAll()) {
+            scalars.put(LATE_HISTORY, 1);
+        }
         if (books.rules() != RulesVersion.V2) {
             scalars.put(RULES, books.rules().number());
         }

@@ -130,6 +130,11 @@ public interface RecordHistory extends AutoCloseable {
      */
     void beginAfter(long ordinal);
 
+    /** As {@link #beginAfter}, for records that a ledger without a history has forgotten. Their ids count as new. */
+    default void beginAfterForgotten(final long ordinal) {
+        beginAfter(ordinal);
+    }
+
     /**
      * Allows the history to delete old rows. It may do so much later. Any thread.
      *
@@ -140,6 +145,11 @@ public interface RecordHistory extends AutoCloseable {
     /** Time since which no row was deleted for its age; 0 = none was. Any thread. */
     default long keptSinceNs() {
         return 0;
+    }
+
+    /** Text for operators that says which ids this history does not keep; null = it keeps all. */
+    default String forgetting() {
+        return null;
     }
 
     /** References of the records. */

@@ -13,6 +13,7 @@ import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
+import io.suanpan.journal.MigratedJournal;
 import io.suanpan.journal.archive.ArchiveCheck;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.entry.EntryView;

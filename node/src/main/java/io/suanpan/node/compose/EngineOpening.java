@@ -43,6 +43,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.agrona.concurrent.EpochNanoClock;
+import org.slf4j.LoggerFactory;
 
 /** Settings with which one engine is opened, and its recovery from snapshot and journal. */
 public final class EngineOpening {
@@ -137,7 +138,8 @@ public final class EngineOpening {
      * @throws OpeningException if it cannot be opened; nothing stays open
      */
     public NodeEngine open() {
-        final SuanpanContext context = settings.engine().clock(clock).faultHandler(faultHandler);
+        final SuanpanContext context = settings.engine().clock(clock).faultHandler(faultHandler)
+            .warnings(takesSnapshots || durability != Durability.MEMORY ? LoggerFactory.getLogger(Suanpan.class)::warn : unused -> {});
         final int[] cores = settings.cores();
         if (cores.length > 0) {
             context.cores(new ThreadPinning(), cores);

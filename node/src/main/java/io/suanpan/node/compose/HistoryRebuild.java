@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
@@ -76,7 +77,7 @@ public final class HistoryRebuild {
     private Result rebuild(final Consumer<HistoryContext> finish) {
         final SortedMap<String, String> journaled = JournaledParameters.read(files);
         final LedgerContext context = settings.ledger(journaled);
-        if (!context.remembersAll()) {
+        if (!context.remembersAll() && !Files.isDirectory(files.directory().resolve("history"))) {
             throw new OpeningException(files.directory() + " has no history: it was created with history.enabled = false", null);
         }
         HeapNeed.require(context, Runtime.getRuntime().maxMemory());
@@ -102,6 +103,7 @@ public final class HistoryRebuild {
     }
 
     private Result replay(final JournalReader reader, final Ledger ledger, final DiskHistory rebuilt) {
+        new IdMemory(ledger).prepareHistory();
         ledger.history(rebuilt);
         final LedgerReplay replay = new LedgerReplay(ledger);
         while (reader.next()) {

@@ -53,7 +53,7 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal) {
 
     private static NodeBackup copy(final NodeSettings settings, final Path data, final Path to) throws IOException {
         final long snapshot = copySnapshot(data, to);
-        if (settings.ledger(JournaledParameters.read(data)).remembersAll()) {
+        if (settings.ledger(JournaledParameters.read(data)).remembersAll() || Files.isDirectory(data.resolve("history"))) {
             HistoryBackup.copy(data.resolve("history"), to.resolve("history"));
         }
         final JournalBackup journal = JournalBackup.copy(data, settings.journal().directory(to));

@@ -24,6 +24,7 @@ import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -171,9 +172,29 @@ class FormatOneTest {
     }
 
     @Test
+    void shouldGiveAnEmbeddedLedgerAHistoryInItsDirectory() throws Exception {
+        unpack("standalone");
+        final LedgerContext ledger = embedded();
+        for (int start = 0; start < 2; start++) {
+            final List<String> warnings = new ArrayList<>();
+            Suanpan.open(new SuanpanContext().ledger(ledger).warnings(warnings::add).commandLog(ChronicleCommandLog.open(
+                data.settings().journal().directory(data.path("crashed")).parameters(ledger.parameters())))).close();
+            assertEquals(List.of(), warnings);
+        }
+        try (NodeEngine node = data.opening("crashed").open()) {
+            data.books(node).requireWhole();
+        }
+        data.run(0, "journal verify --data @crashed");
+    }
+
+    private static LedgerContext embedded() {
+        return new LedgerContext().accounts(16).closings(40).groups(8).holds(200).transfers(300).velocities(4);
+    }
+
+    @Test
     void shouldLetAnEmbeddedLedgerContinueUnderTheOldRules() throws Exception {
         unpack("standalone");
-        final LedgerContext ledger = new LedgerContext().accounts(16).closings(40).groups(8).holds(200).transfers(300).velocities(4);
+        final LedgerContext ledger = embedded().remembersAll(false);
         final Command declined = Command.of(Operation.TRANSFER).id(1L << 40).debitAccountId(99).creditAccountId(1).ledger(156).code(1)
             .build();
         for (final ResultCode expected : List.of(ResultCode.DEBIT_ACCOUNT_NOT_FOUND, ResultCode.ID_ALREADY_FAILED)) {

@@ -20,6 +20,9 @@ import java.util.Locale;
 public record BookSizes(
     int accounts, int transfers, int holds, int groups, int closings, int velocities, long retentionS, IdTime idTime,
     boolean remembersAll) {
+    /** Fewest records in memory with a history: more than the ledger can make while a batch waits for the history. */
+    public static final int LEAST_WITH_HISTORY = 1 << 18;
+
     /** Records that a batch can add at most, including those of holds that end meanwhile. */
     private static final int MOST_PER_BATCH = 1 << 16;
 
@@ -61,6 +64,12 @@ public record BookSizes(
             rows.of(LedgerTable.VELOCITIES), retentionS, idTime, remembersAll);
     }
 
+    /** Sizes of a ledger that began without a history, after it has got one. */
+    public BookSizes withHistory() {
+        return remembersAll ? this
+            : new BookSizes(accounts, Math.max(transfers, LEAST_WITH_HISTORY), holds, groups, closings, velocities, 0, idTime, true);
+    }
+
     /** Estimate of the heap that the tables need. */
     public long bytes() {
         return accounts * ACCOUNT_BYTES + recordRows() * TRANSFER_BYTES + holds * HOLD_BYTES + groups * GROUP_BYTES
@@ -68,7 +77,7 @@ public record BookSizes(
     }
 
     /** Estimate of the heap that is needed while the tables are copied from smaller ones. */
-    private long bytesAfter(final BookSizes before) {
+    public long bytesAfter(final BookSizes before) {
         final long accountCopy = accounts > before.accounts ? before.accounts * ACCOUNT_BYTES : 0;
         final long recordCopy = recordRows() > before.recordRows() || holds > before.holds
             ? before.recordRows() * TRANSFER_BYTES + before.holds * HOLD_BYTES : 0;

@@ -33,7 +33,7 @@ public final class Books {
     public final FormatOneBooks formatOne;
     private final StateDigest digest = new StateDigest();
     private final UndoLog undo = new UndoLog();
-    private final BookSizes withoutHistory;
+    private BookSizes withoutHistory;
     private BookSizes sizes;
     private TableRows tableRows;
     private RulesVersion rules = RulesVersion.NEWEST;
@@ -77,6 +77,7 @@ public final class Books {
      */
     public void grow(final TableRows wanted) {
         final BookSizes larger = sizes.enlarged(wanted);
+        final boolean awaitsHistory = retention.awaitsHistory();
         if (!larger.equals(sizes)) {
             final String obstacle = sizes.obstacle(wanted, HeapLimit.bytes());
             if (obstacle != null) {
@@ -84,6 +85,31 @@ public final class Books {
             }
             enlarge(larger);
         }
+        if (awaitsHistory) {
+            withoutHistory = withoutHistory.enlarged(wanted);
+            recordBooks.follow(withoutHistory);
+        }
+    }
+
+    /** Heap that {@link #prepareHistory} needs, in bytes. */
+    public long bytesForHistory() {
+        return sizes.withHistory().bytesAfter(sizes);
+    }
+
+    /** Makes the tables fit for a history, if they are not. The books go on forgetting, with the same results and digests. */
+    public void prepareHistory() {
+        if (!sizes.remembersAll()) {
+            withoutHistory = sizes;
+            enlarge(sizes.withHistory());
+            recordBooks.follow(withoutHistory);
+            formatOne.noteIdTimes();
+        }
+    }
+
+    /** Lets books that began without a history remember every record from now on. */
+    public void beginHistory() {
+        prepareHistory();
+        recordBooks.follow(sizes);
     }
 
     private void enlarge(final BookSizes larger) {
@@ -108,11 +134,11 @@ public final class Books {
             holds.enlarge(larger.holds());
             expiries.enlarge(larger.holds());
         }
-        if (larger.transfers() > before.transfers()) {
+        if (larger.recordRows() > before.recordRows()) {
             retention.enlarge(larger.transfers());
             postings.enlarge(larger);
         }
-        if (larger.transfers() > before.transfers() || larger.holds() > before.holds()) {
+        if (larger.recordRows() > before.recordRows() || larger.holds() > before.holds()) {
             recordBooks.enlarge(LargerRecords.of(records, larger.recordRows(), holds, larger.holds()));
             ids.enlarge(larger.recordRows() + larger.holds());
         }

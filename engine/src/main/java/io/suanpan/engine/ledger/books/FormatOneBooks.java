@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Part of the {@link Books} for the rules of format 1, and for the {@code upgrade} that ends them. From that command on, the
- * ledger knows every record of its history.
+ * ledger knows every record of its history. A ledger that began without a history gets one by the same command, with a mark.
  *
  * <p>A migration can start from the first command or from a snapshot, and later replays may start from the other. They must all
  * reach the same state. So whatever depends on the start is in the command, in words that other upgrades leave 0:
@@ -19,10 +19,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  4       sequence of the snapshot from which the migration started; 0 = it started from the first command
  *  5       newest time in the ids that this snapshot had forgotten; they stay expired
  *  6 to 8  {@link PastIdTimes#summary}
+ *  9       1 = the mark
  * </pre>
  */
 public final class FormatOneBooks {
     private static final int FIRST_WORD = 4;
+    private static final int MARK = 5;
     private static final long OPERATION_AND_STATUS = RecordTable.kindWord(0, 31, 7, 0, 0);
     private static final long OPEN_HOLD = RecordTable.kindWord(0, Operation.HOLD.number(), HoldStatus.HELD.number(), 0, 0);
 
@@ -55,13 +57,29 @@ public final class FormatOneBooks {
      *
      * @param startSequence sequence of the ledger before the migration's replay
      * @param startHorizon  its {@link Retention#horizon} then
+     * @param isMarked      whether the ledger has later rules, and only lacks a history
      */
-    public void describeEnd(final UnsafeBuffer commands, final int command, final long startSequence, final long startHorizon) {
+    public void describeEnd(
+        final UnsafeBuffer commands, final int command, final long startSequence, final long startHorizon, final boolean isMarked) {
         final long[] times = retention.past().summary();
-        final long[] words = {startSequence, startHorizon, times[0], times[1], times[2]};
+        final long[] words = {startSequence, startHorizon, times[0], times[1], times[2], isMarked ? 1 : 0};
         for (int i = 0; i < words.length; i++) {
             commands.putLong(command + (FIRST_WORD + i) * Long.BYTES, words[i], ByteOrder.LITTLE_ENDIAN);
         }
+    }
+
+    /** Whether an {@code upgrade} gives a history to a ledger that began without one. */
+    public static boolean isMarked(final UnsafeBuffer commands, final int command) {
+        return word(commands, command, MARK) != 0;
+    }
+
+    /** Notes the times in the ids of all records, which a ledger without a history does not do. */
+    void noteIdTimes() {
+        retention.expectHistory();
+        for (int younger = 0; younger < records.size(); younger++) {
+            retention.onRecord(records.words, records.at(records.rowOf(records.inserted() - younger)));
+        }
+        holds.slots.used().stream().forEach(slot -> retention.onRecord(records.words, records.at(holds.record(slot))));
     }
 
     /** Applies the command that ends format 1, before the rules change. */

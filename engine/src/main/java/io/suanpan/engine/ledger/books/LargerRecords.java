@@ -20,7 +20,8 @@ final class LargerRecords {
     static RecordTable of(final RecordTable records, final int rows, final HoldTable holds, final int mostHolds) {
         final RecordTable larger = new RecordTable(rows, mostHolds);
         larger.restore(records.inserted(), records.size());
-        for (int younger = 0; younger < records.size(); younger++) {
+        // Forgotten records are copied too: a history that has not begun may still need them.
+        for (int younger = 0; younger < Math.min(records.inserted(), records.ringRows()); younger++) {
             final int from = records.rowOf(records.inserted() - younger);
             final int to = larger.rowOf(records.inserted() - younger);
             copy(records, from, larger, to);

@@ -28,7 +28,7 @@ public final class Retention {
     private final RecordTable records;
     /** Records that stay in memory until the current batch ends; only with a history. */
     private int near;
-    private final boolean hasHistory;
+    private boolean hasHistory;
     private boolean remembersAll;
     private long ageNs;
     private long historyAgeNs;
@@ -53,6 +53,11 @@ public final class Retention {
         ageNs = remembersAll ? 0 : sizes.retentionS() * NS_A_SECOND;
         historyAgeNs = remembersAll ? sizes.retentionS() * NS_A_SECOND : 0;
         idsHaveTime = sizes.idTime() == IdTime.UUIDV7 && !remembersAll;
+    }
+
+    /** Notes the times of ids from now on, for a history that begins later. */
+    void expectHistory() {
+        hasHistory = true;
     }
 
     /** Times in the ids of all records. */
@@ -188,7 +193,16 @@ public final class Retention {
         return remembersAll;
     }
 
-    /** Whether the tables are made for a history, but the current rules have none. */
+    /** Warning for operators that says which ids are forgotten; null = none. */
+    public String forgetting() {
+        if (remembersAll) {
+            return historyAgeNs == 0 ? null : "it forgets ids after " + historyAgeNs / NS_A_SECOND + " s";
+        }
+        return "it has no history, and remembers only the newest " + near + " ids"
+            + (ageNs == 0 ? "" : ", each for at most " + ageNs / NS_A_SECOND + " s");
+    }
+
+    /** Whether the tables are made for a history that has not begun. */
     public boolean awaitsHistory() {
         return hasHistory && !remembersAll;
     }

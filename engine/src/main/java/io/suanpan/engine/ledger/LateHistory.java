@@ -2,22 +2,22 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.RuleChange;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Prepares the commands with which a migration ends the rules of format 1. It follows the replay of the old commands, on the
- * ledger's thread.
+ * Prepares the commands that give a history to a ledger of format 1, or to one that began without. It follows the replay of the old
+ * commands, on the ledger's thread.
  */
-public final class FormatOneEnd {
+public final class LateHistory {
     private final Ledger ledger;
     private final long startSequence;
     private final long startHorizon;
     private final List<long[]> forgottenHolds = new ArrayList<>();
 
     /** Begins with a ledger before the replay: empty, or restored from a snapshot. */
-    public FormatOneEnd(final Ledger ledger) {
+    public LateHistory(final Ledger ledger) {
         this.ledger = ledger;
         startSequence = ledger.sequence();
         startHorizon = ledger.books.retention.horizon();
@@ -34,11 +34,12 @@ public final class FormatOneEnd {
         return taken;
     }
 
-    /** The command that raises the rules to version 2. It must be alone in its entry, right after the last old command. */
+    /** The command that begins the history. It must be alone in its entry, right after the last old command. */
     public CommandBatch upgrade() {
         final CommandBatch batch = new CommandBatch(1);
-        batch.lookup(Operation.UPGRADE).idLo(RulesVersion.V2.number());
-        ledger.books.formatOne.describeEnd(batch.buffer(), 0, startSequence, startHorizon);
+        final boolean isMarked = ledger.rules().has(RuleChange.HISTORY);
+        batch.lookup(Operation.UPGRADE).idLo((isMarked ? RuleChange.LATE_HISTORY : RuleChange.HISTORY).since());
+        ledger.books.formatOne.describeEnd(batch.buffer(), 0, startSequence, startHorizon, isMarked);
         return batch;
     }
 }

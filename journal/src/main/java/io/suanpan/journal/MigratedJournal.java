@@ -1,4 +1,4 @@
-package io.suanpan.node.compose;
+package io.suanpan.journal;
 
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -6,11 +6,11 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Numbering;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultFrame;
-import io.suanpan.engine.ledger.FormatOneEnd;
+import io.suanpan.engine.ledger.IdMemory;
+import io.suanpan.engine.ledger.LateHistory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.journal.ChronicleCommandLog;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -22,30 +22,36 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Commands that a migration appends to the old ones: the upgrade, the records of forgotten holds, and a checkpoint. They follow the
- * last old command by one nanosecond each, so the same input always gives the same ledger.
+ * Commands that begin the history of a ledger that had none: the upgrade, the records of forgotten holds, and a checkpoint. They
+ * follow the last old command by one nanosecond each, so the same input always gives the same ledger.
  */
-final class MigratedJournal implements AutoCloseable {
+public final class MigratedJournal implements AutoCloseable {
     private static final int FRAMES_AN_ENTRY = 1 << 10;
 
     private final Ledger ledger;
-    private final FormatOneEnd end;
+    private final LateHistory end;
     /** Records of forgotten holds. There can be more than the heap holds. */
     private final Path file;
     private final DataOutputStream holds;
     private final UnsafeBuffer results = new UnsafeBuffer(new byte[FRAMES_AN_ENTRY * ResultFrame.BYTES]);
     private long holdCount;
 
+    /** Sequence of the upgrade, if the replay has passed it; 0 = it has not. */
+    private long upgradeSequence;
+
     /** Begins before the replay of the old commands. */
-    MigratedJournal(final Ledger ledger, final Path directory) throws IOException {
+    public MigratedJournal(final Ledger ledger, final Path directory) throws IOException {
         this.ledger = ledger;
-        end = new FormatOneEnd(ledger);
+        end = new LateHistory(ledger);
         file = directory.resolve("forgotten-holds");
         holds = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
     }
 
     /** Follows the replay. Call it after each entry. */
-    void onEntry() {
+    public void onEntry() {
+        if (upgradeSequence == 0 && !new IdMemory(ledger).forgets()) {
+            upgradeSequence = ledger.sequence();
+        }
         try {
             for (final long[] record : end.takeForgottenHolds()) {
                 for (final long word : record) {
@@ -59,13 +65,18 @@ final class MigratedJournal implements AutoCloseable {
     }
 
     /** Appends the upgrade, as the last command in the old files. */
-    void upgrade(final ChronicleCommandLog log, final long logPosition) {
+    public void upgrade(final ChronicleCommandLog log, final long logPosition) {
         apply(end.upgrade(), log, logPosition);
         onEntry();
     }
 
+    /** Whether the checkpoint after the upgrade is missing. */
+    boolean isUnfinished() {
+        return ledger.checkpoints().lastSequence() < upgradeSequence;
+    }
+
     /** Appends the other commands. */
-    void finish(final ChronicleCommandLog log, final RecordHistory history, final long logPosition) throws IOException {
+    public void finish(final ChronicleCommandLog log, final RecordHistory history, final long logPosition) throws IOException {
         holds.close();
         final CommandBatch batch = new CommandBatch(FRAMES_AN_ENTRY);
         final long[] record = new long[RecordHistory.ROW];

@@ -1,0 +1,76 @@
+package io.suanpan.engine.ledger;
+
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.log.CommandLog;
+import io.suanpan.engine.log.RecordHistory;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** Steps that make the ledger of an engine from a state and a log. On the opening thread. */
+public final class LedgerRecovery {
+    private final LedgerContext settings;
+    private final CommandLog log;
+    private final Consumer<Ledger> state;
+    private final LongConsumer progress;
+    private RecordHistory history;
+
+    /**
+     * Prepares a recovery.
+     *
+     * @param settings concluded settings; a guide may change them
+     * @param state    loads a state into the new ledger
+     * @param progress receives the sequence after each entry
+     * @param history  null = the caller has none
+     */
+    public LedgerRecovery(
+        final LedgerContext settings, final CommandLog log, final Consumer<Ledger> state, final LongConsumer progress,
+        final RecordHistory history) {
+        this.settings = settings;
+        this.log = log;
+        this.state = state;
+        this.progress = progress;
+        this.history = history;
+    }
+
+    /** Runs all steps. */
+    public Ledger run() {
+        return log instanceof RecoveryGuide guide ? guide.recover(this) : replay(load(), () -> {});
+    }
+
+    public LedgerContext settings() {
+        return settings;
+    }
+
+    /** History of the ledger; null = none. The caller must close it, also after a failure. */
+    public RecordHistory history() {
+        return history;
+    }
+
+    public void history(final RecordHistory value) {
+        history = value;
+    }
+
+    /** Creates a ledger with the caller's state. */
+    public Ledger load() {
+        final Ledger ledger = new Ledger(settings);
+        state.accept(ledger);
+        return ledger;
+    }
+
+    /** Connects a ledger with the history, and applies the entries after its state. Returns the ledger. */
+    public Ledger replay(final Ledger ledger, final Runnable afterEntry) {
+        if (ledger.sequence() == 0 && log.beginsInFormatOne()) {
+            ledger.rules(RulesVersion.V1);
+        }
+        if (history != null) {
+            ledger.history(history);
+        }
+        final LedgerReplay replay = new LedgerReplay(ledger);
+        log.replay(ledger.sequence(), (frames, digestSequence, digest, bookDate) -> {
+            replay.onEntry(frames, digestSequence, digest, bookDate);
+            afterEntry.run();
+            progress.accept(ledger.sequence());
+        });
+        return ledger;
+    }
+}
