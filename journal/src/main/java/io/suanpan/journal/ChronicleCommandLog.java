@@ -36,7 +36,11 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     private Throwable failure;
     private boolean closed;
 
-    private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock) {
+    /** Whether the journal's ledger has a history that the caller has not named. Then nothing may be appended. */
+    private boolean lacksHistory;
+
+    private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock, final boolean lacksHistory) {
+        this.lacksHistory = lacksHistory;
         this.context = context;
         this.lock = lock;
     }
@@ -57,9 +61,9 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
         FormatOneJournal.admit(context);
         final DirectoryLock lock = DirectoryLock.take(context.directory());
         try {
-            ParametersCheck.checkExceptHistory(context);
+            final boolean lacksHistory = ParametersCheck.check(context);
             WritingCheck.check(context);
-            return new ChronicleCommandLog(context, lock);
+            return new ChronicleCommandLog(context, lock, lacksHistory);
         } catch (final RuntimeException e) {
             lock.close();
             throw e;
@@ -80,7 +84,6 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
         if (recovery != null || closed) {
             throw new IllegalStateException("the journal was already replayed, or is closed");
         }
-        ParametersCheck.check(context);
         final Recovery run = new Recovery(context, lock, order, after);
         store = run.run(handler);
         recovery = run.report();
@@ -92,9 +95,18 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
         return new JournalHistory(this, context, steps).recover();
     }
 
-    /** Changes the settings, before the {@link #replay}. */
-    void context(final JournalContext value) {
+    /** Refuses parameters without a history for a journal that has one. The opening accepts them, because an engine adds it. */
+    @Internal
+    public void requireSameParameters() {
+        if (lacksHistory) {
+            throw new ParametersMismatchException("remembers_all", "true", "false");
+        }
+    }
+
+    /** Changes the settings for a ledger that has a history, before the {@link #replay}. */
+    void withHistory(final JournalContext value) {
         context = value;
+        lacksHistory = false;
     }
 
     /** Closes a journal of format 1 and opens it again, so that the next entry begins a file with today's parameters. */
@@ -146,6 +158,7 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     public void append(
         final FrameWindow frames, final long digestSequence, final long digest, final int bookDate, final long logPosition) {
         requireWritable();
+        requireSameParameters();
         final long first = CommandFrame.sequence(frames.buffer(), frames.offset(0));
         if (first != order.nextSequence() || digestSequence >= first || frames.count() > context.entryCommands()) {
             throw failed(new IllegalArgumentException("entry of " + frames.count() + " commands begins at sequence " + first

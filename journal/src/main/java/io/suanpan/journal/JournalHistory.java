@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -75,19 +74,20 @@ final class JournalHistory {
 
     /** Lets the ledger have a history from its first command, if the journal allows that. */
     private void chooseParameters() {
-        if (!isFormatOne && !FormatOneParameters.isWithoutHistory(context.parameters())) {
-            return; // they name a history already, or cannot name one
+        if (settings.refusesHistory()) {
+            log.requireSameParameters();
+            return;
         }
-        final SortedMap<String, String> journaled = ParametersCheck.journaled(context);
-        final boolean isPossible = journaled == null ? context.beginning() == null : !FormatOneParameters.isWithoutHistory(journaled);
-        final boolean isNeeded = journaled != null && (!isFormatOne || Files.isDirectory(directory));
+        final boolean isNew = ParametersCheck.journaled(context) == null && context.beginning() == null;
+        final boolean isOpen = isFormatOne || (isNew && FormatOneParameters.isWithoutHistory(context.parameters()));
         final long before = settings.sizes().bytes();
-        if (isPossible && !settings.refusesHistory()
-            && (isNeeded || !isAutomatic || fits(before + (settings.sizes().withHistory().bytes() - before) * 5 / 3))) {
+        final long needed = before + (settings.sizes().withHistory().bytes() - before) * 5 / 3;
+        if (isOpen ? !isAutomatic || Files.isDirectory(directory) || fits(needed) : FormatOneParameters.isWithHistory(context.parameters())) {
             settings.remembersAll(true);
-            context.parameters(FormatOneParameters.withHistory(context.parameters()));
+            log.withHistory(context.parameters(FormatOneParameters.withHistory(context.parameters())));
+        } else if (isOpen) {
+            settings.remembersAll(false);
         }
-        ParametersCheck.check(context);
     }
 
     private boolean getsHistory(final IdMemory ids) {
@@ -125,7 +125,7 @@ final class JournalHistory {
     }
 
     private RecordHistory open() {
-        log.context(withRoomForRecalls());
+        log.withHistory(withRoomForRecalls());
         final long spare = Math.max(0, Runtime.getRuntime().maxMemory() - settings.sizes().withHistory().bytes());
         steps.history(Opener.open(directory, settings, spare / FILTER_SHARE, this::reportDamage));
         return steps.history();

@@ -13,20 +13,16 @@ import java.util.TreeSet;
 final class ParametersCheck {
     private ParametersCheck() {}
 
-    static void check(final JournalContext context) {
-        final SortedMap<String, String> journaled = journaled(context);
-        if (journaled != null) {
-            compare(journaled, FormatOneParameters.migrated(context.parameters()));
-        }
-    }
-
-    /** Also accepts a journal with a history if the given parameters have none: the engine may still add one. */
-    static void checkExceptHistory(final JournalContext context) {
+    /** Returns true if only the history differs: the journal's ledger has one. The concluded context then names it, too. */
+    static boolean check(final JournalContext context) {
         final SortedMap<String, String> journaled = journaled(context);
         final SortedMap<String, String> given = FormatOneParameters.migrated(context.parameters());
-        if (journaled != null) {
-            compare(journaled, FormatOneParameters.isWithoutHistory(journaled) ? given : FormatOneParameters.withHistory(given));
+        if (journaled == null || journaled.equals(given)) {
+            return false;
         }
+        compare(journaled, FormatOneParameters.isWithoutHistory(journaled) ? given : FormatOneParameters.withHistory(given));
+        context.parameters(journaled);
+        return true;
     }
 
     /** Parameters of the first file, as they are after a migration; null = the journal is new. */

@@ -27,7 +27,7 @@ final class EngineProcess {
     private EngineProcess() {}
 
     static LedgerContext ledger() {
-        return new LedgerContext().accounts(ACCOUNTS).transfers(5_000).holds(500);
+        return new LedgerContext().accounts(ACCOUNTS).transfers(5_000).holds(500).remembersAll(false);
     }
 
     static JournalContext journal(final Path directory, final Durability durability) {

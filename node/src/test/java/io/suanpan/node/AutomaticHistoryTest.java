@@ -17,6 +17,7 @@ import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalFiles;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -168,6 +170,7 @@ class AutomaticHistoryTest {
     }
 
     @Test
+    @Tag(Campaign.LONG)
     void shouldSayWhichOrdersStayForgottenWithoutTheFirstJournalFile() throws Exception {
         writeWithoutHistory();
         Files.delete(JournalFiles.of(data()).list().get(0).path());

@@ -43,6 +43,11 @@ public final class FormatOneParameters {
         return "false".equals(parameters.get(REMEMBERS_ALL));
     }
 
+    /** Whether parameters name a history. */
+    public static boolean isWithHistory(final Map<String, String> parameters) {
+        return "true".equals(parameters.get(REMEMBERS_ALL));
+    }
+
     /** Same parameters for a ledger that has a history. */
     public static SortedMap<String, String> withHistory(final Map<String, String> parameters) {
         final SortedMap<String, String> changed = new TreeMap<>(parameters);

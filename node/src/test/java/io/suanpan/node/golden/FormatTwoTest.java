@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalFiles;
+import io.suanpan.journal.JournaledParameters;
 import io.suanpan.node.compose.NodeEngine;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +42,19 @@ class FormatTwoTest {
         ReleasedJournal.requireResults(data, new JournalFiles(data.path("data"), List.of(data.path("archive")), 0));
         assertTrue(data.run(1, "migrate --data @data --to @new").contains("needs no migration"));
         assertFalse(data.path("new").toFile().exists());
+    }
+
+    @Test
+    void shouldGiveAnEmbeddedLedgerAHistoryWithWhatItHadForgotten() throws Exception {
+        final ReleasedData data = ReleasedData.unpack(ReleasedData.FORMAT_2, "aging", home);
+        final LedgerContext ledger = LedgerContext.of(JournaledParameters.read(data.path("data")));
+        Suanpan.open(new SuanpanContext().ledger(ledger).commandLog(ChronicleCommandLog.open(data.settings().journal()
+            .directory(data.path("data")).archives(List.of(data.path("archive"))).parameters(ledger.parameters())))).close();
+        try (NodeEngine node = data.opening("data").takingSnapshots().open()) {
+            data.books(node).requireResults(data.lines("retries.ndjson"), "exists");
+            data.books(node).requireAccounts();
+        }
+        ReleasedJournal.requireAudit(data, JOURNAL);
     }
 
     @Test

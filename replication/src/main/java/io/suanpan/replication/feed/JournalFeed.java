@@ -65,6 +65,7 @@ public final class JournalFeed implements Feed {
     private void replay(final long after) {
         boolean replayed = false;
         try {
+            log.requireSameParameters();
             log.replay(after, (frames, digestSequence, named, bookDate) -> digests.add(digestSequence, named));
             replayed = true;
         } finally {
