@@ -82,7 +82,8 @@ final class JournalHistory {
         final boolean isOpen = isFormatOne || (isNew && FormatOneParameters.isWithoutHistory(context.parameters()));
         final long before = settings.sizes().bytes();
         final long needed = before + (settings.sizes().withHistory().bytes() - before) * 5 / 3;
-        if (isOpen ? !isAutomatic || Files.isDirectory(directory) || fits(needed) : FormatOneParameters.isWithHistory(context.parameters())) {
+        if (isOpen ? !isAutomatic || Files.isDirectory(directory) || fits(needed)
+            : FormatOneParameters.isWithHistory(context.parameters())) {
             settings.remembersAll(true);
             log.withHistory(context.parameters(FormatOneParameters.withHistory(context.parameters())));
         } else if (isOpen) {

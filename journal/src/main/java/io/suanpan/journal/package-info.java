@@ -5,4 +5,3 @@
 package io.suanpan.journal;
 
 import io.suanpan.engine.api.Internal;
-

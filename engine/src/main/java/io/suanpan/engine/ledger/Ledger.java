@@ -39,7 +39,6 @@ public final class Ledger {
     private final Checkpoints checkpoints;
     private final LedgerState state;
 
-
     private long sequence;
     private long timestamp;
 
