@@ -22,6 +22,7 @@ import io.suanpan.node.compose.EngineOpening;
 import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -179,7 +180,8 @@ class ArchivedPastTest {
         final List<Path> before = everything();
         final NodeSettings settings = NodeSettings.read(config);
         final PastFailedException past = assertThrows(PastFailedException.class, () -> PastBooks.open(settings.engine(), settings::ledger,
-            new JournalFiles(data, List.of(archive), 0), Until.sequence(PAYMENTS), (documents, sequence, bytes, totalBytes) -> {}));
+            new JournalFiles(data, List.of(archive), 0), new SnapshotCatalog(data), Until.sequence(PAYMENTS),
+            (documents, sequence, bytes, totalBytes) -> {}));
         assertTrue(past.getMessage().contains(reason), past::getMessage);
         final OpeningException refused = assertThrows(
             OpeningException.class, () -> opening().fromGenesis(true).archives(List.of(archive)).open());

@@ -77,7 +77,7 @@ public final class SnapshotChoice {
     public void load(final Ledger ledger) {
         loaded = null;
         if (chosen != null) {
-            try (SnapshotFile file = SnapshotFile.open(chosen.file())) {
+            try (SnapshotFile file = catalog.open(chosen.file())) {
                 loaded = SnapshotLoader.load(file, ledger, parameters);
             }
         }

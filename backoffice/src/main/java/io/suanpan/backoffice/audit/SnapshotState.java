@@ -3,24 +3,37 @@ package io.suanpan.backoffice.audit;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.state.StateException;
+import io.suanpan.journal.JournalFiles;
+import io.suanpan.journal.JournaledParameters;
+import io.suanpan.journal.file.JournalFile;
 import io.suanpan.snapshot.SnapshotLoader;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
 import io.suanpan.snapshot.format.SnapshotException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.SortedMap;
 
-/** State in a snapshot file, in any directory. */
+/** State in a snapshot, in any directory. */
 public final class SnapshotState implements StateSource {
+    private final SnapshotCatalog catalog;
     private final Path file;
     private final SortedMap<String, String> parameters;
     private final long sequence;
 
-    private SnapshotState(final Path file, final SortedMap<String, String> journaled) {
+    /**
+     * Creates a state that is not loaded yet.
+     *
+     * @param catalog opens the snapshot, which may be in another directory
+     * @param files   journal that it is compared with
+     * @throws AuditFailedException if the snapshot is incomplete
+     */
+    public SnapshotState(final SnapshotCatalog catalog, final Path file, final JournalFiles files) {
+        this.catalog = catalog;
         this.file = file;
-        this.parameters = LedgerContext.of(journaled).parameters();
-        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
+        this.parameters = LedgerContext.of(JournaledParameters.read(files)).parameters();
+        try (SnapshotFile snapshot = catalog.open(file)) {
             sequence = snapshot.header().facts().sequence();
         } catch (final SnapshotException e) {
             throw new AuditFailedException(e.getMessage(), e);
@@ -28,29 +41,17 @@ public final class SnapshotState implements StateSource {
     }
 
     /**
-     * Creates a state in a snapshot file, which is not loaded yet.
+     * Oldest state that a journal continues.
      *
-     * @param file      the snapshot
-     * @param journaled parameters of the journal that it is compared with
-     * @throws AuditFailedException if the snapshot is incomplete
+     * @return null = the journal begins with the first command
+     * @throws AuditFailedException if no snapshot reaches its beginning
      */
-    public static StateSource of(final Path file, final SortedMap<String, String> journaled) {
-        return new SnapshotState(file, journaled);
-    }
-
-    /**
-     * Newest snapshot of a data directory. A damaged one is not skipped, because an older one is not the live state.
-     *
-     * @param data      the data directory
-     * @param journaled parameters of its journal
-     * @return null = there is no snapshot
-     * @throws AuditFailedException if the newest snapshot is incomplete
-     */
-    public static StateSource newest(final Path data, final SortedMap<String, String> journaled) {
-        for (final CatalogEntry entry : new SnapshotCatalog(data).list()) {
-            return of(entry.file(), journaled);
-        }
-        return null;
+    public static StateSource oldest(final SnapshotCatalog catalog, final JournalFiles files) {
+        final long first = files.list().stream().mapToLong(JournalFile::firstSequence).findFirst().orElse(0);
+        return first <= 1 ? null : catalog.list().stream().filter(entry -> entry.fault() == null && entry.sequence() >= first - 1)
+            .min(Comparator.comparingLong(CatalogEntry::sequence)).map(entry -> new SnapshotState(catalog, entry.file(), files))
+            .orElseThrow(() -> new AuditFailedException(
+                "the journal begins at sequence " + first + ". Add the earlier files with --archive", null));
     }
 
     @Override
@@ -65,7 +66,7 @@ public final class SnapshotState implements StateSource {
 
     @Override
     public void load(final Ledger ledger) {
-        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
+        try (SnapshotFile snapshot = catalog.open(file)) {
             SnapshotLoader.loadForAudit(snapshot, ledger, parameters);
         } catch (final SnapshotException | StateException e) {
             throw new AuditFailedException(e.getMessage(), e);

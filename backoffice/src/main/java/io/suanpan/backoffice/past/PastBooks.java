@@ -51,14 +51,14 @@ public final class PastBooks implements Submitter, AutoCloseable {
      */
     public static PastBooks open(
         final SuanpanContext context, final Function<SortedMap<String, String>, LedgerContext> ledger, final JournalFiles files,
-        final Until until, final JournalProgress progress) {
+        final SnapshotCatalog snapshots, final Until until, final JournalProgress progress) {
         try {
             DirectoryLock.requireFree(files.directory());
             if (files.archives().isEmpty() && !JournaledParameters.hasJournal(files.directory())) {
                 throw new PastFailedException(files.directory() + ": has no journal", null);
             }
             context.ledger(ledger.apply(JournaledParameters.read(files)));
-            final SnapshotChoice choice = new SnapshotChoice(new SnapshotCatalog(files.directory()), context.ledger().parameters(),
+            final SnapshotChoice choice = new SnapshotChoice(snapshots, context.ledger().parameters(),
                 facts -> until.includes(facts.sequence(), facts.timestamp()));
             while (true) {
                 final PastLog log = new PastLog(files, until, progress);

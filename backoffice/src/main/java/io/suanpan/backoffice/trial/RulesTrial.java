@@ -22,12 +22,10 @@ import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.EntryView;
-import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.text.CommandWriter;
 import io.suanpan.text.JsonBytes;
 import java.nio.ByteOrder;
-import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,6 +41,7 @@ public final class RulesTrial {
     private static final int CHECKPOINT = Operation.CHECKPOINT.number();
 
     private final JournalFiles files;
+    private final SnapshotCatalog snapshots;
     private final Consumer<String> differences;
     private final FrameWindow commands = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
@@ -67,7 +66,8 @@ public final class RulesTrial {
      * @param files       files of the journal. If it has lost its beginning, the trial starts at the oldest snapshot after that
      * @param differences receives a JSON line for each command with another result
      */
-    public RulesTrial(final JournalFiles files, final Consumer<String> differences) {
+    public RulesTrial(final JournalFiles files, final SnapshotCatalog snapshots, final Consumer<String> differences) {
+        this.snapshots = snapshots;
         this.files = files;
         this.differences = differences;
     }
@@ -79,7 +79,7 @@ public final class RulesTrial {
      */
     public Report run(final JournalProgress progress) {
         final SortedMap<String, String> parameters = JournaledParameters.read(files);
-        final StateSource start = start(parameters);
+        final StateSource start = SnapshotState.oldest(snapshots, files);
         final Ledger real = ledger(parameters, start);
         final Ledger tried = ledger(parameters, start);
         final long first = real.sequence() + 1;
@@ -103,22 +103,6 @@ public final class RulesTrial {
         }
         tried.rules(real.rules());
         return new Report(real.rules(), first, real.sequence(), different, tried.digest() == real.digest());
-    }
-
-    /** State before the first command that can be replayed; null = the empty ledger. */
-    private StateSource start(final SortedMap<String, String> parameters) {
-        final long first;
-        try (JournalReader reader = JournalReader.open(files, 1, 1)) {
-            first = reader.firstSequence();
-        }
-        if (first <= 1) {
-            return null;
-        }
-        return new SnapshotCatalog(files.directory()).list().stream()
-            .filter(snapshot -> snapshot.fault() == null && snapshot.sequence() >= first - 1)
-            .min(Comparator.comparingLong(CatalogEntry::sequence)).map(snapshot -> SnapshotState.of(snapshot.file(), parameters))
-            .orElseThrow(() -> new AuditFailedException(
-                "the journal begins at sequence " + first + ". Add the earlier files with --archive", null));
     }
 
     private static Ledger ledger(final SortedMap<String, String> parameters, final StateSource start) {

@@ -10,6 +10,7 @@ import io.suanpan.node.compose.EngineOpening;
 import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.SettingsException;
@@ -153,7 +154,8 @@ public final class ExecVerb extends Verb {
     private PastBooks openPast(final Until until, final ScriptClock clock) {
         try (ProgressReport progress = ProgressReport.onStandardError("replaying", Terminal.of(spec).errInteractive())) {
             final NodeSettings settings = settings();
-            return PastBooks.open(settings.engine().clock(clock), settings::ledger, new JournalFiles(data, archive.directories(), 0), until,
+            return PastBooks.open(settings.engine().clock(clock), settings::ledger, new JournalFiles(data, archive.directories(), 0),
+                SnapshotRange.catalog(data), until,
                 progress);
         }
     }

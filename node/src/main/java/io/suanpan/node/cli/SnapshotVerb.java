@@ -2,12 +2,12 @@ package io.suanpan.node.cli;
 
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.compose.NodeEngine;
+import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.snapshots.SnapshotJson;
 import io.suanpan.node.snapshots.SnapshotResource;
 import io.suanpan.snapshot.SnapshotOutcome;
 import io.suanpan.snapshot.SnapshotOutcome.Kind;
 import io.suanpan.snapshot.file.CatalogEntry;
-import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
 import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotFacts;
@@ -76,7 +76,7 @@ public final class SnapshotVerb extends Verb {
 
         @Override
         public Integer call() {
-            final List<CatalogEntry> entries = new SnapshotCatalog(data).list().stream().map(this::checked).toList();
+            final List<CatalogEntry> entries = SnapshotRange.catalog(data).list().stream().map(this::checked).toList();
             switch (choice.format()) {
                 case TEXT -> entries.forEach(entry -> out().println(text(entry)));
                 case JSON -> out().print(new String(SnapshotJson.list(entries, null), StandardCharsets.UTF_8));
@@ -88,7 +88,7 @@ public final class SnapshotVerb extends Verb {
             if (!check || entry.fault() != null) {
                 return entry;
             }
-            try (SnapshotFile file = SnapshotFile.open(entry.file())) {
+            try (SnapshotFile file = SnapshotRange.catalog(data).open(entry.file())) {
                 file.check();
                 return entry;
             } catch (final SnapshotException e) {
@@ -98,7 +98,8 @@ public final class SnapshotVerb extends Verb {
 
         private static String text(final CatalogEntry entry) {
             if (entry.fault() != null) {
-                return String.format(Locale.ROOT, "%20d  %s", entry.sequence(), entry.fault().getMessage());
+                return String.format(Locale.ROOT, "%20s  %s", entry.sequence() == Long.MAX_VALUE ? "unknown" : entry.sequence(),
+                    entry.fault().getMessage());
             }
             final SnapshotFacts facts = entry.header().facts();
             return String.format(Locale.ROOT, "%20d  %s  %,.1f MiB, %,d accounts, %,d transfers, %,d holds, digest %016x",

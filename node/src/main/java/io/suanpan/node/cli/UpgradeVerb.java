@@ -10,6 +10,7 @@ import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.rules.RulesResource;
 import io.suanpan.replication.member.MemberParts;
 import java.net.URI;
@@ -60,7 +61,7 @@ public final class UpgradeVerb extends Verb {
     private int tryRules() {
         final RulesTrial.Report report;
         try (ProgressReport progress = progress("replaying")) {
-            report = new RulesTrial(journal.files(), out()::println).run(progress);
+            report = new RulesTrial(journal.files(), SnapshotRange.catalog(journal.data()), out()::println).run(progress);
         } catch (final AuditFailedException | DamagedJournalException | StateException e) {
             throw VerbException.failed(e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.journal.JournalContext;
+import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.archive.ArchiveCheck;
 import io.suanpan.journal.archive.ArchiveContext;
 import io.suanpan.journal.archive.ArchiveStep;
@@ -11,11 +12,14 @@ import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.retention.JournalRetention;
 import io.suanpan.journal.retention.RetentionPlan;
 import io.suanpan.journal.retention.RetentionRules;
+import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
+import io.suanpan.replication.member.ClusterFiles;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,17 +34,20 @@ import org.slf4j.LoggerFactory;
 public final class JournalTrim implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalTrim.class);
     private static final long MIB = 1 << 20;
+    private static final long LOOK_MS = 1_000;
 
     private final Path data;
     private final Path queue;
     private final RetentionRules rules;
     private final Path archive;
-    /** Runs trims. One running and one waiting task are enough. */
-    private final ThreadPoolExecutor runner = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(1),
-        JournalTrim::thread, new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor runner = new ScheduledThreadPoolExecutor(1, JournalTrim::thread,
+        new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicLong archived = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile boolean closing;
+
+    /** Recorded snapshots at the last run. */
+    private List<Path> recordings = List.of();
 
     /** Thrown to end an archiving run within a file when the node closes. */
     private static final class Closing extends RuntimeException {
@@ -55,6 +62,15 @@ public final class JournalTrim implements AutoCloseable {
         queue = data.resolve(JournalContext.QUEUE_DIRECTORY);
     }
 
+    /** Starts the trim of a member or a standby. It notices their new snapshots itself. */
+    public static JournalTrim watching(final NodeSettings settings, final Path data) {
+        final JournalTrim trim = new JournalTrim(data, settings.retention(), settings.archiveTo());
+        if (trim.isWanted()) {
+            final var unused = trim.runner.scheduleWithFixedDelay(trim::look, 0, LOOK_MS, TimeUnit.MILLISECONDS);
+        }
+        return trim;
+    }
+
     private static Thread thread(final Runnable run) {
         final Thread thread = new Thread(run, "suanpan-journal-trim");
         thread.setDaemon(true);
@@ -63,8 +79,25 @@ public final class JournalTrim implements AutoCloseable {
 
     /** Starts archiving and deleting files, on its own thread. */
     void begin() {
-        if (archive != null || rules.keepForS() > 0 || rules.keepBytes() > 0) {
+        if (isWanted() && runner.getQueue().isEmpty()) {
             runner.execute(this::run);
+        }
+    }
+
+    private boolean isWanted() {
+        return archive != null || rules.keepForS() > 0 || rules.keepBytes() > 0;
+    }
+
+    private void look() {
+        try {
+            final List<Path> now = new ClusterFiles(data).list();
+            if (!now.equals(recordings) && JournaledParameters.hasJournal(data)) {
+                recordings = now;
+                run();
+            }
+        } catch (final RuntimeException e) { // it would end the schedule
+            failures.incrementAndGet();
+            LOG.warn("Cannot look for old journal files: {}", e.toString());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.journal.JournalReader;
+import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
@@ -11,25 +13,42 @@ import java.util.List;
 public final class SnapshotRange {
     private SnapshotRange() {}
 
+    /** Snapshots of a node in any role, for reading. */
+    public static SnapshotCatalog catalog(final Path data) {
+        return new SnapshotCatalog(data, new ClusterFiles(data));
+    }
+
+    /** Snapshots of a directory, newest first, without those that a standby has copied but whose commands it has not journaled. */
+    public static List<CatalogEntry> reached(final Path data) {
+        final boolean isCopy = new ClusterFiles(data).isCopy();
+        return catalog(data).list().stream().filter(entry -> !isCopy || entry.fault() != null || reaches(data, entry.sequence())).toList();
+    }
+
+    private static boolean reaches(final Path data, final long sequence) {
+        try (JournalReader reader = JournalReader.open(data, sequence, sequence)) {
+            return reader.firstSequence() > sequence || reader.next();
+        }
+    }
+
     /**
      * Sequence up to which no recovery needs the journal: that of the oldest complete snapshot; 0 = there is none, so
      * the whole journal is needed. Reads that snapshot completely.
      */
     public static long oldest(final Path data) {
-        final List<CatalogEntry> entries = new SnapshotCatalog(data).list();
+        final List<CatalogEntry> entries = reached(data);
         for (int i = entries.size() - 1; i >= 0; i--) {
-            if (isWhole(entries.get(i))) {
+            if (isWhole(data, entries.get(i))) {
                 return entries.get(i).sequence();
             }
         }
         return 0;
     }
 
-    private static boolean isWhole(final CatalogEntry entry) {
+    private static boolean isWhole(final Path data, final CatalogEntry entry) {
         if (entry.fault() != null) {
             return false;
         }
-        try (SnapshotFile file = SnapshotFile.open(entry.file())) {
+        try (SnapshotFile file = catalog(data).open(entry.file())) {
             file.check();
             return true;
         } catch (final SnapshotException e) {
@@ -39,7 +58,7 @@ public final class SnapshotRange {
 
     /** Last sequence in the newest snapshot; 0 = there is none. Reads only headers and ends of files. */
     public static long newest(final Path data) {
-        return new SnapshotCatalog(data).list().stream().filter(entry -> entry.fault() == null)
+        return catalog(data).list().stream().filter(entry -> entry.fault() == null)
             .mapToLong(CatalogEntry::sequence).findFirst().orElse(0);
     }
 }

@@ -62,7 +62,8 @@ class FormatOneTest {
         final List<CatalogEntry> snapshots = new SnapshotCatalog(data.path("data")).list();
         data.run(0, "audit --data @data --from " + snapshots.get(snapshots.size() - 1).file());
         for (final long sequence : new long[] {snapshots.get(1).sequence(), 13}) {
-            PastBooks.open(new SuanpanContext(), data.settings()::ledger, files("data"), Until.sequence(sequence), (a, b, c, d) -> {})
+            PastBooks.open(new SuanpanContext(), data.settings()::ledger, files("data"), new SnapshotCatalog(data.path("data")),
+                Until.sequence(sequence), (a, b, c, d) -> {})
                 .close();
         }
     }
@@ -99,7 +100,7 @@ class FormatOneTest {
         ReleasedJournal.requireAudit(data, NEW);
         ReleasedJournal.requireExports(data, NEW);
         assertEquals(new RulesTrial.Report(RulesVersion.NEWEST, 1, new SnapshotCatalog(data.path("new")).list().get(0).sequence(), 0, true),
-            new RulesTrial(files("new"), line -> {}).run((documents, sequence, bytes, total) -> {}));
+            new RulesTrial(files("new"), new SnapshotCatalog(data.path("new")), line -> {}).run((documents, sequence, bytes, total) -> {}));
     }
 
     @Test

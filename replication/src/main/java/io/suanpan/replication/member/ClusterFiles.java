@@ -1,14 +1,22 @@
 package io.suanpan.replication.member;
 
 import io.aeron.cluster.ClusterTool;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.suanpan.replication.state.RecordingBytes;
+import io.suanpan.snapshot.file.Recordings;
+import io.suanpan.snapshot.file.SnapshotBytes;
 import java.io.File;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/** Description of a member's directory, written by Aeron's own tools. Only reads; the member may be running. */
-public final class ClusterFiles {
+/** Aeron's files in the directory of a member or a standby. Only reads; the node may be running. */
+public final class ClusterFiles implements Recordings {
+    private final Path directory;
     private final File clusterDirectory;
 
     /**
@@ -17,12 +25,40 @@ public final class ClusterFiles {
      * @param directory directory of one member
      */
     public ClusterFiles(final Path directory) {
+        this.directory = directory;
         clusterDirectory = directory.resolve(MemberParts.CLUSTER).toFile();
     }
 
     /** Whether the directory has files of a member; false = there is nothing to describe. */
     public boolean exist() {
         return Files.isRegularFile(clusterDirectory.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+    }
+
+    /** Whether the directory only copies a cluster, so that its snapshots can be ahead of its journal. */
+    public boolean isCopy() {
+        return exist() && !new File(clusterDirectory, NodeStateFile.FILENAME).exists();
+    }
+
+    /** Lists the snapshots from which a node can start. Aeron's own part comes last; without it a snapshot does not count. */
+    @Override
+    public List<Path> list() {
+        if (!exist()) {
+            return List.of();
+        }
+        try (RecordingLog log = new RecordingLog(clusterDirectory, false)) {
+            final List<RecordingLog.Entry> parts = log.entries().stream()
+                .filter(entry -> entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT).toList();
+            return parts.stream()
+                .filter(entry -> entry.serviceId == 0 && parts.stream()
+                    .anyMatch(own -> own.serviceId == ConsensusModule.Configuration.SERVICE_ID && own.logPosition == entry.logPosition))
+                .map(entry -> directory.resolve(MemberParts.ARCHIVE).resolve(entry.recordingId + RecordingBytes.FIRST_FILE))
+                .filter(Files::exists).distinct().toList();
+        }
+    }
+
+    @Override
+    public SnapshotBytes open(final Path file) throws IOException {
+        return file.toString().endsWith(RecordingBytes.FIRST_FILE) ? new RecordingBytes(file) : SnapshotBytes.of(file);
     }
 
     /**

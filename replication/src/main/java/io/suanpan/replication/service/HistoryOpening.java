@@ -1,9 +1,11 @@
 package io.suanpan.replication.service;
 
+import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.StateException;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /** Opens the history of a member or a standby, and checks that it fits the state from which the node starts. */
 public final class HistoryOpening {
@@ -19,6 +21,7 @@ public final class HistoryOpening {
      */
     public static RecordHistory open(final Supplier<RecordHistory> opener, final Ledger ledger) {
         if (opener == null) {
+            warnIfForgetting(ledger);
             return null;
         }
         final RecordHistory history = opener.get();
@@ -31,10 +34,18 @@ public final class HistoryOpening {
                         + "directory history of this node, or run suanpan history rebuild. Then start it again");
             }
             ledger.history(history);
+            warnIfForgetting(ledger);
             return history;
         } catch (final RuntimeException e) {
             history.close();
             throw e;
+        }
+    }
+
+    private static void warnIfForgetting(final Ledger ledger) {
+        final String warning = new IdMemory(ledger).warning();
+        if (warning != null) {
+            LoggerFactory.getLogger(HistoryOpening.class).warn(warning);
         }
     }
 }

@@ -22,7 +22,7 @@ import java.nio.ByteOrder;
  */
 record Preamble(JournalPoint journal) {
     /** First four bytes: "SPCS". */
-    private static final int MAGIC = 0x53435053;
+    static final int MAGIC = 0x53435053;
     private static final int VERSION = 3;
     private static final int BYTES = 32;
     private static final int JOURNAL_OFFSET = 8;

@@ -1,5 +1,6 @@
 package io.suanpan.snapshot.file;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.snapshot.format.SnapshotException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,9 +26,13 @@ public final class SnapshotCatalog {
     static final String ASIDE = ".tmp";
 
     private static final String BAD = ".damaged";
+
+    /** Sequence of an unreadable recording, whose name has none. It counts as the newest, so that no audit skips it. */
+    private static final long UNNAMED = Long.MAX_VALUE;
     private static final Pattern NAME = Pattern.compile("snapshot-(\\d{20})\\.sps");
 
     private final Path directory;
+    private final Recordings recordings;
 
     /**
      * The catalogue of a data directory.
@@ -35,7 +40,20 @@ public final class SnapshotCatalog {
      * @param data the data directory; need not have one
      */
     public SnapshotCatalog(final Path data) {
+        this(data, null);
+    }
+
+    /** A catalogue that also lists recordings. Use it only to read. */
+    @Internal
+    public SnapshotCatalog(final Path data, final Recordings recordings) {
         directory = data.resolve(DIRECTORY);
+        this.recordings = recordings;
+    }
+
+    /** Opens a snapshot of this or another directory, like {@link SnapshotFile#open(Path)}. */
+    @Internal
+    public SnapshotFile open(final Path file) {
+        return SnapshotFile.open(file, recordings);
     }
 
     /**
@@ -72,17 +90,20 @@ public final class SnapshotCatalog {
                 entries.add(entry(file, Long.parseLong(name.group(1))));
             }
         }
+        if (recordings != null) {
+            recordings.list().forEach(file -> entries.add(entry(file, UNNAMED)));
+        }
         entries.sort(Comparator.comparingLong(CatalogEntry::sequence).reversed());
         return entries;
     }
 
-    private static CatalogEntry entry(final Path path, final long sequence) {
-        try (SnapshotFile file = SnapshotFile.open(path)) {
+    private CatalogEntry entry(final Path path, final long sequence) {
+        try (SnapshotFile file = open(path)) {
             final long inside = file.header().facts().sequence();
-            if (inside != sequence) {
+            if (sequence != UNNAMED && inside != sequence) {
                 throw SnapshotException.damaged(path.toString(), 0, "it contains sequence " + inside);
             }
-            return new CatalogEntry(path, sequence, file.bytes(), file.header(), null);
+            return new CatalogEntry(path, inside, file.bytes(), file.header(), null);
         } catch (final SnapshotException e) {
             return new CatalogEntry(path, sequence, path.toFile().length(), null, e);
         }

@@ -10,11 +10,9 @@ import io.suanpan.snapshot.format.Trailer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 
 /**
@@ -26,12 +24,12 @@ public final class SnapshotFile implements AutoCloseable {
     public static final int CHUNK_BYTES = 2 << 20;
 
     private final Path path;
-    private final FileChannel channel;
+    private final SnapshotBytes channel;
     private final ByteBuffer first;
     private final SnapshotHeader header;
     private final Trailer trailer;
 
-    private SnapshotFile(final Path path, final FileChannel channel) throws IOException {
+    private SnapshotFile(final Path path, final SnapshotBytes channel) throws IOException {
         this.path = path;
         this.channel = channel;
         first = readHeader();
@@ -47,10 +45,15 @@ public final class SnapshotFile implements AutoCloseable {
      * @throws SnapshotException if header or trailer are damaged or newer than this build, or if the file is unreadable
      */
     public static SnapshotFile open(final Path path) {
-        FileChannel channel = null;
+        return open(path, null);
+    }
+
+    /** Opens a snapshot that may be a recording. With null, it is a plain file. */
+    static SnapshotFile open(final Path path, final Recordings recordings) {
+        SnapshotBytes channel = null;
         SnapshotFile file = null;
         try {
-            channel = FileChannel.open(path, StandardOpenOption.READ);
+            channel = recordings == null ? SnapshotBytes.of(path) : recordings.open(path);
             file = new SnapshotFile(path, channel);
             return file;
         } catch (final IOException e) {
@@ -62,7 +65,7 @@ public final class SnapshotFile implements AutoCloseable {
         }
     }
 
-    private static void closeQuietly(final FileChannel channel) {
+    private static void closeQuietly(final SnapshotBytes channel) {
         try {
             channel.close();
         } catch (final IOException e) {

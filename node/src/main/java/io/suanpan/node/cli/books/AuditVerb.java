@@ -8,7 +8,6 @@ import io.suanpan.backoffice.audit.JournalAudit;
 import io.suanpan.backoffice.audit.SnapshotState;
 import io.suanpan.backoffice.audit.StateSource;
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
@@ -18,13 +17,15 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.WaitOption;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
+import io.suanpan.replication.member.ClusterFiles;
+import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,7 +46,7 @@ public final class AuditVerb extends Verb {
     private Path against;
 
     @Option(names = "--node", paramLabel = "URL",
-        description = "Take a snapshot of this running node, such as http://127.0.0.1:8711, and compare with it.")
+        description = "Take a snapshot of this running node, or of this leader, such as http://127.0.0.1:8711, and compare with it.")
     private URI node;
 
     @Mixin
@@ -83,9 +84,9 @@ public final class AuditVerb extends Verb {
             throw VerbException.badInput("--against and --node: use only one of them");
         }
         try (ProgressReport progress = ProgressReport.onStandardError("auditing", Terminal.of(spec).errInteractive())) {
-            final SortedMap<String, String> parameters = JournaledParameters.read(files);
-            final StateSource start = from == null ? null : SnapshotState.of(from, parameters);
-            final StateSource live = live(parameters);
+            final SnapshotCatalog catalog = SnapshotRange.catalog(journal.data());
+            final StateSource live = new SnapshotState(catalog, live(), files);
+            final StateSource start = start(catalog, files, live);
             if (start != null && start.sequence() > live.sequence()) {
                 throw VerbException.badInput(
                     "--from: is at sequence " + start.sequence() + ", after the live state at " + live.sequence());
@@ -100,17 +101,28 @@ public final class AuditVerb extends Verb {
         }
     }
 
-    private StateSource live(final SortedMap<String, String> parameters) throws InterruptedException {
+    /** Snapshot to compare with. A damaged newest one is not skipped, because an older one is not the live state. */
+    private Path live() throws InterruptedException {
         if (against != null) {
-            return SnapshotState.of(against, parameters);
+            return against;
         }
         if (node != null) {
-            return SnapshotState.of(NodeState.snapshot(node, journal.data(), wait.start(spec)), parameters);
+            return NodeState.snapshot(node, journal.data(), wait.start(spec));
         }
-        final StateSource newest = SnapshotState.newest(journal.data(), parameters);
-        if (newest == null) {
-            throw VerbException.badInput(journal.data() + ": contains no snapshot to compare with. Take one, or name one with --against");
+        return SnapshotRange.reached(journal.data()).stream().findFirst().orElseThrow(() -> VerbException.badInput(
+            journal.data() + ": contains no snapshot to compare with. Take one, or name one with --against")).file();
+    }
+
+    /** State at which the replay begins; null = none. A seeded member has never had the first commands, so it needs no option. */
+    private StateSource start(final SnapshotCatalog catalog, final JournalFiles files, final StateSource live) {
+        if (from != null) {
+            return new SnapshotState(catalog, from, files);
         }
-        return newest;
+        final StateSource oldest = new ClusterFiles(journal.data()).exist() ? SnapshotState.oldest(catalog, files) : null;
+        if (oldest != null && oldest.sequence() >= live.sequence()) {
+            throw VerbException.badInput(journal.data() + ": the journal lacks its beginning, and no older snapshot leads to "
+                + live.name() + ". Take a new snapshot, or add the earlier files with --archive");
+        }
+        return oldest;
     }
 }

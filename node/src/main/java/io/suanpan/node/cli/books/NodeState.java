@@ -4,13 +4,21 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.backoffice.audit.AuditFailedException;
+import io.suanpan.node.cli.VerbException;
+import io.suanpan.node.cluster.ClusterNodes;
+import io.suanpan.node.cluster.ClusterSnapshot;
 import io.suanpan.node.cluster.Deadline;
+import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.cluster.NodeClient;
+import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.ClusterFiles;
+import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 
 /** State of a running node: requests a new snapshot from it. */
 final class NodeState {
@@ -30,6 +38,9 @@ final class NodeState {
      * @throws InterruptedException if the thread is interrupted
      */
     static Path snapshot(final URI node, final Path data, final Deadline deadline) throws InterruptedException {
+        if (new ClusterFiles(data).exist()) {
+            return ofCluster(node, data, deadline);
+        }
         try {
             final HttpResponse<String> response = new NodeClient().post(node, PATH, deadline, () -> node + " to take a snapshot");
             final long sequence = sequence(response.body());
@@ -40,6 +51,20 @@ final class NodeState {
         } catch (final IOException e) {
             throw new AuditFailedException(node + ": the answer is not that of a Suanpan node: " + e.getMessage(), e);
         }
+    }
+
+    /** Lets the leader take a snapshot of the cluster, and waits until a member's or a standby's directory has it. */
+    private static Path ofCluster(final URI node, final Path data, final Deadline deadline) throws InterruptedException {
+        final ClusterNodes cluster = new ClusterNodes(List.of(node));
+        final MemberReport leader = cluster.ask(deadline).leader();
+        if (leader == null) {
+            throw VerbException.badInput("--node: " + node + " is not the leader of a cluster. Only the leader takes snapshots;"
+                + " `suanpan cluster status` shows it");
+        }
+        new ClusterSnapshot(cluster).take(deadline);
+        return deadline.await(() -> data + " to have the snapshot", "A standby copies it later. Audit again then, without --node.",
+            () -> SnapshotRange.reached(data).stream().filter(entry -> entry.fault() == null && entry.sequence() >= leader.sequence())
+                .map(CatalogEntry::file).findFirst().orElse(null));
     }
 
     /** Value of {@code sequence} in a flat JSON object; 0 = missing. */

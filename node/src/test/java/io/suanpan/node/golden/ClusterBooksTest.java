@@ -1,0 +1,76 @@
+package io.suanpan.node.golden;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.backoffice.past.PastBooks;
+import io.suanpan.backoffice.past.Until;
+import io.suanpan.engine.SuanpanContext;
+import io.suanpan.journal.JournalFiles;
+import io.suanpan.journal.file.JournalFile;
+import io.suanpan.node.compose.SnapshotRange;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tools that read the directories of stopped members and standbys. */
+class ClusterBooksTest {
+    @TempDir
+    private Path home;
+    private ReleasedData data;
+
+    @BeforeEach
+    void unpack() throws Exception {
+        data = ReleasedData.unpack(ReleasedData.FORMAT_2, "cluster", home);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"member-0", "standby"})
+    void shouldAuditAndReadTheBooksAlsoWithoutTheFirstJournalFile(final String node) throws Exception {
+        final String own = "--data @" + node;
+        assertTrue(data.run(0, "audit " + own).contains("EQUAL"));
+        assertTrue(data.run(0, "snapshot list --check " + own).contains(" accounts, "));
+        ReleasedJournal.requireExports(data, own);
+
+        final int files = JournalFiles.of(data.path(node)).list().size();
+        data.run(0, "journal archive --to @archive " + own);
+        assertTrue(JournalFiles.of(data.path(node)).list().size() < files);
+        data.run(0, "journal verify " + own);
+        assertTrue(data.run(2, "audit " + own).contains("Take a new snapshot"));
+        ReleasedJournal.requireAudit(data, own + " --archive @archive");
+        ReleasedJournal.requireExports(data, own + " --archive @archive");
+
+        final long sequence = SnapshotRange.newest(data.path(node));
+        try (PastBooks books = PastBooks.open(new SuanpanContext(), data.settings()::ledger, JournalFiles.of(data.path(node)),
+            SnapshotRange.catalog(data.path(node)), Until.sequence(sequence + 1), (documents, at, bytes, total) -> {})) {
+            assertTrue(books.timeNs() > 0);
+        }
+    }
+
+    @Test
+    void shouldRefuseADamagedRecording() throws Exception {
+        final Path recording = SnapshotRange.catalog(data.path("member-0")).list().get(0).file();
+        try (FileChannel file = FileChannel.open(recording, StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap("not a part of any state".repeat(4).getBytes(StandardCharsets.UTF_8)), 8_000);
+        }
+        assertTrue(data.run(1, "audit --data @member-0").contains(recording.toString()));
+        assertEquals(0, SnapshotRange.oldest(data.path("member-0")));
+    }
+
+    @Test
+    void shouldNotCountASnapshotThatAStandbyHasNotJournaled() throws Exception {
+        for (final JournalFile file : JournalFiles.of(data.path("standby")).list().stream().skip(1).toList()) {
+            Files.delete(file.path());
+        }
+        assertEquals(0, SnapshotRange.oldest(data.path("standby")));
+        assertTrue(data.run(2, "audit --data @standby").contains("no snapshot"));
+    }
+}
