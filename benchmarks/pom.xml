@@ -24,6 +24,10 @@
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-access</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
             <artifactId>suanpan-journal</artifactId>
         </dependency>
         <dependency>

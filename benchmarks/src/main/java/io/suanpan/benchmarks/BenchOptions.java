@@ -1,16 +1,13 @@
 package io.suanpan.benchmarks;
 
-import io.suanpan.benchmarks.baseline.PlainTarget;
 import io.suanpan.benchmarks.load.Arrival;
 import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Traffic;
-import io.suanpan.benchmarks.remote.RivalTarget;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Scenario;
 import io.suanpan.benchmarks.run.SearchGoal;
-import io.suanpan.benchmarks.run.Target;
 import io.suanpan.benchmarks.run.Via;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.ThreadingMode;
@@ -38,7 +35,7 @@ final class BenchOptions {
 
     @Option(names = "--accounts", paramLabel = "N", defaultValue = "1000000",
         description = "Number of accounts between which money moves (default ${DEFAULT-VALUE}).")
-    private int accounts;
+    int accounts;
 
     @Option(names = "--hot-share", paramLabel = "P", defaultValue = "0", hidden = true,
         description = "Share of the transfers that credit the same account, 0 to 1 (default ${DEFAULT-VALUE}).")
@@ -51,7 +48,7 @@ final class BenchOptions {
     @Option(names = "--durability", paramLabel = "memory|process|disk", defaultValue = "disk",
         description = "What an answered command survives: nothing (memory), the end of the process (process), or of the machine "
             + "(disk; default).")
-    private Durability durability;
+    Durability durability;
 
     @Option(names = "--batch", paramLabel = "N", defaultValue = "256", hidden = true,
         description = "Commands in a batch; with --rate, the most (default ${DEFAULT-VALUE}). With 1, clients send one transfer at "
@@ -73,7 +70,7 @@ final class BenchOptions {
     @Option(names = "--rate", paramLabel = "N", defaultValue = "0",
         description = "Sends N commands a second, and measures latency from the time when each was due. Without it, clients send as "
             + "fast as they are answered.")
-    private double rate;
+    double rate;
 
     @Option(names = "--payments", paramLabel = "N", description = "The same as --rate, in payments a second.")
     private double payments;
@@ -124,23 +121,23 @@ final class BenchOptions {
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "10",
         description = "Duration of the measurement (default ${DEFAULT-VALUE}).")
-    private double seconds;
+    double seconds;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "1", hidden = true,
         description = "Seed of the random accounts, amounts and ids (default ${DEFAULT-VALUE}).")
-    private long seed;
+    long seed;
 
     @Option(names = "--data", paramLabel = "DIR", hidden = true,
         description = "Empty or new directory for the journal (default: a new one in the working directory).")
-    private Path data;
+    Path data;
 
     @Option(names = "--keep", hidden = true, description = "Keeps the journal. Without it, the run deletes the directory at its end.")
-    private boolean keep;
+    boolean keep;
 
     @Option(names = "--history", hidden = true,
         description = "Keeps every payment in a history on disk, as a node does. Needs --durability process or disk. With --suite: "
             + "compares runs with and without a history.")
-    private boolean history;
+    boolean history;
 
     @Option(names = "--yardsticks", hidden = true,
         description = "Measures the machine without Suanpan for longer: forced writes of the disk, pauses of an idle thread, and, with "
@@ -150,14 +147,14 @@ final class BenchOptions {
     @Option(names = "--engine", paramLabel = "suanpan|hashmap|redis|postgresql", defaultValue = "suanpan", hidden = true,
         description = "Engine to measure: suanpan (default), or for comparison: hashmap, a plain HashMap ledger in memory; redis or "
             + "postgresql, which must be installed. Each of their sessions is a thread that waits for its answers.")
-    private Engine engine;
+    Engine engine;
 
     @Option(names = "--via", paramLabel = "tcp|tls|http", arity = "0..1", fallbackValue = "",
         description = "Measures a node in a process of its own, through the Java client (tcp, tls) or HTTP. With --in-flight 1, "
             + "each session is a thread that waits for its answers. Without a port: runs all benchmarks of the ports, as --suite does.")
     private String via;
 
-    private SearchGoal search;
+    SearchGoal search;
 
     /** Engine to measure. */
     enum Engine {
@@ -171,46 +168,13 @@ final class BenchOptions {
         POSTGRESQL
     }
 
-    void search(final SearchGoal goal) {
-        search = goal;
-    }
-
     /** Whether an option is set that suites, drills and measurements of parts do not support. */
     boolean needsPlainRun() {
         return search != null || legs > 1 || payments > 0 || arrival != Arrival.CONSTANT || forceDelaySeconds > 0;
     }
 
-    boolean isKept() {
-        return keep;
-    }
-
-    boolean isInMemory() {
-        return durability == Durability.MEMORY;
-    }
-
-    boolean hasHistory() {
-        return history;
-    }
-
     boolean isNetworkSuite() {
         return "".equals(via);
-    }
-
-    int accounts() {
-        return accounts;
-    }
-
-    double seconds() {
-        return seconds;
-    }
-
-    long seed() {
-        return seed;
-    }
-
-    /** Opens the directory of the journal. */
-    DataDirectory openData() {
-        return new DataDirectory(data, keep);
     }
 
     /** Options that a suite passes on to all of its runs. */
@@ -229,20 +193,7 @@ final class BenchOptions {
         return shared;
     }
 
-    Target.Factory targets(final RunSettings settings) {
-        return switch (engine) {
-            case SUANPAN -> Target::engine;
-            case HASHMAP -> PlainTarget::open;
-            case REDIS, POSTGRESQL -> context -> RivalTarget.open(settings);
-        };
-    }
-
-    /** Checks the options, and returns the settings of the run. */
-    RunSettings settings(final Path directory) {
-        return settings(directory, 0);
-    }
-
-    /** Returns the settings for a cluster with a number of members; 0 = an engine in this process. */
+    /** Checks the options, and returns the settings of a run on a number of members; 0 = no cluster. */
     RunSettings settings(final Path directory, final int members) {
         checkRanges();
         checkTraffic(members);
@@ -313,12 +264,6 @@ final class BenchOptions {
             case "http" -> Via.HTTP;
             default -> throw VerbException.badInput("--via: must be tcp, tls or http");
         };
-    }
-
-    /** Returns the settings for a failover drill, which always sends at a rate. */
-    RunSettings drill(final Path directory, final double usualRate) {
-        rate = rate == 0 ? usualRate : rate;
-        return settings(directory, 1);
     }
 
     static void require(final boolean holds, final String option, final String rule) {

@@ -1,26 +1,32 @@
 package io.suanpan.benchmarks;
 
+import io.suanpan.benchmarks.baseline.PlainTarget;
 import io.suanpan.benchmarks.cluster.ClusterTarget;
-import io.suanpan.benchmarks.local.ClusterRun;
-import io.suanpan.benchmarks.local.DrillRun;
-import io.suanpan.benchmarks.local.MemberSettings;
-import io.suanpan.benchmarks.local.SnapshotStallRun;
+import io.suanpan.benchmarks.cluster.FailoverDrill;
+import io.suanpan.benchmarks.cluster.LocalTarget;
+import io.suanpan.benchmarks.cluster.MemberSettings;
+import io.suanpan.benchmarks.cluster.SnapshotStallRun;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
-import io.suanpan.benchmarks.remote.NodeRun;
+import io.suanpan.benchmarks.remote.NodeTarget;
+import io.suanpan.benchmarks.remote.Postgres;
+import io.suanpan.benchmarks.remote.Redis;
 import io.suanpan.benchmarks.report.Json;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportFolder;
 import io.suanpan.benchmarks.report.ReportText;
-import io.suanpan.benchmarks.report.TargetResult;
 import io.suanpan.benchmarks.run.BenchRun;
+import io.suanpan.benchmarks.run.EngineTarget;
 import io.suanpan.benchmarks.run.LogSource;
 import io.suanpan.benchmarks.run.PastRun;
+import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.SearchGoal;
 import io.suanpan.benchmarks.run.SnapshotBench;
+import io.suanpan.benchmarks.run.Target;
 import io.suanpan.benchmarks.statement.StatementRun;
+import io.suanpan.benchmarks.suite.ChildRuns;
 import io.suanpan.benchmarks.suite.Suite;
-import io.suanpan.benchmarks.suite.Targets;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
@@ -29,12 +35,12 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.replication.client.ClusterClientContext;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,7 +58,6 @@ import picocli.CommandLine.Spec;
     footer = {"", "More options: suanpan bench help run|cluster|snapshots|parts|reports",
         "Exit codes: 0 measured, 1 a check failed or the rate was missed, 2 usage."})
 public final class BenchVerb extends Verb {
-
     @Mixin
     private BenchOptions options;
 
@@ -77,145 +82,131 @@ public final class BenchVerb extends Verb {
     }
 
     /** Searches the highest rate, with the options that were parsed. */
-    int search(final SearchGoal goal) throws IOException, InterruptedException {
+    int search(final SearchGoal goal) throws InterruptedException {
         report.once("a search repeats its periods itself; use --times");
-        options.search(goal);
+        options.search = goal;
         return call();
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        BenchOptions.require(isPlainRun() || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
+    public Integer call() throws InterruptedException {
+        final Suite suite = suite();
+        final boolean isPlain = suite == null && !cluster.drill && !cluster.snapshot && !snapshots.snapshots && !parts.isAny();
+        BenchOptions.require(isPlain || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
             "not possible with suites, drills, snapshots or parts");
-        if (parts.micro() != null) {
-            return MicroBenchmarks.run(parts.micro(), err());
+        if (parts.micro != null) {
+            return MicroBenchmarks.run(parts.micro, err());
         }
-        options.settings(null);
+        parts.check(options.settings(null, 0));
         report.check();
         cluster.check();
-        if (cluster.isElsewhere() || options.isKept()) {
+        if (cluster.isElsewhere() || options.keep) {
             report.once("each run needs an empty ledger; remove --keep and --cluster HOST");
         }
-        return isSuite() ? runSuite() : runOnce();
+        try {
+            return suite == null ? runOnce() : runSuite(suite);
+        } catch (final IOException e) {
+            throw VerbException.failed(e instanceof FileSystemException ? e.toString() : e.getMessage(), e);
+        }
     }
 
-    private boolean isSuite() {
-        return report.isSuite() || cluster.isSuite() || isNetworkSuite();
-    }
-
-    private boolean isPlainRun() {
-        return !(isSuite() || cluster.isDrill() || cluster.isSnapshot() || snapshots.isSnapshots() || parts.isStatements()
-            || parts.isPast() || parts.isReconcile() || parts.micro() != null);
-    }
-
-    private boolean isNetworkSuite() {
-        return options.isNetworkSuite() || report.hasRivals();
+    /** The suite that the options ask for; null = none. */
+    private Suite suite() {
+        if (cluster.isSuite()) {
+            return Suite.CLUSTER;
+        }
+        if (report.rivals || options.isNetworkSuite()) {
+            return report.rivals ? Suite.RIVALS : Suite.NETWORK;
+        }
+        return !report.suite ? null : options.history ? Suite.HISTORY : Suite.SUITE;
     }
 
     private int runOnce() throws IOException, InterruptedException {
         final ProgressLine progress = new ProgressLine(err(), Terminal.of(spec).errInteractive());
         final Report result = report.repeat() == 1 ? run(progress).put("version", BuildInfo.load().version())
-            : Suite.of(Map.of("run", ReportOptions.arguments(spec))).repeat(report.repeat(), err()).get(0);
+            : ChildRuns.repeat(Map.of("run", ReportOptions.arguments(spec)), report.repeat(), err()).get(0);
         progress.clear();
+
         final String durability = result.text("durability");
         final String kind = result.isSearch() ? "search" : result.text("scenario");
-        report.keep(List.of(result), List.of(), kind + (durability.isEmpty() ? "" : "-" + durability), spec);
-        final PrintWriter out = out();
-        out.print(choice.format() == OutputFormat.JSON ? Json.write(result.members()) + '\n' : ReportText.of(result));
-        out.flush();
+        report.keep(List.of(result), kind + (durability.isEmpty() ? "" : "-" + durability), spec);
+        out().print(choice.format() == OutputFormat.JSON ? Json.write(result.members()) + '\n' : ReportText.of(result));
         return result.isGood() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private Report run(final ProgressLine progress) throws IOException, InterruptedException {
-        if (parts.isStatements()) {
-            return new StatementRun(parts.postings(), options.seconds(), options.seed(),
-                done -> progress.onProgress("posting", done, "")).run().put("seed", options.seed());
+    private Report run(final Progress progress) throws IOException, InterruptedException {
+        if (parts.statements) {
+            return new StatementRun(parts.postings, options.seconds, options.seed, done -> progress.onProgress("posting", done, "")).run()
+                .put("seed", options.seed);
         }
         if (cluster.isElsewhere()) {
-            return runElsewhere(cluster.elsewhere(), progress);
+            final List<MemberAddress> members = cluster.elsewhere();
+            return BenchRun.run(options.settings(null, members.size()), (settings, logs) -> {
+                final ClusterConnection connection = new ClusterConnection(NodeSettings.defaults(), members);
+                return new ClusterTarget(connection.client(), connection);
+            }, LogSource::journal, progress);
         }
-        if (options.isInMemory() && !snapshots.isSnapshots() && !parts.isReconcile() && !parts.isPast() && !cluster.isLocal()) {
-            final RunSettings settings = options.settings(null);
-            return new BenchRun(settings, options.targets(settings), LogSource::journal, progress).run();
+        if (options.durability == Durability.MEMORY && !snapshots.snapshots && !parts.isAny() && !cluster.isLocal()) {
+            return runOn(null, progress);
         }
-        try (DataDirectory directory = options.openData()) {
+        try (DataDirectory directory = new DataDirectory(options.data, options.keep)) {
             return runOn(directory.path(), progress);
         }
     }
 
-    private Report runOn(final Path directory, final ProgressLine progress) throws IOException, InterruptedException {
-        if (parts.isReconcile()) {
-            return new ReconcileRun(parts.rows(), directory, task -> progress.onProgress(task, 0, "")).run();
+    private Report runOn(final Path directory, final Progress progress) throws IOException, InterruptedException {
+        if (parts.rows != null) {
+            return new ReconcileRun(parts.rows, directory, task -> progress.onProgress(task, 0, "")).run();
         }
         if (cluster.isLocal()) {
             return runCluster(directory, progress);
         }
-        final RunSettings settings = options.settings(directory);
-        if (parts.isPast()) {
-            if (!settings.history()) {
-                throw VerbException.badInput("--past: needs --history");
-            }
-            return new PastRun(settings, parts.past(settings.retained()), LogSource::journal, progress).run();
+        final RunSettings settings = options.settings(directory, 0);
+        if (parts.past != null) {
+            return PastRun.run(settings, parts.past, progress);
         }
-        if (settings.via() != null) {
-            return new NodeRun(settings, progress).run();
-        }
-        return snapshots.isSnapshots() ? new SnapshotBench(settings, snapshots.context(), LogSource::journal, progress).run()
-            : new BenchRun(settings, options.targets(settings), LogSource::journal, progress).run();
+        return snapshots.snapshots && settings.via() == null ? new SnapshotBench(settings, snapshots.context(), progress).run()
+            : BenchRun.run(settings, this::open, LogSource::journal, progress);
     }
 
-    private Report runCluster(final Path directory, final ProgressLine progress) throws InterruptedException {
-        final RunSettings settings = cluster.isDrill() ? options.drill(directory, ClusterOptions.DRILL_RATE)
-            : options.settings(directory, Math.max(1, cluster.members()));
+    private Target open(final RunSettings settings, final LogSource logs) throws IOException {
+        return switch (options.engine) {
+            case SUANPAN -> settings.via() == null ? new EngineTarget(settings, logs) : new NodeTarget(settings);
+            case HASHMAP -> new PlainTarget(options.accounts, settings.retained());
+            case REDIS -> new Redis(settings.directory(), options.accounts);
+            case POSTGRESQL -> new Postgres(settings.directory());
+        };
+    }
+
+    private Report runCluster(final Path directory, final Progress progress) throws IOException, InterruptedException {
+        if (cluster.drill && options.rate == 0) {
+            options.rate = ClusterOptions.DRILL_RATE;
+        }
+        final RunSettings settings = options.settings(directory, Math.max(1, cluster.members));
         final MemberSettings members = cluster.settings(settings, directory);
-        if (cluster.isSnapshot()) {
-            return new SnapshotStallRun(settings.population(), settings.shape(), members, snapshots.compression()).run();
+        if (cluster.snapshot) {
+            return SnapshotStallRun.run(settings.population(), settings.shape(), members, snapshots.compression);
         }
-        return cluster.isDrill() ? new DrillRun(settings.population(), settings.shape(), settings.seed(), members).run()
-            : new ClusterRun(settings, members, cluster.together(), cluster.ipc(), new ClusterClientContext(), progress).run();
+        return cluster.drill ? FailoverDrill.killLeader(settings, members) : BenchRun.run(settings,
+            (run, logs) -> LocalTarget.start(members, cluster.together, cluster.ipc), LogSource::journal, progress);
     }
 
-    private Report runElsewhere(final List<MemberAddress> members, final ProgressLine progress) throws InterruptedException {
-        return new BenchRun(options.settings(null, members.size()), ignored -> {
-            final ClusterConnection connection = new ClusterConnection(NodeSettings.defaults(), members);
-            return new ClusterTarget(connection.client(), connection);
-        }, LogSource::journal, progress).run();
-    }
+    private int runSuite(final Suite suite) throws IOException, InterruptedException {
+        final Map<String, List<String>> runs = suite.runs(options.accounts, options.shared());
+        report.only.forEach(name -> BenchOptions.require(runs.containsKey(name), "--only",
+            "no run is called " + name + ": " + String.join(", ", runs.keySet())));
+        runs.keySet().removeIf(name -> !report.only.isEmpty() && !report.only.contains(name));
+        final List<Report> reports = ChildRuns.repeat(runs, report.repeat(), err());
+        report.keep(reports, suite.name().toLowerCase(Locale.ROOT), spec);
 
-    private int runSuite() throws IOException, InterruptedException {
-        final List<Report> reports = suite().repeat(report.repeat(), err());
-        final List<TargetResult> verdicts = Targets.judge(reports);
-        report.keep(reports, verdicts, suiteName(), spec);
-        final PrintWriter out = out();
-        switch (choice.format()) {
-            case TEXT -> verdicts.forEach(verdict -> out.printf("%-8s %-52s %s%n%-61s target: %s%n", verdict.met() ? "met" : "NOT MET",
-                verdict.what(), verdict.measured(), "", verdict.target()));
-            case JSON -> {
-                final Map<String, Object> results = ReportFolder.results(reports, verdicts);
-                results.put("valid", reports.stream().allMatch(Report::isValid));
-                results.put("version", BuildInfo.load().version());
-                out.println(Json.write(results));
-            }
+        if (choice.format() == OutputFormat.JSON) {
+            final Map<String, Object> results = ReportFolder.results(reports);
+            results.put("valid", reports.stream().allMatch(Report::isValid));
+            results.put("version", BuildInfo.load().version());
+            out().println(Json.write(results));
+        } else {
+            reports.forEach(run -> out().printf("%-36s%s%n", run.name(), run.headline()));
         }
-        out.flush();
         return reports.stream().allMatch(Report::isGood) ? ExitCode.OK : ExitCode.FAILED;
-    }
-
-    private String suiteName() {
-        if (cluster.isSuite()) {
-            return "cluster";
-        }
-        return report.hasRivals() ? "rivals" : options.isNetworkSuite() ? "network" : options.hasHistory() ? "history" : "suite";
-    }
-
-    private Suite suite() {
-        try {
-            return cluster.isSuite() ? Suite.cluster(options.accounts(), report.only(), options.shared())
-                : isNetworkSuite() ? Suite.network(options.accounts(), report.hasRivals(), report.only(), options.shared())
-                : options.hasHistory() ? Suite.history(options.accounts(), report.only(), options.shared())
-                : Suite.engine(options.accounts(), report.only(), options.shared());
-        } catch (final IllegalArgumentException e) {
-            throw VerbException.badInput("--only: " + e.getMessage());
-        }
     }
 }

@@ -1,9 +1,12 @@
 package io.suanpan.benchmarks;
 
-import io.suanpan.benchmarks.local.MemberSettings;
+import static io.suanpan.benchmarks.BenchOptions.require;
+
+import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.ClusterSettings;
+import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,34 +26,30 @@ final class ClusterOptions {
 
     @Option(names = "--members", paramLabel = "1|3|5", defaultValue = "0", hidden = true,
         description = "Starts a cluster with this number of members on this machine, and measures it.")
-    private int members;
+    int members;
 
     @Option(names = "--together", hidden = true, description = "With --members: starts all members in this process.")
-    private boolean together;
+    boolean together;
 
     @Option(names = "--ipc", hidden = true, description = "With --members 1: connects through shared memory instead of UDP.")
-    private boolean ipc;
+    boolean ipc;
 
     @Option(names = "--no-member-journals", hidden = true, description = "With --together: members keep no journals beside their logs.")
     private boolean noJournals;
 
     @Option(names = "--timeouts", paramLabel = "default|fast|patient", defaultValue = "default", hidden = true,
         description = "With --members or --failover-drill: timeouts between members (default ${DEFAULT-VALUE}).")
-    private MemberSettings.Patience patience;
+    private TimeoutsName patience;
 
     @Option(names = "--failover-drill", hidden = true,
         description = "Starts three members, kills the leader under load (20000 commands a second, or --rate), measures the interruption, "
             + "and checks that no command was lost or applied twice.")
-    private boolean drill;
+    boolean drill;
 
     @Option(names = "--cluster-snapshot", hidden = true,
         description = "Measures how long a cluster of --members in this process applies no commands while it takes a snapshot. Uses "
             + "--accounts, --retained and --snapshot-compression.")
-    private boolean snapshot;
-
-    boolean isSnapshot() {
-        return snapshot;
-    }
+    boolean snapshot;
 
     boolean isSuite() {
         return "".equals(cluster);
@@ -69,41 +68,17 @@ final class ClusterOptions {
         }
     }
 
-    boolean isDrill() {
-        return drill;
-    }
-
     /** Whether the run starts a cluster on this machine. */
     boolean isLocal() {
         return members != 0 || drill || snapshot;
     }
 
-    int members() {
-        return members;
-    }
-
-    boolean together() {
-        return together;
-    }
-
-    boolean ipc() {
-        return ipc;
-    }
-
     void check() {
-        if (isElsewhere() && (members != 0 || drill || snapshot)) {
-            throw VerbException
-                .badInput("--cluster HOST measures a running cluster: remove --members, --failover-drill and --cluster-snapshot");
-        }
-        if (noJournals && !together && !snapshot) {
-            throw VerbException.badInput("--no-member-journals: needs --together, because nodes always keep a journal");
-        }
-        if (ipc && members != 1) {
-            throw VerbException.badInput("--ipc: needs --members 1");
-        }
-        if (members != 0 && members != 1 && members != 3 && members != 5) {
-            throw VerbException.badInput("--members: must be 1, 3 or 5");
-        }
+        require(!(isElsewhere() && isLocal()), "--cluster HOST measures a running cluster",
+            "remove --members, --failover-drill and --cluster-snapshot");
+        require(!noJournals || together || snapshot, "--no-member-journals", "needs --together, because nodes always keep a journal");
+        require(!ipc || members == 1, "--ipc", "needs --members 1");
+        require(members == 0 || members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");
     }
 
     MemberSettings settings(final RunSettings run, final Path directory) {

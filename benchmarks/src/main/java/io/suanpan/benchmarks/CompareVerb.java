@@ -5,7 +5,6 @@ import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,10 +28,8 @@ final class CompareVerb extends Verb {
         } catch (final IOException e) {
             throw VerbException.badInput(e.getMessage());
         }
-        final PrintWriter out = out();
-        comparison.lines().forEach(out::println);
-        out.println(comparison.isWorse() ? "Worse than before." : "Nothing is worse than before.");
-        out.flush();
+        comparison.lines().forEach(out()::println);
+        out().println(comparison.isWorse() ? "Worse than before." : "Nothing is worse than before.");
         return comparison.isWorse() ? ExitCode.FAILED : ExitCode.OK;
     }
 }

@@ -2,11 +2,10 @@ package io.suanpan.benchmarks;
 
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
 /** Journal directory of a run. Deleted at the end, even if the run is interrupted, unless the user keeps it. */
 final class DataDirectory implements AutoCloseable {
@@ -28,7 +27,7 @@ final class DataDirectory implements AutoCloseable {
         } catch (final IOException e) {
             throw VerbException.failed("--data: " + e, e);
         }
-        this.onExit = keep ? null : new Thread(() -> remove(path));
+        this.onExit = keep ? null : new Thread(() -> IoUtil.delete(path.toFile(), false));
         if (onExit != null) {
             Runtime.getRuntime().addShutdownHook(onExit);
         }
@@ -42,7 +41,7 @@ final class DataDirectory implements AutoCloseable {
     public void close() {
         if (onExit != null) {
             Runtime.getRuntime().removeShutdownHook(onExit);
-            remove(path);
+            IoUtil.delete(path.toFile(), false);
         }
     }
 
@@ -51,16 +50,6 @@ final class DataDirectory implements AutoCloseable {
             if (files.findAny().isPresent()) {
                 throw VerbException.badInput("--data: " + directory + " is not empty");
             }
-        }
-    }
-
-    private static void remove(final Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks;
 
+import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.VerbException;
 import java.io.File;
@@ -24,7 +25,7 @@ final class MicroBenchmarks {
             System.setProperty("java.class.path", System.getProperty("java.class.path") + File.pathSeparator + own.resolveSibling("*"));
             new Runner(new OptionsBuilder()
                 .include("io\\.suanpan\\.benchmarks\\.micro\\..*" + Pattern.compile(regex).pattern())
-                .jvmArgsAppend("-Dagrona.disable.bounds.checks=true")
+                .jvmArgsAppend(JavaCommand.NO_BOUNDS_CHECKS)
                 .shouldFailOnError(true)
                 .build()).run();
             return ExitCode.OK;

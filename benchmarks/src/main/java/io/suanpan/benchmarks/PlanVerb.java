@@ -13,13 +13,12 @@ import io.suanpan.benchmarks.report.ReportFolder;
 import io.suanpan.benchmarks.report.ReportText;
 import io.suanpan.benchmarks.report.Results;
 import io.suanpan.benchmarks.report.Unit;
-import io.suanpan.benchmarks.suite.Suite;
+import io.suanpan.benchmarks.suite.ChildRuns;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -104,7 +103,7 @@ public final class PlanVerb extends Verb {
             .flush();
         final ReportFolder folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), "plan", ReportOptions.command(spec),
             calibration.source().environment());
-        ReportOptions.announce(spec, folder.write(Stream.concat(Stream.of(plan), calibration.reports().stream()).toList(), List.of()));
+        ReportOptions.announce(spec, folder.write(Stream.concat(Stream.of(plan), calibration.reports().stream()).toList()));
         return plan.isGood() ? ExitCode.OK : ExitCode.FAILED;
     }
 
@@ -123,11 +122,10 @@ public final class PlanVerb extends Verb {
     }
 
     private Calibration calibrate(final Wish wish) throws IOException, InterruptedException {
-        final PrintWriter err = err();
-        err.println("Measuring this machine: first the engine alone, then a node through its TCP port.");
-        final List<Report> runs = Suite.of(Calibration.runs(wish, seconds)).repeat(1, err);
+        err().println("Measuring this machine: first the engine alone, then a node through its TCP port.");
+        final List<Report> runs = ChildRuns.repeat(Calibration.runs(wish, seconds), 1, err());
         try {
-            return Calibration.of(new Results("the calibration", "", Environment.of(Path.of("")), runs, List.of()));
+            return Calibration.of(new Results("the calibration", "", Environment.of(Path.of("")), runs));
         } catch (final IllegalArgumentException e) {
             throw VerbException.failed(e.getMessage(), e);
         }

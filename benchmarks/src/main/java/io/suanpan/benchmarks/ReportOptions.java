@@ -1,10 +1,10 @@
 package io.suanpan.benchmarks;
 
+import static io.suanpan.benchmarks.BenchOptions.require;
+
 import io.suanpan.benchmarks.report.Environment;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportFolder;
-import io.suanpan.benchmarks.report.TargetResult;
-import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,18 +22,18 @@ final class ReportOptions {
     private static final int REPETITIONS = 5;
 
     @Option(names = "--suite",
-        description = "Runs all benchmarks that have a target, each in its own JVM, and prints which targets were met. Takes 15 minutes "
+        description = "Runs the usual benchmarks of an engine, each in its own JVM, and prints their results. Takes 15 minutes "
             + "for each repetition.")
-    private boolean suite;
+    boolean suite;
 
     @Option(names = "--rivals", hidden = true,
         description = "Runs all benchmarks of the network ports, as --via does, and gives Redis and PostgreSQL the same work. Both must be "
             + "installed.")
-    private boolean rivals;
+    boolean rivals;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",", hidden = true,
         description = "With --suite or --cluster: runs only these benchmarks.")
-    private List<String> only = new ArrayList<>();
+    List<String> only = new ArrayList<>();
 
     @Option(names = "--report", paramLabel = "DIR",
         description = "Writes a report into a new folder in DIR: a page with plots, and all data.")
@@ -50,18 +50,6 @@ final class ReportOptions {
     @Option(names = "--raw", hidden = true)
     private Path raw;
 
-    boolean isSuite() {
-        return suite;
-    }
-
-    boolean hasRivals() {
-        return rivals;
-    }
-
-    List<String> only() {
-        return only;
-    }
-
     /** Number of runs that this JVM must start or make. A repetition has the options of its parent, and makes one. */
     int repeat() {
         return raw != null ? 1 : repeat != null ? repeat : report != null ? REPETITIONS : 1;
@@ -69,20 +57,17 @@ final class ReportOptions {
 
     /** Allows only one run. */
     void once(final String why) {
-        BenchOptions.require(repeat == null || repeat == 1, "--repeat", why);
+        require(repeat == null || repeat == 1, "--repeat", why);
         repeat = 1;
     }
 
     void check() {
-        BenchOptions.require(repeat() >= 1 && repeat() <= 100, "--repeat", "must be 1 to 100");
-        if (name != null && !name.matches("[a-z0-9][a-z0-9.-]*")) {
-            throw VerbException.badInput("--name: use small letters, digits, dots and hyphens");
-        }
+        require(repeat() >= 1 && repeat() <= 100, "--repeat", "must be 1 to 100");
+        require(name == null || name.matches("[a-z0-9][a-z0-9.-]*"), "--name", "use small letters, digits, dots and hyphens");
     }
 
     /** Writes the report folder and the raw histograms, if the user wants them. */
-    void keep(final List<Report> reports, final List<TargetResult> verdicts, final String defaultName, final CommandSpec spec)
-        throws IOException {
+    void keep(final List<Report> reports, final String defaultName, final CommandSpec spec) throws IOException {
         if (raw != null) {
             for (final Map.Entry<String, String> hlog : reports.get(0).hlogs().entrySet()) {
                 Files.writeString(raw.resolve(hlog.getKey() + ".hlog"), hlog.getValue());
@@ -91,7 +76,7 @@ final class ReportOptions {
             Files.createDirectories(report);
             final String command = command(spec);
             final Path folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), name == null ? defaultName : name,
-                command, Environment.of(Path.of(""))).write(reports, verdicts);
+                command, Environment.of(Path.of(""))).write(reports);
             announce(spec, folder);
         }
     }

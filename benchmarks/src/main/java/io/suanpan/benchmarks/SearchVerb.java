@@ -2,7 +2,6 @@ package io.suanpan.benchmarks;
 
 import io.suanpan.benchmarks.run.SearchGoal;
 import io.suanpan.node.cli.Verb;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ final class SearchVerb extends Verb {
     private List<String> benchOptions = new ArrayList<>();
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws InterruptedException {
         final CommandLine parent = spec.parent().commandLine();
         BenchOptions.require(times >= 1 && times <= 100, "--times", "must be 1 to 100");
         BenchOptions.require(parent.getParseResult().matchedOptions().isEmpty(), "options", "must follow the word search");

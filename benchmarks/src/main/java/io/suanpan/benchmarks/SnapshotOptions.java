@@ -1,6 +1,7 @@
 package io.suanpan.benchmarks;
 
-import io.suanpan.node.cli.VerbException;
+import static io.suanpan.benchmarks.BenchOptions.require;
+
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.format.Compression;
 import picocli.CommandLine.Option;
@@ -12,7 +13,7 @@ final class SnapshotOptions {
     @Option(names = "--snapshot", hidden = true,
         description = "Measures the load without and with snapshots, then a start from the last snapshot. Use it with a --rate of half "
             + "the highest throughput.")
-    private boolean snapshots;
+    boolean snapshots;
 
     @Option(names = "--snapshot-rate", paramLabel = "MIB", defaultValue = "1024", hidden = true,
         description = "With --snapshot: MiB of state to read a second; 0 = no limit (default ${DEFAULT-VALUE}).")
@@ -20,27 +21,15 @@ final class SnapshotOptions {
 
     @Option(names = "--snapshot-compression", paramLabel = "none|lz4|zstd", defaultValue = "lz4", hidden = true,
         description = "With --snapshot or --cluster-snapshot: compression of the snapshot (default ${DEFAULT-VALUE}).")
-    private Compression compression;
+    Compression compression;
 
     @Option(names = "--snapshot-copied", paramLabel = "MIB", defaultValue = "256", hidden = true,
         description = "With --snapshot: MiB of memory for state that changes during a snapshot (default ${DEFAULT-VALUE}).")
     private long copied;
 
-    boolean isSnapshots() {
-        return snapshots;
-    }
-
-    Compression compression() {
-        return compression;
-    }
-
     SnapshotContext context() {
-        if (rate < 0 || rate > 1 << 20) {
-            throw VerbException.badInput("--snapshot-rate: must be 0 to 1048576");
-        }
-        if (copied < 1 || copied > 16 << 10) {
-            throw VerbException.badInput("--snapshot-copied: must be 1 to 16384");
-        }
+        require(rate >= 0 && rate <= 1 << 20, "--snapshot-rate", "must be 0 to 1048576");
+        require(copied >= 1 && copied <= 16 << 10, "--snapshot-copied", "must be 1 to 16384");
         return new SnapshotContext().bytesPerSecond(rate * MIB).copiedBytes(copied * MIB).compression(compression)
             .atDayCut(false).atShutdown(false).keep(1);
     }

@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -222,6 +223,25 @@ class BenchVerbTest {
             }
         }
         assertTrue(Files.readString(directory.resolve("README.md")).contains("-first-2/report.md"));
+    }
+
+    @Test
+    void shouldRunTheChosenRunsOfASuite() throws IOException {
+        assertEquals(0, run(SHORT + "--suite --only memory-10x-accounts,hashmap --format json"), err::toString);
+
+        final Map<String, Object> results = Report.read("suite", out.toString()).members();
+        final Map<?, ?> runs = (Map<?, ?>) results.get("runs");
+        assertEquals(List.of(), results.get("targets"));
+        assertEquals(List.of("memory-10x-accounts", "hashmap"), List.copyOf(runs.keySet()));
+        assertEquals(List.of(5_000L, 500L), runs.values().stream().map(run -> ((Map<?, ?>) run).get("accounts")).toList());
+    }
+
+    @Test
+    void shouldRefundPaymentsOfThePast() throws IOException {
+        assertEquals(0, run(SHORT + "--history --past 9000 --durability process --format json --data " + directory), err::toString);
+
+        final Report report = Report.read("run", out.toString());
+        assertTrue(report.number("refunds") > 0 && report.number("history_bytes_per_payment") > 0, out::toString);
     }
 
     @Test

@@ -65,7 +65,8 @@ class OpenApiTest {
 
     @Test
     void shouldDescribeThePathsOfTheDocumentationAndAllResults() throws IOException {
-        final String reference = Files.readString(Path.of("../docs/reference/http.md")).replaceFirst("(?s).*\n## Paths\n(.*?)\n## .*", "$1");
+        final String reference = Files.readString(Path.of("../docs/reference/http.md")).replaceFirst("(?s).*\n## Paths\n(.*?)\n## .*",
+            "$1");
         final Set<String> documented = new TreeSet<>();
         reference.lines().filter(line -> line.startsWith("| `/")).forEach(line -> {
             final Matcher path = Pattern.compile("`(/[^`?]*)").matcher(line.split("\\|", 3)[1]);

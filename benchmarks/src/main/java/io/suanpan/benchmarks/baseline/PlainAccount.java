@@ -4,19 +4,15 @@ import io.suanpan.engine.command.AccountFlags;
 
 /** Account as a plain object. */
 final class PlainAccount {
-    final long id;
     final int ledger;
-    final int code;
     final int flags;
     final long creditLimit;
     long debits;
     long credits;
     long version;
 
-    PlainAccount(final long id, final int ledger, final int code, final int flags, final long creditLimit) {
-        this.id = id;
+    PlainAccount(final int ledger, final int flags, final long creditLimit) {
         this.ledger = ledger;
-        this.code = code;
         this.flags = flags;
         this.creditLimit = creditLimit;
     }

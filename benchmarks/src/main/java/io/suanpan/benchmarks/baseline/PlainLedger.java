@@ -25,8 +25,8 @@ final class PlainLedger {
 
     ResultCode open(final UnsafeBuffer frames, final int offset) {
         final long id = CommandFrame.idLo(frames, offset);
-        final PlainAccount account = new PlainAccount(id, CommandFrame.ledger(frames, offset),
-            CommandFrame.code(frames, offset), CommandFrame.flags(frames, offset), CommandFrame.creditLimit(frames, offset));
+        final PlainAccount account = new PlainAccount(CommandFrame.ledger(frames, offset), CommandFrame.flags(frames, offset),
+            CommandFrame.creditLimit(frames, offset));
         return accounts.putIfAbsent(id, account) == null ? ResultCode.OK : ResultCode.EXISTS;
     }
 
@@ -67,10 +67,6 @@ final class PlainLedger {
     /** Finds an account; null = none. */
     PlainAccount find(final UnsafeBuffer frames, final int offset) {
         return accounts.get(CommandFrame.idLo(frames, offset));
-    }
-
-    int accounts() {
-        return accounts.size();
     }
 
     int transfers() {

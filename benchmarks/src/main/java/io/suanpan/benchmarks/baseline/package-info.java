@@ -1,6 +1,6 @@
 /**
  * Baseline for comparisons: the ledger that most people would write first, under the same load and the same checks.
- * Runs on the sending thread. Uses the engine's commands and nothing else of ours.
+ * Runs on the sending thread. Its ledger uses only the engine's commands.
  */
 @Internal
 package io.suanpan.benchmarks.baseline;

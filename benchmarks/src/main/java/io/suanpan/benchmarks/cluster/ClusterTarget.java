@@ -1,25 +1,17 @@
 package io.suanpan.benchmarks.cluster;
 
-import io.suanpan.benchmarks.run.ObservedStatus;
 import io.suanpan.benchmarks.run.Target;
-import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.ledger.LedgerMemory;
-import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.replication.client.ClientState;
 import io.suanpan.replication.client.ClusterClient;
-import io.suanpan.replication.client.ClusterClientStatus;
 import org.agrona.CloseHelper;
 
 /**
- * Cluster in the place of an engine, seen through one client. Values that only members know are 0: digest, holds,
- * accounts and memory.
+ * Cluster in the place of an engine, seen through one client. Values that only members know are 0: digest and memory.
  */
-public final class ClusterTarget implements Target {
-    private static final LedgerMemory ELSEWHERE = new LedgerMemory(0, 0, 0, 0);
-
+public class ClusterTarget implements Target {
     private final ClusterClient client;
     private final AutoCloseable sessions;
 
@@ -40,15 +32,13 @@ public final class ClusterTarget implements Target {
     }
 
     @Override
-    public SuanpanStatus status() {
-        final ClusterClientStatus status = client.status();
-        return new ObservedStatus(() -> status.state() != ClientState.CLOSED, // each command leaves one record at most
-            () -> LedgerProgress.Reading.of(status.lastSequence(), 0, (int) Math.min(status.answered(), Integer.MAX_VALUE)));
+    public boolean isRunning() {
+        return client.status().state() != ClientState.CLOSED;
     }
 
     @Override
-    public LedgerMemory memory() {
-        return ELSEWHERE;
+    public State state() {
+        return new State(client.status().lastSequence(), client.status().answered(), 0); // each command leaves one record at most
     }
 
     @Override

@@ -1,21 +1,20 @@
 package io.suanpan.benchmarks.cluster;
 
+import io.suanpan.benchmarks.load.AccountReads;
 import io.suanpan.benchmarks.load.AnswerListener;
 import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.load.Load;
 import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.load.AccountReads;
 import io.suanpan.benchmarks.load.Openings;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Transfers;
-import io.suanpan.benchmarks.load.Workload;
 import io.suanpan.benchmarks.measure.BookSums;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.engine.ring.Submitter;
+import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.client.ClusterClientStatus;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
-import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Stops a leader under load and measures the interruption for clients. Proves that no command was lost or applied
@@ -23,34 +22,36 @@ import org.agrona.concurrent.SystemNanoClock;
  * during the drill. For one use, by one thread.
  */
 public final class FailoverDrill {
-    private static final int BULK_BATCH = 1_024;
-    private static final int BULK_IN_FLIGHT = 8;
+    private static final double SECONDS_BEFORE = 5;
+    private static final double SECONDS_AFTER = 3;
+    private static final double PATIENCE_S = 30;
     private static final long TICK_MS = 5;
 
-    private final Submitter cluster;
+    private final ClusterClient cluster;
     private final ClusterClientStatus status;
     private final Population population;
     private final LoadShape shape;
     private final long seed;
-    private final FailoverMeter meter = new FailoverMeter(SystemNanoClock.INSTANCE);
+    private final FailoverMeter meter = new FailoverMeter();
     private final Report report = new Report("failover");
 
-    /**
-     * Prepares a drill.
-     *
-     * @param cluster    receives the load
-     * @param status     status of the client
-     * @param population accounts of the drill; missing ones are opened
-     * @param shape      shape of the load, with a rate
-     * @param seed       seed for accounts, amounts and ids
-     */
-    public FailoverDrill(
-        final Submitter cluster, final ClusterClientStatus status, final Population population, final LoadShape shape, final long seed) {
+    /** Prepares a drill with a load that has a rate. It opens the accounts that are missing. */
+    FailoverDrill(final ClusterClient cluster, final Population population, final LoadShape shape, final long seed) {
         this.cluster = cluster;
-        this.status = status;
+        this.status = cluster.status();
         this.population = population;
         this.shape = shape;
         this.seed = seed;
+    }
+
+    /** Starts members in processes of their own, kills their leader, and also checks the state of the remaining members. */
+    public static Report killLeader(final RunSettings settings, final MemberSettings members) throws IOException, InterruptedException {
+        try (LocalCluster cluster = LocalCluster.start(members, false); ClusterClient client = cluster.connect(false)) {
+            final Report report = new FailoverDrill(client, settings.population(), settings.shape(), settings.seed())
+                .run(() -> cluster.kill(client.status().leaderMemberId()), SECONDS_BEFORE, SECONDS_AFTER, PATIENCE_S);
+            cluster.checkState(report, "survivors", members.members() - 1, client.status().lastSequence());
+            return report.put("timeouts", members.patience().toString());
+        }
     }
 
     /**
@@ -63,9 +64,9 @@ public final class FailoverDrill {
      * @return report of the drill; its checks prove that no command was lost, and that none was applied twice
      * @throws InterruptedException while waiting
      */
-    public Report run(final Runnable fault, final double secondsBefore, final double secondsAfter, final double patience)
+    Report run(final Runnable fault, final double secondsBefore, final double secondsAfter, final double patience)
         throws InterruptedException {
-        bulk(driver -> new Openings(population), AnswerListener.IGNORED);
+        Load.sendAll(shape, cluster, new Openings(population), AnswerListener.IGNORED);
         final BookSums before = books();
         final long resent = status.resent();
         final long elections = status.elections();
@@ -112,15 +113,8 @@ public final class FailoverDrill {
 
     private BookSums books() throws InterruptedException {
         final BookSums sums = new BookSums();
-        bulk(driver -> new AccountReads(population), sums);
+        Load.sendAll(shape, cluster, new AccountReads(population), sums);
         return sums;
-    }
-
-    private void bulk(final IntFunction<Workload> workload, final AnswerListener answers) throws InterruptedException {
-        final LoadShape closed = new LoadShape(1, 1, BULK_IN_FLIGHT, BULK_BATCH, 0, shape.idle(), shape.patience());
-        final Load load = new Load(closed, cluster, workload, answers);
-        load.start();
-        load.join();
     }
 
     private static void sleep(final double seconds) throws InterruptedException {

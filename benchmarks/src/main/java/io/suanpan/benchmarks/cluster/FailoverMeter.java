@@ -5,7 +5,6 @@ import io.suanpan.benchmarks.load.Flight;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.concurrent.NanoClock;
 
 /**
  * Measures the silence around a fault. Written by the client's thread; any thread may report the fault. Any thread may
@@ -16,7 +15,6 @@ final class FailoverMeter implements AnswerListener {
     private static final int OK = ResultCode.OK.number();
     private static final int EXISTS = ResultCode.EXISTS.number();
 
-    private final NanoClock clock;
     private final AtomicLong acknowledged = new AtomicLong();
     private volatile boolean isFaulty;
     private volatile boolean hasRecovered;
@@ -31,13 +29,9 @@ final class FailoverMeter implements AnswerListener {
     private long amount;
     private Throwable unknownCause;
 
-    FailoverMeter(final NanoClock clock) {
-        this.clock = clock;
-    }
-
     /** Called when the leader is killed. */
     void onFault() {
-        faultNs = clock.nanoTime();
+        faultNs = System.nanoTime();
         isFaulty = true;
     }
 
@@ -63,7 +57,7 @@ final class FailoverMeter implements AnswerListener {
     }
 
     private void onAcknowledged(final long intendedNs, final boolean isNew) {
-        final long now = clock.nanoTime();
+        final long now = System.nanoTime();
         if (isFaulty && !hasRecovered) {
             silenceNs = hasLast ? Math.max(silenceNs, now - lastNs) : silenceNs;
             if (isNew && intendedNs - faultNs >= 0) {

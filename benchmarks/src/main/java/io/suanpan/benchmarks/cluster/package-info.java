@@ -1,6 +1,6 @@
 /**
  * Measurements of a cluster: the loads of every run, sent through a client, and the silence after the leader is lost.
- * Knows the client, but not Aeron, nor how members are started or killed.
+ * Members on this machine run in this process, or {@link io.suanpan.node.local.MemberProcesses} starts them in their own.
  */
 @Internal
 package io.suanpan.benchmarks.cluster;

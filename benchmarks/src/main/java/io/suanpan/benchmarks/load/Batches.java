@@ -56,7 +56,7 @@ public final class Batches {
         final Workload openings = new Openings(population(accounts));
         final CommandBatch batch = new CommandBatch(SIZE);
         for (int filled = fill(openings, batch); filled > 0; filled = fill(openings, batch)) {
-            stamp(batch.buffer(), 0, filled);
+            sequence = stamp(batch.buffer(), 0, filled, sequence);
             ledger.apply(commands.wrap(batch.buffer(), filled), results.wrap(answers, filled));
         }
         return ledger;
@@ -66,7 +66,7 @@ public final class Batches {
     public FrameWindow next() {
         final int first = next * SIZE;
         next = next + 1 == count ? 0 : next + 1;
-        stamp(frames, first, SIZE);
+        sequence = stamp(frames, first, SIZE, sequence);
         return commands.wrapRing(frames, first, Integer.highestOneBit(count * SIZE), SIZE);
     }
 
@@ -89,12 +89,12 @@ public final class Batches {
         return workload.fill(batch, Flight.none(), SIZE);
     }
 
-    private void stamp(final UnsafeBuffer buffer, final int first, final int length) {
-        for (int i = first; i < first + length; i++) {
-            sequence++;
-            CommandFrame.stamp(buffer, i * CommandFrame.BYTES, sequence, sequence);
+    /** Makes an entry of some frames, which follow a sequence. Each timestamp is the sequence. Returns the last one. */
+    public static long stamp(final UnsafeBuffer buffer, final int first, final int length, final long after) {
+        for (int i = 0; i < length; i++) {
+            CommandFrame.stamp(buffer, (first + i) * CommandFrame.BYTES, after + i + 1, after + i + 1);
         }
-        CommandFrame.control(buffer, (first + length - 1) * CommandFrame.BYTES,
-            CommandFrame.END_OF_BATCH | CommandFrame.END_OF_ENTRY);
+        CommandFrame.control(buffer, (first + length - 1) * CommandFrame.BYTES, CommandFrame.END_OF_BATCH | CommandFrame.END_OF_ENTRY);
+        return after + length;
     }
 }

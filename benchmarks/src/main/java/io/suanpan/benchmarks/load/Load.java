@@ -36,6 +36,14 @@ public final class Load {
         }
     }
 
+    /** Sends all commands of a workload in large batches, and waits for their answers. */
+    public static void sendAll(final LoadShape shape, final Submitter submitter, final Workload workload, final AnswerListener answers)
+        throws InterruptedException {
+        final Load load = new Load(shape.bulk(), submitter, driver -> workload, answers);
+        load.start();
+        load.join();
+    }
+
     /** Starts to send. */
     public void start() {
         threads.forEach(Thread::start);

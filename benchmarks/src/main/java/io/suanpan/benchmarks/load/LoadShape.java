@@ -20,11 +20,25 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public record LoadShape(int drivers, int sessions, int inFlight, int batch, double rate, Supplier<IdleStrategy> idle,
     double patience, Traffic traffic) {
+    private static final int BULK_BATCH = 1_024;
+    private static final int BULK_IN_FLIGHT = 8;
+
     /** Creates a shape for single commands at equal distances. */
     public LoadShape(
         final int drivers, final int sessions, final int inFlight, final int batch, final double rate, final Supplier<IdleStrategy> idle,
         final double patience) {
         this(drivers, sessions, inFlight, batch, rate, idle, patience, Traffic.EVEN);
+    }
+
+    /** Shape for work that is not measured: one driver sends large batches. */
+    public LoadShape bulk() {
+        return new LoadShape(1, 1, BULK_IN_FLIGHT, BULK_BATCH, 0, idle, patience);
+    }
+
+    /** The same load at another rate; 0 = as fast as possible, with no more commands in flight than keep the engine busy. */
+    public LoadShape at(final double otherRate, final double seconds) {
+        return new LoadShape(drivers, sessions, otherRate > 0 ? inFlight : Math.min(inFlight, BULK_IN_FLIGHT * BULK_BATCH / batch), batch,
+            otherRate, idle, patience, new Traffic(traffic.legs(), traffic.arrival(), seconds, traffic.seed()));
     }
 
     /** Mean rate of the commands that are due in the first seconds. Uneven arrivals make it differ from {@link #rate()}. */

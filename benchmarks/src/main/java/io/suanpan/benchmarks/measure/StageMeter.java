@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -43,6 +44,18 @@ public final class StageMeter implements CommandLog {
     public record Use(Map<String, Double> shares, Map<String, Double> longestUs, long commits) {
         /** Use of stages that were not measured. */
         public static final Use UNKNOWN = new Use(Map.of(), Map.of(), 0);
+
+        /** Counts a ledger that has a thread of its own with the cores of that thread. The log sees nothing of it. */
+        public Use withThreads(final Map<String, Double> threadCores) {
+            final String ledger = STAGES.get(LEDGER);
+            if (!threadCores.containsKey(ledger) || shares.isEmpty()) {
+                return this;
+            }
+            final Use use = new Use(new LinkedHashMap<>(shares), new LinkedHashMap<>(longestUs), commits);
+            use.shares.put(ledger, threadCores.get(ledger));
+            use.longestUs.remove(ledger);
+            return use;
+        }
     }
 
     /**
@@ -56,27 +69,23 @@ public final class StageMeter implements CommandLog {
         this.clock = clock;
     }
 
-    /** Begins a period. */
-    public void start() {
+    /** Begins a period, which ends when its result is read. */
+    public Supplier<Use> start() {
+        final long startNs = clock.nanoTime();
         commits.set(0);
         for (int stage = 0; stage < STAGES.size(); stage++) {
             busyNs.set(stage, 0);
             longestNs.set(stage, 0);
         }
+        return () -> use(clock.nanoTime() - startNs);
     }
 
-    /** Ends a period. A ledger with a thread of its own counts with the CPU time of that thread. */
-    public Use stop(final Effort effort) {
+    private Use use(final long periodNs) {
         final Map<String, Double> shares = new LinkedHashMap<>();
         final Map<String, Double> longestUs = new LinkedHashMap<>();
         for (int stage = 0; stage < STAGES.size(); stage++) {
-            shares.put(STAGES.get(stage), Math.min(1, (double) busyNs.get(stage) / effort.wallNs()));
+            shares.put(STAGES.get(stage), Math.min(1, (double) busyNs.get(stage) / periodNs));
             longestUs.put(STAGES.get(stage), longestNs.get(stage) / 1e3);
-        }
-        final String ledger = STAGES.get(LEDGER);
-        if (effort.ringThreads().containsKey(ledger)) {
-            shares.put(ledger, effort.ringThreads().get(ledger));
-            longestUs.remove(ledger);
         }
         return commits.get() == 0 ? Use.UNKNOWN : new Use(shares, longestUs, commits.get());
     }

@@ -36,13 +36,9 @@ public final class Tally implements AnswerListener {
     private long unexpected;
     private Throwable unknownCause;
 
-    /**
-     * Creates counters at 0.
-     *
-     * @param latencies takes the time of every command
-     */
-    public Tally(final LatencyLog latencies) {
-        this(latencies, System::nanoTime);
+    /** Creates counters at 0, with a log of latencies that has a description. */
+    public Tally(final String description) {
+        this(new LatencyLog(description), System::nanoTime);
     }
 
     /** Creates counters for a load that has another clock than the system's. */
@@ -103,6 +99,11 @@ public final class Tally implements AnswerListener {
         for (int i = 0; i < count; i++) {
             latencies.record(now - flight.nextIntendedNs(), 1);
         }
+    }
+
+    /** Log that takes the time of every command. */
+    public LatencyLog log() {
+        return latencies;
     }
 
     /** Latencies of all answers, in nanoseconds. Ends the interval of the log. */

@@ -9,9 +9,8 @@ import io.suanpan.journal.JournalContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -58,19 +57,11 @@ public class JournalAppend {
         log.replay(0, (frames, digestSequence, digest, bookDate) -> {});
     }
 
-    /**
-     * Closes and removes it.
-     *
-     * @throws IOException from the disk
-     */
+    /** Closes and removes it. */
     @TearDown
-    public void close() throws IOException {
+    public void close() {
         log.close();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        IoUtil.delete(directory.toFile(), false);
     }
 
     /** Appends one entry, and waits until it is durable. */

@@ -2,10 +2,11 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.ResultBatch;
+import java.io.Closeable;
 import java.io.IOException;
 
 /** Connection whose client waits for each answer. Used by one thread at a time. */
-interface Caller extends AutoCloseable {
+interface Caller extends Closeable {
     /**
      * Sends a batch, and waits for its results.
      *
@@ -15,6 +16,4 @@ interface Caller extends AutoCloseable {
      */
     ResultBatch call(CommandBatch batch) throws IOException;
 
-    @Override
-    void close();
 }

@@ -2,8 +2,6 @@ package io.suanpan.benchmarks.remote;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -36,13 +34,6 @@ final class DatabaseProcess implements AutoCloseable {
         }
         onExit = new Thread(process::destroy);
         Runtime.getRuntime().addShutdownHook(onExit);
-    }
-
-    /** Port that no program uses now. */
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** Connects as soon as the database accepts connections. */

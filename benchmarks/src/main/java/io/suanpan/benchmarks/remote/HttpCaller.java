@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultBatch;
@@ -109,11 +110,7 @@ final class HttpCaller implements Caller {
     }
 
     @Override
-    public void close() {
-        try {
-            socket.close();
-        } catch (final IOException e) {
-            throw new IllegalStateException("a connection cannot be closed", e);
-        }
+    public void close() throws IOException {
+        socket.close();
     }
 }

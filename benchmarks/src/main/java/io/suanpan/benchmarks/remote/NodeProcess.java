@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.local.JavaCommand;
+import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Via;
 import io.suanpan.client.ClientBuilder;
@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,8 +46,7 @@ final class NodeProcess implements AutoCloseable {
         tls = settings.via() == Via.TLS ? RunCertificate.create(settings.directory()) : null;
         final Path config = Files.writeString(settings.directory().resolve("node.conf"),
             config(settings) + (tls == null ? "" : tls.setting()));
-        process = new ProcessBuilder(JavaCommand.of("io.suanpan.node.Main",
-            List.of("serve", "--until-input-ends", "--config", config.toString()))).start();
+        process = new ProcessBuilder(JavaCommand.of("serve", "--until-input-ends", "--config", config.toString())).start();
         final Thread log = new Thread(() -> passOnLog(process), "bench-node-log");
         log.setDaemon(true);
         log.start();

@@ -1,34 +1,33 @@
 package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.measure.StageMeter;
-import io.suanpan.benchmarks.run.ObservedStatus;
+import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
 import io.suanpan.benchmarks.run.Via;
 import io.suanpan.client.Account;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
-import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.ledger.LedgerMemory;
-import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
  * Node in another process. The run opens its accounts, fills its tables and reads its books through the Java client,
  * without waiting for each answer. The measured clients use the port and the way that the run is about.
  */
-final class NodeTarget implements Target {
-    private static final LedgerMemory ELSEWHERE = new LedgerMemory(0, 0, 0, 0);
+public final class NodeTarget implements Target {
     /** Longer than any pause of an overloaded machine, so that every command has a known outcome. */
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -37,17 +36,10 @@ final class NodeTarget implements Target {
     private final SuanpanClient client;
     private final Callers callers;
     private final Answers answers = new Answers();
-    private long cpuNs;
-    private NodeCounters counters;
 
-    /**
-     * Connects to a node.
-     *
-     * @param node     a ready node, which the target closes
-     * @param settings settings of the run
-     */
-    NodeTarget(final NodeProcess node, final RunSettings settings) {
-        this.node = node;
+    /** Starts a node for a run with {@link RunSettings#via()}, and connects to it. */
+    public NodeTarget(final RunSettings settings) throws IOException {
+        this.node = new NodeProcess(settings);
         this.accounts = settings.population().accounts();
         this.client = node.connect().within(DEADLINE);
         this.callers = settings.via() == Via.HTTP ? new Callers(() -> new HttpCaller(node.http()))
@@ -99,33 +91,29 @@ final class NodeTarget implements Target {
     }
 
     @Override
-    public void onMeasuring(final boolean begins) {
-        cpuNs = node.cpuNs() - (begins ? 0 : cpuNs);
+    public Supplier<Map<String, Double>> meterProcesses() {
+        final long beforeNs = node.cpuNs();
+        return () -> Map.of("node", (double) (node.cpuNs() - beforeNs));
     }
 
     @Override
-    public StageMeter.Use stages() {
-        final NodeCounters before = counters;
-        counters = NodeCounters.read(node);
-        return before == null || counters == null ? StageMeter.Use.UNKNOWN : counters.since(before);
-    }
-
-    /** CPU time of the node in the measured period. */
-    long cpuNs() {
-        return cpuNs;
+    public Supplier<StageMeter.Use> meterStages() {
+        final NodeCounters before = NodeCounters.read(node);
+        return () -> {
+            final NodeCounters after = NodeCounters.read(node);
+            return before == null || after == null ? StageMeter.Use.UNKNOWN : after.since(before);
+        };
     }
 
     @Override
-    public SuanpanStatus status() {
-        return new ObservedStatus(node::isRunning, () -> {
-            final long sequence = node.sequence();
-            return LedgerProgress.Reading.of(sequence, 0, (int) Math.min(Math.max(0, sequence - accounts), Integer.MAX_VALUE));
-        });
+    public boolean isRunning() {
+        return node.isRunning();
     }
 
     @Override
-    public LedgerMemory memory() {
-        return ELSEWHERE;
+    public State state() throws IOException {
+        final long sequence = node.sequence();
+        return new State(sequence, Math.max(0, sequence - accounts), 0);
     }
 
     @Override

@@ -14,12 +14,10 @@ import java.util.stream.Stream;
  * PostgreSQL, which forces each transaction to disk before it answers. {@code postgresql.sql} has the tables, and makes the
  * payments. It refuses to run as root; then it runs as the user postgres, whom its packages create.
  */
-final class Postgres implements Rival {
+public final class Postgres extends RivalTarget {
     private static final String PACKAGE = "postgresql";
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
-    private final int port = DatabaseProcess.freePort();
-    private final DatabaseProcess process;
     private final PostgresCaller own;
 
     /**
@@ -27,7 +25,7 @@ final class Postgres implements Rival {
      *
      * @param directory empty directory for its data
      */
-    Postgres(final Path directory) throws IOException {
+    public Postgres(final Path directory) throws IOException {
         final Path data = Files.createDirectory(directory.resolve("data"));
         final File log = directory.resolve("postgresql.log").toFile();
         if (isRoot()) {
@@ -38,12 +36,13 @@ final class Postgres implements Rival {
             command("initdb", "-D", data.toString(), "-A", "trust", "-U", PostgresCaller.USER, "-E", "UTF8", "--locale=C"))) {
             creation.awaitEnd();
         }
-        process = new DatabaseProcess(PACKAGE, log, command("postgres", "-D", data.toString(), "-p", Integer.toString(port),
-            "-c", "unix_socket_directories=", "-c", "max_connections=200", "-c", "shared_buffers=2GB", "-c", "wal_level=minimal",
-            "-c", "max_wal_senders=0", "-c", "max_wal_size=16GB", "-c", "checkpoint_timeout=1h", "-c", "jit=off",
-            // every query looks rows up by their key; new tables have no statistics that would tell the planner
-            "-c", "enable_seqscan=off", "-c", "enable_hashjoin=off", "-c", "enable_mergejoin=off"));
-        own = (PostgresCaller) process.connect(this::connect);
+        final DatabaseProcess process = new DatabaseProcess(PACKAGE, log,
+            command("postgres", "-D", data.toString(), "-p", Integer.toString(port),
+                "-c", "unix_socket_directories=", "-c", "max_connections=200", "-c", "shared_buffers=2GB", "-c", "wal_level=minimal",
+                "-c", "max_wal_senders=0", "-c", "max_wal_size=16GB", "-c", "checkpoint_timeout=1h", "-c", "jit=off",
+                // every query looks rows up by their key; new tables have no statistics that would tell the planner
+                "-c", "enable_seqscan=off", "-c", "enable_hashjoin=off", "-c", "enable_mergejoin=off"));
+        own = (PostgresCaller) await(process);
         own.createTables();
     }
 
@@ -73,23 +72,12 @@ final class Postgres implements Rival {
     }
 
     @Override
-    public Caller connect() throws IOException {
+    Caller connect() throws IOException {
         return new PostgresCaller(port);
     }
 
     @Override
-    public long transfers() throws IOException {
-        return own.transfers();
-    }
-
-    @Override
-    public boolean isRunning() {
-        return process.isRunning();
-    }
-
-    @Override
-    public void close() {
-        own.close();
-        process.close();
+    public State state() throws IOException {
+        return new State(0, own.transfers(), 0);
     }
 }

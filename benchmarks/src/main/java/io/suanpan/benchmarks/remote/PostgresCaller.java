@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
@@ -37,7 +38,7 @@ final class PostgresCaller implements Caller {
 
     void createTables() throws IOException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(Resources.text("postgresql.sql"));
+            statement.execute(RivalTarget.text("postgresql.sql"));
         } catch (final SQLException e) {
             throw new IOException(e);
         }

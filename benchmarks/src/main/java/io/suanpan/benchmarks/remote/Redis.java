@@ -5,10 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Redis, which forces each command to disk before it answers. {@code redis.lua} makes the payments. */
-final class Redis implements Rival {
-    private final int port = DatabaseProcess.freePort();
+public final class Redis extends RivalTarget {
     private final int accounts;
-    private final DatabaseProcess process;
     private final RedisCaller own;
 
     /**
@@ -17,32 +15,21 @@ final class Redis implements Rival {
      * @param directory empty directory for its data
      * @param accounts  number of accounts that the run opens
      */
-    Redis(final Path directory, final int accounts) throws IOException {
+    public Redis(final Path directory, final int accounts) throws IOException {
         this.accounts = accounts;
-        process = new DatabaseProcess("redis-server", directory.resolve("redis.log").toFile(),
+        final DatabaseProcess process = new DatabaseProcess("redis-server", directory.resolve("redis.log").toFile(),
             List.of("redis-server", "--bind", "127.0.0.1", "--port", Integer.toString(port), "--dir", directory.toString(), "--save", "",
                 "--appendonly", "yes", "--appendfsync", "always", "--auto-aof-rewrite-percentage", "0"));
-        own = (RedisCaller) process.connect(this::connect);
+        own = (RedisCaller) await(process);
     }
 
     @Override
-    public Caller connect() throws IOException {
+    Caller connect() throws IOException {
         return new RedisCaller(port);
     }
 
     @Override
-    public long transfers() throws IOException {
-        return Math.max(0, own.keys() - accounts);
-    }
-
-    @Override
-    public boolean isRunning() {
-        return process.isRunning();
-    }
-
-    @Override
-    public void close() {
-        own.close();
-        process.close();
+    public State state() throws IOException {
+        return new State(0, Math.max(0, own.keys() - accounts), 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
@@ -9,7 +10,6 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the first answer is read.
  */
 final class RedisCaller implements Caller {
-    private static final String SCRIPT = Resources.text("redis.lua");
+    private static final String SCRIPT = RivalTarget.text("redis.lua");
     private static final int ARGUMENTS = 4;
 
     private final Socket socket;
@@ -161,11 +161,7 @@ final class RedisCaller implements Caller {
     }
 
     @Override
-    public void close() {
-        try {
-            socket.close();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public void close() throws IOException {
+        socket.close();
     }
 }

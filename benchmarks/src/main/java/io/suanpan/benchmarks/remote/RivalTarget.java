@@ -1,61 +1,61 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.run.ObservedStatus;
-import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
-import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.ledger.LedgerMemory;
-import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import org.agrona.CloseHelper;
 
-/** Redis or PostgreSQL in the place of a node, with the same clients, payments and checks. */
-public final class RivalTarget implements Target {
-    private static final LedgerMemory ELSEWHERE = new LedgerMemory(0, 0, 0, 0);
+/** Another database in the place of a node, started for one run, with the same clients, payments and checks. */
+abstract class RivalTarget implements Target {
+    final int port;
+    private final Callers callers = new Callers(this::connect);
+    private DatabaseProcess process;
+    private Caller own;
 
-    private final Rival rival;
-    private final Callers callers;
-
-    private RivalTarget(final Rival rival) {
-        this.rival = rival;
-        this.callers = new Callers(rival::connect);
-    }
-
-    /**
-     * Starts the database that the settings name.
-     *
-     * @param settings settings of the run, with an empty directory
-     */
-    public static Target open(final RunSettings settings) {
-        try {
-            return new RivalTarget(settings.engine().equals(RunSettings.REDIS)
-                ? new Redis(settings.directory(), settings.population().accounts()) : new Postgres(settings.directory()));
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e.getMessage(), e);
+    RivalTarget() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
         }
     }
 
+    /** Reads a file of this package that a database runs. */
+    static String text(final String name) {
+        try (InputStream file = RivalTarget.class.getResourceAsStream(name)) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Opens a connection for one client. */
+    abstract Caller connect() throws IOException;
+
+    /** Waits until a process is ready, and returns a connection for the run's own questions. The target closes both. */
+    final Caller await(final DatabaseProcess started) throws IOException {
+        process = started;
+        own = process.connect(this::connect);
+        return own;
+    }
+
     @Override
-    public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+    public final Submission submit(final CommandBatch batch, final ResultHandler handler) {
         return callers.submit(batch, handler);
     }
 
     @Override
-    public SuanpanStatus status() {
-        return new ObservedStatus(rival::isRunning, () -> LedgerProgress.Reading.of(0, 0, Math.toIntExact(rival.transfers())));
+    public final boolean isRunning() {
+        return process.isRunning();
     }
 
     @Override
-    public LedgerMemory memory() {
-        return ELSEWHERE;
-    }
-
-    @Override
-    public void close() {
-        CloseHelper.closeAll(callers, rival);
+    public final void close() {
+        CloseHelper.closeAll(callers, own, process);
     }
 }

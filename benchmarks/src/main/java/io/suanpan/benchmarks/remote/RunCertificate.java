@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.access.Tls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Certificate of a node for one run, for 127.0.0.1.
@@ -32,12 +32,10 @@ record RunCertificate(Path certificate, Path privateKey, SSLContext trust) {
         }
         try {
             final KeyStore store = KeyStore.getInstance(file.toFile(), NAME.toCharArray());
-            final TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(store);
-            final SSLContext trust = SSLContext.getInstance("TLS");
-            trust.init(null, managers.getTrustManagers(), null);
-            return new RunCertificate(write(directory.resolve("node.pem"), "CERTIFICATE", store.getCertificate(NAME).getEncoded()),
-                write(directory.resolve("node.key"), "PRIVATE KEY", store.getKey(NAME, NAME.toCharArray()).getEncoded()), trust);
+            final Path certificate = write(directory.resolve("node.pem"), "CERTIFICATE", store.getCertificate(NAME).getEncoded());
+            return new RunCertificate(certificate,
+                write(directory.resolve("node.key"), "PRIVATE KEY", store.getKey(NAME, NAME.toCharArray()).getEncoded()),
+                Tls.trusting(certificate));
         } catch (final GeneralSecurityException e) {
             throw new IOException("cannot read the certificate of keytool: " + e.getMessage(), e);
         }

@@ -22,10 +22,6 @@ final class HtmlReport {
         final boolean isGood = results.hasLead() ? results.runs().get(0).isGood() : results.runs().stream().allMatch(Report::isGood);
         page.add("p class='note'", "Suanpan · " + results.title() + " · measured on " + results.machine())
             .add(isGood ? "h1" : "h1 class='bad'", results.headline());
-        if (!results.verdicts().isEmpty()) {
-            page.table("rows", List.of("what", "target", "measured", "result"), results.verdicts().stream()
-                .map(row -> List.of(row.what(), row.target(), row.measured(), row.met() ? "met" : "NOT MET")));
-        }
         if (!results.hasLead()) {
             page.plots(List.of(Plots.throughput(results.runs())));
         }

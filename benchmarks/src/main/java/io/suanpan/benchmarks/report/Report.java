@@ -75,17 +75,21 @@ public final class Report {
         return this;
     }
 
+    /** Adds all members and raw histograms of another report. */
+    public void putAll(final Report other) {
+        members.putAll(other.members);
+        hlogs.putAll(other.hlogs);
+    }
+
     /**
      * Adds the percentiles of a histogram, and keeps the histogram.
      *
      * @param prefix    prefix of the names
-     * @param latencies times in nanoseconds; null = not measured
+     * @param latencies times in nanoseconds
      */
     public void latencies(final String prefix, final Histogram latencies) {
-        if (latencies != null) {
-            percentiles(latencies).forEach((percentile, value) -> put(prefix + "_" + percentile, value));
-            keep(prefix.replace('_', '-'), latencies);
-        }
+        percentiles(latencies).forEach((percentile, value) -> put(prefix + "_" + percentile, value));
+        keep(prefix.replace('_', '-'), latencies);
     }
 
     /**

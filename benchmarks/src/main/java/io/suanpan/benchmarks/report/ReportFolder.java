@@ -7,12 +7,19 @@ import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Writes a folder of perf-reports: {@code report.html} and {@code report.md} for people, {@code results.json} for
  * programs, and the raw histograms as {@code .hlog}. Runs with failed checks are included and marked INVALID.
+ *
+ * @param root        directory of all reports
+ * @param date        date of the run
+ * @param name        name of the report, without the date
+ * @param command     command that repeats the run
+ * @param environment description of the machine
  */
-public final class ReportFolder {
+public record ReportFolder(Path root, LocalDate date, String name, String command, Map<String, String> environment) {
     /** File for programs. */
     static final String RESULTS = "results.json";
     /** File for people with a browser. */
@@ -20,39 +27,14 @@ public final class ReportFolder {
     /** File for people who read the repository. */
     static final String REPORT = "report.md";
 
-    private final Path root;
-    private final LocalDate date;
-    private final String name;
-    private final String command;
-    private final Map<String, String> environment;
-
-    /**
-     * Prepares a new folder.
-     *
-     * @param root        directory of all reports
-     * @param date        date of the run
-     * @param name        name of the report, without the date
-     * @param command     command that repeats the run
-     * @param environment description of the machine
-     */
-    public ReportFolder(
-        final Path root, final LocalDate date, final String name, final String command, final Map<String, String> environment) {
-        this.root = root;
-        this.date = date;
-        this.name = name;
-        this.command = command;
-        this.environment = environment;
-    }
-
     /**
      * Writes the folder, and the index page of all reports again.
      *
      * @param reports  reports of all runs, in order
-     * @param verdicts verdicts, if there are targets
      * @return the new folder
      * @throws IOException from the disk
      */
-    public Path write(final List<Report> reports, final List<TargetResult> verdicts) throws IOException {
+    public Path write(final List<Report> reports) throws IOException {
         final Path folder = fresh();
         for (final Report report : reports) {
             for (final Map.Entry<String, String> hlog : report.hlogs().entrySet()) {
@@ -60,13 +42,13 @@ public final class ReportFolder {
             }
         }
         Files.writeString(folder.resolve(REPORT),
-            ReportPage.of(folder.getFileName().toString(), command, environment, reports, verdicts));
+            ReportPage.of(folder.getFileName().toString(), command, environment, reports));
         final Map<String, Object> results = new LinkedHashMap<>();
         results.put("name", name);
         results.put("date", date.toString());
         results.put("command", command);
         results.put("environment", environment);
-        results.putAll(results(reports, verdicts));
+        results.putAll(results(reports));
         Files.writeString(folder.resolve(RESULTS), Json.pretty(results));
         Files.writeString(folder.resolve(PAGE), HtmlReport.of(Results.read(folder)));
         ReportIndex.write(root);
@@ -109,19 +91,10 @@ public final class ReportFolder {
         return Files.createDirectories(folder);
     }
 
-    /**
-     * Collects the reports of several runs.
-     *
-     * @param reports  reports of all runs, in order
-     * @param verdicts verdicts, if there are targets
-     * @return members of one JSON object
-     */
-    public static Map<String, Object> results(final List<Report> reports, final List<TargetResult> verdicts) {
+    /** Collects the reports of several runs in one JSON object. Its member {@code targets} is deprecated, and always empty. */
+    public static Map<String, Object> results(final List<Report> reports) {
         final Map<String, Object> runs = new LinkedHashMap<>();
         reports.forEach(report -> runs.put(report.name(), report.members()));
-        final Map<String, Object> results = new LinkedHashMap<>();
-        results.put("targets", verdicts.stream().map(TargetResult::members).toList());
-        results.put("runs", runs);
-        return results;
+        return new TreeMap<>(Map.of("runs", runs, "targets", List.of()));
     }
 }

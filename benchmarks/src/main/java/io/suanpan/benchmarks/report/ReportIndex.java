@@ -23,7 +23,7 @@ final class ReportIndex {
         One folder a run, made by `suanpan bench --report perf-reports`; this page is written anew with each. A figure that the
         documentation claims links to the folder that holds it. Runs that failed their own checks stay here, marked INVALID.
 
-        | report | commit | machine | what came of it |
+        | report | commit | machine | result |
         |---|---|---|---|
         """;
 

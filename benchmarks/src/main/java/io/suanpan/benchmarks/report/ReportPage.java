@@ -33,29 +33,18 @@ final class ReportPage {
     }
 
     static String of(
-        final String title, final String command, final Map<String, String> environment, final List<Report> reports,
-        final List<TargetResult> verdicts) {
+        final String title, final String command, final Map<String, String> environment, final List<Report> reports) {
         final ReportPage page = new ReportPage();
         page.line("# " + title + "\n");
         reports.stream().filter(report -> reports.size() == 1 || !report.isGood())
             .forEach(report -> page.line("**" + report.name() + ": " + report.headline() + "**\n"));
         page.line("```\n" + command + "\n```\n");
-        page.writeTargets(verdicts);
         page.writeTable(reports.stream().filter(report -> !report.isPlan()).toList());
         reports.forEach(report -> page.line("## " + report.name() + "\n\n```\n" + ReportText.of(report) + "```\n"));
         page.line("## Environment\n");
         environment.forEach((name, value) -> page.line("- " + name + ": " + value));
         page.writeReading();
         return page.text.toString();
-    }
-
-    private void writeTargets(final List<TargetResult> verdicts) {
-        if (!verdicts.isEmpty()) {
-            line("## Targets\n\n| what | target | measured | |\n|---|---|---|---|");
-            verdicts.forEach(verdict -> line("| " + verdict.what() + " | " + verdict.target() + " | " + verdict.measured() + " | "
-                + (verdict.met() ? "met" : "**not met**") + " |"));
-            line("");
-        }
     }
 
     private void writeTable(final List<Report> reports) {

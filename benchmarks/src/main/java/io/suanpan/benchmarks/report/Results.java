@@ -16,9 +16,8 @@ import java.util.Map;
  * @param command     command that repeats the runs
  * @param environment description of the machine
  * @param runs        reports of all runs, in order, with their logs of latencies
- * @param verdicts    verdicts, if there are targets
  */
-public record Results(String title, String command, Map<String, String> environment, List<Report> runs, List<TargetResult> verdicts) {
+public record Results(String title, String command, Map<String, String> environment, List<Report> runs) {
     /**
      * Reads a folder, also one of an older version.
      *
@@ -45,8 +44,7 @@ public record Results(String title, String command, Map<String, String> environm
         }
         final Map<String, String> environment = new LinkedHashMap<>();
         all.part("environment").members().forEach((name, value) -> environment.put(name, String.valueOf(value)));
-        return new Results(folder.toRealPath().getFileName().toString(), all.text("command"), environment, runs, all.parts("targets")
-            .stream().map(row -> new TargetResult(row.text("what"), row.text("target"), row.text("measured"), row.isTrue("met"))).toList());
+        return new Results(folder.toRealPath().getFileName().toString(), all.text("command"), environment, runs);
     }
 
     /** Names the processor and its number of cores. */
@@ -56,7 +54,7 @@ public record Results(String title, String command, Map<String, String> environm
 
     /** Whether the first run gives the answer; false = a suite of equal runs. */
     boolean hasLead() {
-        return verdicts.isEmpty() && (runs.size() == 1 || runs.get(0).isPlan());
+        return runs.size() == 1 || runs.get(0).isPlan();
     }
 
     /** States the main result. A failed check or a missed rate of any run takes its place. */
@@ -65,10 +63,6 @@ public record Results(String title, String command, Map<String, String> environm
         if (hasLead()) {
             return (worst.isValid() ? runs.get(0) : worst).headline();
         }
-        if (!worst.isGood()) {
-            return worst.headline() + " (run " + worst.name() + ")";
-        }
-        return verdicts.isEmpty() ? runs.size() + " runs passed their checks"
-            : verdicts.stream().filter(TargetResult::met).count() + " of " + verdicts.size() + " targets met";
+        return worst.isGood() ? runs.size() + " runs passed their checks" : worst.headline() + " (run " + worst.name() + ")";
     }
 }

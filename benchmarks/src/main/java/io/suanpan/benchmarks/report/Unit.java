@@ -6,71 +6,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Unit of a figure. The figure's name contains it, so that programs, people and comparisons read figures alike. */
 public enum Unit {
     /** Events per second. More is better. */
-    RATE("(^|_)(tps|rate|per_s|per_second)$", 1) {
-        @Override
-        public String text(final double value) {
-            return NONE.text(value) + "/s";
-        }
-    },
+    RATE("(^|_)(tps|rate|per_s|per_second)$", 1),
     /** Microseconds. */
-    MICROSECONDS("_us$", -1) {
-        @Override
-        public String text(final double value) {
-            return time(value);
-        }
-    },
+    MICROSECONDS("_us$", -1),
     /** Milliseconds. */
-    MILLISECONDS("_ms$", -1) {
-        @Override
-        public String text(final double value) {
-            return time(value * 1e3);
-        }
-    },
+    MILLISECONDS("_ms$", -1),
     /** Nanoseconds of CPU time. */
-    NANOSECONDS("_ns(?=_|$)", -1) {
-        @Override
-        public String text(final double value) {
-            return NONE.text(value) + " ns";
-        }
-    },
+    NANOSECONDS("_ns(?=_|$)", -1),
     /** Seconds. The run decides how long it takes. */
-    SECONDS("(^|_)seconds$|^tasks$", 0) {
-        @Override
-        public String text(final double value) {
-            return time(value * 1e6);
-        }
-    },
+    SECONDS("(^|_)seconds$|^tasks$", 0),
     /** Bytes of memory or disk. */
-    BYTES("(^|_)bytes(?=_|$)", -1) {
-        @Override
-        public String text(final double value) {
-            double rest = value;
-            int unit = 0;
-            while (rest >= 1024 && unit < BYTE_UNITS.size() - 1) {
-                rest /= 1024;
-                unit++;
-            }
-            return format(rest >= 100 || rest == Math.rint(rest) ? "%.0f %s" : "%.1f %s", rest, BYTE_UNITS.get(unit));
-        }
-    },
+    BYTES("(^|_)bytes(?=_|$)", -1),
     /** CPU cores. */
-    CORES("_cores$", 0) {
-        @Override
-        public String text(final double value) {
-            return format("%.2f cores", value);
-        }
-    },
+    CORES("_cores$", 0),
     /** A plain number. */
-    NONE("$", 0) {
-        @Override
-        public String text(final double value) {
-            return format(value == Math.rint(value) || Math.abs(value) >= 100 ? "%,.0f" : "%.2f", value);
-        }
-    };
+    NONE("$", 0);
 
     private static final List<String> BYTE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
 
@@ -84,15 +39,22 @@ public enum Unit {
 
     /** Finds the unit in a figure's name. */
     static Unit of(final String figure) {
-        Unit found = NONE;
-        for (int i = values().length - 1; i >= 0; i--) {
-            found = values()[i].pattern.matcher(figure).find() ? values()[i] : found;
-        }
-        return found;
+        return Stream.of(values()).filter(unit -> unit.pattern.matcher(figure).find()).findFirst().orElseThrow();
     }
 
     /** Writes a value with its unit. */
-    public abstract String text(double value);
+    public String text(final double value) {
+        return switch (this) {
+            case RATE -> NONE.text(value) + "/s";
+            case MICROSECONDS -> time(value);
+            case MILLISECONDS -> time(value * 1e3);
+            case NANOSECONDS -> NONE.text(value) + " ns";
+            case SECONDS -> time(value * 1e6);
+            case BYTES -> bytes(value);
+            case CORES -> format("%.2f cores", value);
+            case NONE -> format(value == Math.rint(value) || Math.abs(value) >= 100 ? "%,.0f" : "%.2f", value);
+        };
+    }
 
     /** Rounds to three significant digits. */
     public static double round(final double value) {
@@ -108,6 +70,12 @@ public enum Unit {
     String without(final String figure) {
         final Matcher matcher = pattern.matcher(figure);
         return matcher.replaceFirst("");
+    }
+
+    private static String bytes(final double value) {
+        final int unit = Math.max(0, Math.min(BYTE_UNITS.size() - 1, Math.getExponent(value) / 10));
+        final double rest = Math.scalb(value, -10 * unit);
+        return format(rest >= 100 || rest == Math.rint(rest) ? "%.0f %s" : "%.1f %s", rest, BYTE_UNITS.get(unit));
     }
 
     private static String time(final double micros) {

@@ -5,7 +5,6 @@ import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.measure.BookSums;
 import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.engine.SuanpanStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -64,7 +63,7 @@ final class Audit {
     }
 
     /** The books as read through the engine, and the engine's own view, once everything is answered. */
-    void checkBooks(final Load load, final BookSums books, final SuanpanStatus status) {
+    void checkBooks(final Load load, final BookSums books, final Target.State status) {
         addPhase("reading accounts", load, books.unknownCause());
         answered += books.answered();
         digest = status.digest();
@@ -82,29 +81,25 @@ final class Audit {
         }
         report.check("versions = 2 × postings acknowledged", books.versions() == 2 * postings,
             books.versions() + " = 2 × " + postings);
-        final long last = status.digestSequence();
-        if (hasOthers) {
-            report.check("last sequence ≥ commands acknowledged", last >= answered, last + " ≥ " + answered);
-        } else {
-            report.check("last sequence = commands acknowledged", last == answered, last + " = " + answered);
+        checkCount("last sequence", status.sequence());
+    }
+
+    /** Compares the journal that was read back, and the digest of a new ledger after it. */
+    void checkJournal(final long commands, final long replayed) {
+        checkCount("commands in journal", commands);
+        if (digest != 0) { // a node in another process does not tell it; the replay compares those in its checkpoints
+            report.check("digest after replay = digest live", replayed == digest,
+                Long.toHexString(replayed) + " = " + Long.toHexString(digest));
         }
     }
 
-    /** Compares the journal that was read back. */
-    void checkJournal(final ReadBack back) {
-        if (back.fault() != null) {
-            report.check("the journal can be replayed", false, back.fault());
-            return;
-        }
-        final long journaled = back.figures().commands();
-        if (hasOthers) {
-            report.check("commands in journal ≥ commands acknowledged", journaled >= answered, journaled + " ≥ " + answered);
-        } else {
-            report.check("commands in journal = commands acknowledged", journaled == answered, journaled + " = " + answered);
-        }
-        if (digest != 0) { // a node in another process does not tell it; the replay compares those in its checkpoints
-            report.check("digest after replay = digest live", back.digest() == digest,
-                Long.toHexString(back.digest()) + " = " + Long.toHexString(digest));
-        }
+    void failReplay(final RuntimeException cause) {
+        report.check("the journal can be replayed", false, cause.toString());
+    }
+
+    private void checkCount(final String what, final long count) {
+        final String relation = hasOthers ? " ≥ " : " = ";
+        report.check(what + relation + "commands acknowledged", hasOthers ? count >= answered : count == answered,
+            count + relation + answered);
     }
 }

@@ -7,8 +7,6 @@ import io.suanpan.benchmarks.load.Refunds;
 import io.suanpan.benchmarks.load.SampledTransfers;
 import io.suanpan.benchmarks.load.Transfers;
 import io.suanpan.benchmarks.load.Workload;
-import io.suanpan.benchmarks.measure.GcPauses;
-import io.suanpan.benchmarks.measure.LatencyLog;
 import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.engine.Suanpan;
@@ -17,6 +15,7 @@ import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.TransferRecord;
+import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +25,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 /**
  * Measures refunds of payments that have long left the memory. New payments go on beside them, and are measured once
  * without and once with the refunds. Then it reads old pages of a statement. Before each period, the history leaves the
- * page cache. For one use, by one thread.
+ * page cache.
  */
 public final class PastRun {
     /** Refunds a second. */
@@ -41,39 +40,19 @@ public final class PastRun {
     private static final int PAGE_ROWS = 100;
     private static final int SIDES = PageFlags.DEBITS | PageFlags.CREDITS;
 
-    private final RunSettings settings;
-    private final long payments;
-    private final LogSource logs;
-    private final Progress progress;
-    private final Report report;
-    private final Audit audit;
+    private PastRun() {}
 
     /**
-     * Prepares a run.
+     * Runs the measurement on the calling thread.
      *
      * @param settings settings of the engine, which needs a history, and of the new payments
      * @param payments number of payments before the measurement; more than four times as many as fit into memory
-     * @param logs     opens the log
-     * @param progress receives the progress
      */
-    public PastRun(final RunSettings settings, final long payments, final LogSource logs, final Progress progress) {
-        this.settings = settings;
-        this.payments = payments;
-        this.logs = logs;
-        this.progress = progress;
-        this.report = settings.report("past").put("payments", payments);
-        this.audit = new Audit(report, settings.population(), true);
-    }
-
-    /**
-     * Runs the measurement.
-     *
-     * @return report
-     * @throws InterruptedException while waiting for the load
-     */
-    public Report run() throws InterruptedException {
-        try (GcPauses pauses = new GcPauses(); Suanpan engine = Suanpan.open(settings.engine(logs))) {
-            final Target target = Target.of(engine);
+    public static Report run(final RunSettings settings, final long payments, final Progress progress)
+        throws IOException, InterruptedException {
+        final Report report = settings.report("past").put("payments", payments);
+        final Audit audit = new Audit(report, settings.population(), true);
+        try (EngineTarget target = new EngineTarget(settings, LogSource::journal)) {
             final Phases phases = new Phases(settings, target, audit, progress);
             phases.openAccounts();
             final int distance = (int) Math.max(1, payments / MOST_SAMPLES);
@@ -83,44 +62,44 @@ public final class PastRun {
             final long paidNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
             final int old = (int) ((payments - 2L * settings.retained()) / distance);
             final Refunds workload = new Refunds(past, settings.ids(), settings.seed());
-            final Tally first = new Tally(new LatencyLog("warm-up"));
-            final Load early = refunds(target, workload.among(Math.max(1, old / WARMUP_PART)), WARMUP_REFUNDS, first);
+            final Tally first = new Tally("warm-up");
+            final Load early = refunds(settings, target, workload.among(Math.max(1, old / WARMUP_PART)), WARMUP_REFUNDS, first);
             early.start();
-            phases.warmUp(pauses);
+            phases.warmUp(report);
             early.stop();
             audit.addLoad("refunding", early, first);
-            report.put("history_bytes_per_payment", (double) RunHistory.bytes(settings.historyDirectory()) / payments);
-            ColdFiles.make(settings.historyDirectory());
-            report.latencies("alone", phases.measure(pauses).latencies());
-            ColdFiles.make(settings.historyDirectory());
-            final Tally tally = new Tally(new LatencyLog("refunds"));
-            final Load refunds = refunds(target, workload.among(old), REFUNDS, tally);
+            report.put("history_bytes_per_payment", (double) HistoryFiles.bytes(settings.historyDirectory()) / payments);
+            HistoryFiles.makeCold(settings.historyDirectory());
+            report.latencies("alone", phases.measure().latencies());
+            HistoryFiles.makeCold(settings.historyDirectory());
+            final Tally tally = new Tally("refunds");
+            final Load refunds = refunds(settings, target, workload.among(old), REFUNDS, tally);
             refunds.start();
-            final MeasuredPeriod beside = phases.measure(pauses);
+            report.putAll(phases.measure().figures());
             refunds.stop();
             audit.addLoad("refunding", refunds, tally);
-            beside.addTo(report);
             report.put("refunds", tally.accepted());
             report.latencies("refund", tally.latencies());
             phases.readBooks();
-            ColdFiles.make(settings.historyDirectory());
-            readPages(engine, paidNs);
+            HistoryFiles.makeCold(settings.historyDirectory());
+            readPages(target.engine(), settings.seed(), paidNs, report);
         }
         return report;
     }
 
     /** The driver sleeps between refunds, which adds up to a millisecond to each. Polling would disturb the other payments. */
-    private Load refunds(final Target target, final Workload workload, final int rate, final Tally tally) {
+    private static Load refunds(final RunSettings settings, final Target target, final Workload workload, final int rate,
+        final Tally tally) {
         return new Load(new LoadShape(1, 1, REFUNDS_IN_FLIGHT, 1, rate, SleepingMillisIdleStrategy::new, settings.shape().patience()),
             target, driver -> workload, tally);
     }
 
     /** Reads pages of the hot account's statement, from random times and in both directions. */
-    private void readPages(final Suanpan engine, final long paidNs) {
+    private static void readPages(final Suanpan engine, final long seed, final long paidNs, final Report report) {
         final Command first = Command.of(Operation.ACCOUNT_TRANSFERS).id(Population.HOT_ACCOUNT).rowLimit(PAGE_ROWS).flags(SIDES).build();
         final List<TransferRecord> oldest = engine.execute(first).page().transfers();
         final long from = oldest.isEmpty() ? paidNs - 1 : oldest.get(0).timestamp();
-        final SplittableRandom random = new SplittableRandom(settings.seed());
+        final SplittableRandom random = new SplittableRandom(seed);
         final Histogram latencies = new Histogram(3);
         long rows = 0;
         for (int i = 0; i < PAGES; i++) {

@@ -1,30 +1,31 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.AccountReads;
+import io.suanpan.benchmarks.load.AnswerListener;
 import io.suanpan.benchmarks.load.Load;
 import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.load.Workload;
 import io.suanpan.benchmarks.measure.BookSums;
-import io.suanpan.benchmarks.measure.Effort;
 import io.suanpan.benchmarks.measure.EffortMeter;
 import io.suanpan.benchmarks.measure.GcPauses;
-import io.suanpan.benchmarks.measure.LatencyLog;
 import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.engine.log.NoLog;
+import java.io.IOException;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
 
 /** Phases of a run on an open target. One thread calls them in order. */
 final class Phases {
-    private static final int BULK_BATCH = 1_024;
-    private static final int BULK_IN_FLIGHT = 8;
     private static final double STEP_SECONDS = 0.5;
     private static final double REHEARSAL_SECONDS = 3;
     private static final long TICK_MS = 50;
@@ -34,8 +35,13 @@ final class Phases {
     private final Audit audit;
     private final Progress progress;
     private final List<Workload> workloads;
-    private double warmupSeconds;
-    private boolean steady;
+
+    /**
+     * Result of a measured period.
+     *
+     * @param latencies nanoseconds of all commands that were sent in it, also if they were answered after it
+     */
+    record Period(Report figures, Histogram latencies) {}
 
     Phases(final RunSettings settings, final Target target, final Audit audit, final Progress progress) {
         this.settings = settings;
@@ -48,22 +54,23 @@ final class Phases {
     }
 
     void openAccounts() throws InterruptedException {
-        final Tally tally = new Tally(new LatencyLog("openings"));
-        audit.addOpenings(sendAll("opening accounts", settings.scenario().openings(settings.population()), settings.population().accounts(),
-            tally), tally);
+        final Tally tally = new Tally("openings");
+        audit.addOpenings(sendAll("opening accounts", settings.scenario().openings(settings.population()), tally,
+            () -> (double) tally.answered() / settings.population().accounts()), tally);
     }
 
     /** Makes a number of payments in large batches. */
     void pay(final Workload payments, final long total) throws InterruptedException {
-        final Tally tally = new Tally(new LatencyLog("paying"));
-        audit.addLoad("paying", sendAll("paying", payments, total, tally), tally);
+        final Tally tally = new Tally("paying");
+        audit.addLoad("paying", sendAll("paying", payments, tally, () -> (double) tally.answered() / total), tally);
     }
 
-    private Load sendAll(final String phase, final Workload workload, final long total, final Tally tally) throws InterruptedException {
-        final Load load = new Load(bulk(), target, driver -> workload, tally);
+    private Load sendAll(final String phase, final Workload workload, final AnswerListener answers, final DoubleSupplier done)
+        throws InterruptedException {
+        final Load load = new Load(settings.shape().bulk(), target, driver -> workload, answers);
         load.start();
         while (load.isWorking()) {
-            progress.onProgress(phase, (double) tally.answered() / total, "");
+            progress.onProgress(phase, done.getAsDouble(), "");
             Thread.sleep(TICK_MS);
         }
         load.join();
@@ -71,37 +78,37 @@ final class Phases {
     }
 
     /** Fills the table of transfers. From then on, each new transfer replaces an old one, as in production. */
-    void fillTables() throws InterruptedException {
-        final LatencyLog latencies = new LatencyLog("filling");
-        final Tally tally = new Tally(latencies);
-        final Load load = new Load(bulk(), target, workloads::get, tally);
+    void fillTables() throws IOException, InterruptedException {
+        final Tally tally = new Tally("filling");
+        final Load load = new Load(settings.shape().bulk(), target, workloads::get, tally);
         load.start();
-        while (load.isWorking() && target.status().isRunning() && target.status().transfers() < settings.retained()) {
-            progress.onProgress("filling the tables", (double) target.status().transfers() / settings.retained(), "");
+        while (load.isWorking() && target.isRunning() && target.state().transfers() < settings.retained()) {
+            progress.onProgress("filling the tables", (double) target.state().transfers() / settings.retained(), "");
             Thread.sleep(TICK_MS);
         }
         load.stop();
         audit.addLoad("filling the tables", load, tally);
+        System.gc();
     }
 
     /** Warms up. It begins with a short measurement, so that the code that measures is compiled before it counts. */
-    void warmUp(final GcPauses pauses) throws InterruptedException {
+    void warmUp(final Report report) throws InterruptedException {
+        report.put("warmup_seconds", 0.0).put("steady", false);
         if (settings.warmupSeconds() == 0) {
             return;
         }
-        final LatencyLog latencies = new LatencyLog("warm-up");
-        final Tally tally = new Tally(latencies);
-        final LoadShape shape = settings.search() == null ? settings.shape() : at(0, settings.seconds());
+        final Tally tally = new Tally("warm-up");
+        final LoadShape shape = settings.search() == null ? settings.shape() : settings.shape().at(0, settings.seconds());
         final Load load = new Load(shape, target.clients(), workloads::get, tally);
         final SteadyState state = new SteadyState();
         final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         final Stopwatch whole = new Stopwatch();
         if (settings.warmupSeconds() > REHEARSAL_SECONDS) {
-            measure("warming up", pauses, noStages(), shape, REHEARSAL_SECONDS);
+            measure("warming up", shape, REHEARSAL_SECONDS);
         }
         load.start();
         // The compiler of another process is not visible, and can be far from done while the throughput is steady.
-        while (isGoing(load) && whole.seconds() < settings.warmupSeconds() && !(steady && settings.via() == null)) {
+        while (isGoing(load) && whole.seconds() < settings.warmupSeconds() && !(state.isReached() && settings.via() == null)) {
             final long before = tally.answered();
             final long compiledMs = compiler.getTotalCompilationTime();
             final Stopwatch step = new Stopwatch();
@@ -109,108 +116,95 @@ final class Phases {
                 final double done = whole.seconds() / settings.warmupSeconds();
                 progress.onProgress("warming up", done, rate(tally.answered() - before, step.seconds()));
             });
-            latencies.endInterval();
+            tally.log().endInterval();
             final double compilingMs = compiler.getTotalCompilationTime() - compiledMs;
             state.add((tally.answered() - before) / step.seconds(),
                 compilingMs / (step.seconds() * TimeUnit.SECONDS.toMillis(1)));
-            steady = state.isReached();
         }
-        warmupSeconds = whole.seconds();
+        report.put("warmup_seconds", whole.seconds()).put("steady", state.isReached());
         load.stop();
         audit.addLoad("warming up", load, tally);
     }
 
     /** Searches the highest rate that holds the limit, and adds the result to a report. */
-    void search(final GcPauses pauses, final StageMeter stages, final Report report) throws InterruptedException {
-        new RateSearch(settings.search(), settings.seconds(), (rate, seconds) -> {
-            final Report period = new Report(settings.scenario().toString());
-            measure(pauses, stages, at(rate, seconds), seconds).addTo(period);
-            return period;
-        }).run(settings.shape().rate(), report);
+    void search(final Report report) throws InterruptedException {
+        new RateSearch(settings.search(), settings.seconds(),
+            (rate, seconds) -> measure("measuring", settings.shape().at(rate, seconds), seconds).figures())
+            .run(settings.shape().rate(), report);
     }
 
-    /** The load at another rate; 0 = as fast as possible, with no more commands in flight than keep the engine busy. */
-    private LoadShape at(final double rate, final double seconds) {
-        final LoadShape shape = settings.shape();
-        final int inFlight = rate > 0 ? shape.inFlight() : Math.min(shape.inFlight(), BULK_IN_FLIGHT * BULK_BATCH / shape.batch());
-        return new LoadShape(shape.drivers(), shape.sessions(), inFlight, shape.batch(), rate, shape.idle(), shape.patience(),
-            new Traffic(shape.traffic().legs(), shape.traffic().arrival(), seconds, settings.seed()));
+    /** Measures one period with the load of the settings. */
+    Period measure() throws InterruptedException {
+        return measure("measuring", settings.shape(), settings.seconds());
     }
 
-    /** Measures one period, without the stages. */
-    MeasuredPeriod measure(final GcPauses pauses) throws InterruptedException {
-        return measure(pauses, noStages(), settings.shape(), settings.seconds());
-    }
-
-    MeasuredPeriod measure(final GcPauses pauses, final StageMeter stages, final LoadShape shape, final double duration)
-        throws InterruptedException {
-        return measure("measuring", pauses, stages, shape, duration);
-    }
-
-    private MeasuredPeriod measure(final String phase, final GcPauses pauses, final StageMeter stages, final LoadShape shape,
-        final double duration) throws InterruptedException {
-        final LatencyLog latencies = new LatencyLog(settings.scenario() + ", " + settings.promise());
-        final Tally tally = new Tally(latencies);
+    private Period measure(final String phase, final LoadShape shape, final double duration) throws InterruptedException {
+        final Tally tally = new Tally(settings.scenario() + ", " + settings.promise());
         final Load load = new Load(shape, target.clients(), workloads::get, tally);
         final EffortMeter meter = new EffortMeter();
-        target.stages();
+        GcPauses.take();
+        final Supplier<StageMeter.Use> stages = target.meterStages();
         load.start();
-        pauses.reset();
-        target.onMeasuring(true);
+        final Supplier<Map<String, Double>> processes = target.meterProcesses();
         meter.start();
-        stages.start();
         final Stopwatch watch = new Stopwatch();
         for (int second = 1; isGoing(load) && watch.seconds() < duration; second++) {
             await(load, watch, Math.min(second, duration),
                 () -> progress.onProgress(phase, watch.seconds() / duration, rate(tally.answered(), watch.seconds())));
-            latencies.endInterval();
+            tally.log().endInterval();
         }
         while (shape.isClosed() && tally.answered() == 0 && isGoing(load) && watch.seconds() < shape.patience()) {
             Thread.sleep(TICK_MS); // a pause can fill a short period; a throughput needs at least one answer
         }
         final double seconds = watch.seconds();
         final Tally.Counts counts = tally.counts();
-        final Effort effort = meter.stop();
-        final StageMeter.Use use = stages.stop(effort);
-        target.onMeasuring(false);
-        final long[] gc = {pauses.count(), pauses.totalMs(), pauses.maxMs()};
+        final Map<String, Object> effort = meter.stop(counts.answered());
+        final Map<String, Double> processNs = processes.get();
+        final LongSummaryStatistics pauses = GcPauses.take();
         load.stop();
-        latencies.endInterval();
+        final StageMeter.Use use = stages.get();
+        final Histogram latencies = tally.latencies();
         audit.addLoad(phase, load, tally);
-        return new MeasuredPeriod(shape, use.shares().isEmpty() ? target.stages() : use, seconds, counts.answered(), counts.accepted(),
-            counts.postings(), latencies.total(), latencies.hlog(), effort, gc[0], gc[1], gc[2], load.overloads(), load.backlog());
-    }
 
-    void readBooks() throws InterruptedException {
-        final BookSums books = new BookSums();
-        final Load load = new Load(bulk(), target, driver -> new AccountReads(settings.population()), books);
-        load.start();
-        while (load.isWorking()) {
-            progress.onProgress("reading all accounts", 0, "");
-            Thread.sleep(TICK_MS);
+        final Report period = Report.of(phase, Map.of()).put("seconds", seconds).put("tps", counts.accepted() / seconds)
+            .put("accepted", counts.accepted()).put("postings_per_s", counts.postings() / seconds)
+            .put("commands_per_s", counts.answered() / seconds).put("declined", Math.max(0, counts.answered() - counts.accepted()))
+            .put("overloads", load.overloads()).put("backlog", load.backlog());
+        period.hlogs().put("latency", tally.log().hlog());
+        period.members().putAll(Report.percentiles(latencies));
+        period.members().putAll(effort);
+        period.put("gc_pauses", pauses.getCount()).put("gc_pause_ms", pauses.getSum()).put("gc_max_pause_ms", Math.max(0, pauses.getMax()));
+        if (!shape.isClosed()) {
+            period.put("offered", shape.rate()).put("due_per_s", shape.dueRate(seconds));
         }
-        load.join();
-        audit.checkBooks(load, books, target.status());
+        addStages(period, use.withThreads(period.numbers("thread_cores")), tally.answered());
+        addProcesses(period, processNs, Math.max(1, counts.answered()));
+        return new Period(period, latencies);
     }
 
-    double warmupSeconds() {
-        return warmupSeconds;
+    private static void addStages(final Report period, final StageMeter.Use stages, final long commands) {
+        if (!stages.shares().isEmpty()) {
+            period.put("stage_share", stages.shares()).put("stage_longest_us", stages.longestUs())
+                .put("entry_commands", stages.commits() == 0 ? 0 : (double) commands / stages.commits());
+        }
     }
 
-    boolean steady() {
-        return steady;
+    /** If the target has processes of its own, this process is only their client. */
+    private static void addProcesses(final Report period, final Map<String, Double> cpuNs, final long commands) {
+        cpuNs.forEach((role, ns) -> period.put(role + "_cpu_ns_per_command", ns / commands));
+        if (!cpuNs.isEmpty()) {
+            period.put("client_cpu_ns_per_command", period.number("cpu_cores") * period.number("seconds") * 1e9 / commands);
+        }
     }
 
-    private static StageMeter noStages() {
-        return new StageMeter(new NoLog(), 0, System::nanoTime);
-    }
-
-    private LoadShape bulk() {
-        return new LoadShape(1, 1, BULK_IN_FLIGHT, BULK_BATCH, 0, settings.shape().idle(), settings.shape().patience());
+    void readBooks() throws IOException, InterruptedException {
+        final BookSums books = new BookSums();
+        final Load load = sendAll("reading all accounts", new AccountReads(settings.population()), books, () -> 0);
+        audit.checkBooks(load, books, target.state());
     }
 
     private boolean isGoing(final Load load) {
-        return load.isWorking() && target.status().isRunning();
+        return load.isWorking() && target.isRunning();
     }
 
     private void await(final Load load, final Stopwatch watch, final double until, final Runnable tick)

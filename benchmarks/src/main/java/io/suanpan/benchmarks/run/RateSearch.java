@@ -53,8 +53,7 @@ final class RateSearch {
         final boolean isWantedHeld = wanted > 0 && wanted < ceiling && attempt(wanted, true);
         final double found = confirm(isWantedHeld ? Math.max(best, wanted) : best);
         final Map.Entry<Double, Report> above = failures.higherEntry(found);
-        report.members().putAll(last.members());
-        report.hlogs().putAll(last.hlogs());
+        report.putAll(last);
         report.put("limit_us", goal.p99Us()).put("times", goal.times()).put("found_per_s", found).put("ceiling_per_s", ceiling)
             .put("gave_way", Bottleneck.of(above == null ? flatOut : above.getValue(), goal.p99Us()))
             .put(Step.STEPS, steps.stream().map(Step::members).toList());

@@ -1,62 +1,43 @@
 package io.suanpan.benchmarks.run;
 
-import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.benchmarks.report.Report;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.log.CommandLog;
-import io.suanpan.engine.log.EntryHandler;
-import java.util.concurrent.TimeUnit;
 
-/**
- * Result of reading the journal into a new ledger.
- *
- * @param figures contents of the journal
- * @param digest  digest of the new ledger after the whole journal
- * @param fault   reason why the journal is unreadable; null = none
- */
-record ReadBack(JournalFigures figures, long digest, String fault) {
-    /** Reads a journal that is no longer written. */
-    static ReadBack of(final RunSettings settings, final LogSource logs, final Progress progress, final long expected) {
-        final Counter counter = new Counter(new Ledger(settings.ledger()), progress, expected);
+/** Reads the journal of a run into a new ledger, after the run. For one use. */
+final class ReadBack {
+    private static final int PROGRESS_MASK = 0xFFF;
+
+    private long entries;
+    private long commands;
+    private long bytes;
+    private double seconds = 1;
+
+    /** Replays and audits the journal, which should end at a sequence. */
+    void run(final RunSettings settings, final LogSource logs, final Progress progress, final long sequence, final Audit audit) {
+        final Ledger ledger = new Ledger(settings.ledger());
+        final LedgerReplay replay = new LedgerReplay(ledger);
         final long start = System.nanoTime();
-        try (CommandLog log = logs.open(settings, (documents, sequence, bytes, totalBytes) -> counter.bytes = bytes)) {
-            log.replay(0, counter);
+        try (CommandLog log = logs.open(settings, (documents, last, readBytes, totalBytes) -> bytes = readBytes)) {
+            log.replay(0, (frames, digestSequence, digest, bookDate) -> {
+                replay.onEntry(frames, digestSequence, digest, bookDate);
+                commands += frames.count();
+                if ((++entries & PROGRESS_MASK) == 0) {
+                    progress.onProgress("replaying the journal", (double) commands / sequence, "");
+                }
+            });
         } catch (final RuntimeException e) {
-            return new ReadBack(JournalFigures.NONE, 0, e.toString());
+            audit.failReplay(e);
+            return;
         }
-        final double seconds = (double) (System.nanoTime() - start) / TimeUnit.SECONDS.toNanos(1);
-        return new ReadBack(
-            new JournalFigures(counter.entries, counter.commands, counter.bytes, seconds), counter.ledger.digest(), null);
+        seconds = (System.nanoTime() - start) / 1e9;
+        audit.checkJournal(commands, ledger.digest());
     }
 
-    /** Counts the entries that it passes on to the replay. */
-    private static final class Counter implements EntryHandler {
-        private static final int PROGRESS_MASK = 0xFFF;
-
-        private final Ledger ledger;
-        private final LedgerReplay replay;
-        private final Progress progress;
-        private final long expected;
-        private long entries;
-        private long commands;
-        private long bytes;
-
-        Counter(final Ledger ledger, final Progress progress, final long expected) {
-            this.ledger = ledger;
-            this.replay = new LedgerReplay(ledger);
-            this.progress = progress;
-            this.expected = expected;
-        }
-
-        @Override
-        public void onEntry(
-            final FrameWindow frames, final long digestSequence, final long digest, final int bookDate) {
-            replay.onEntry(frames, digestSequence, digest, bookDate);
-            entries++;
-            commands += frames.count();
-            if ((entries & PROGRESS_MASK) == 0) {
-                progress.onProgress("replaying the journal", (double) commands / expected, "");
-            }
-        }
+    /** Adds the figures to a report; 0 if nothing was read. */
+    void addTo(final Report report) {
+        report.put("bytes_per_command", commands == 0 ? 0 : (double) bytes / commands).put("journal_entries", entries)
+            .put("replay_tps", commands / seconds);
     }
 }

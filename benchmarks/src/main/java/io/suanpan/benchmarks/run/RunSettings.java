@@ -7,8 +7,9 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
-import io.suanpan.engine.log.NoLog;
 import io.suanpan.engine.ring.ThreadingMode;
+import io.suanpan.history.DiskHistory;
+import io.suanpan.history.HistoryContext;
 import io.suanpan.node.config.IdleStrategyName;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -64,15 +65,9 @@ public record RunSettings(
     long forceDelayNs,
     long intervalNs,
     SearchGoal search) {
-
-    /** Another database in the place of the engine. */
-    public static final String REDIS = "redis";
-    /** Another database in the place of the engine. */
-    public static final String POSTGRESQL = "postgresql";
-
     /** Whether another database is measured. */
     public boolean isRival() {
-        return engine.equals(REDIS) || engine.equals(POSTGRESQL);
+        return engine.equals("redis") || engine.equals("postgresql");
     }
 
     /**
@@ -101,13 +96,14 @@ public record RunSettings(
         return new LedgerContext().accounts(population.accounts()).transfers(retained).holds(holds).remembersAll(history);
     }
 
-    /** Settings of the engine, with its log and history open, unless another process has them. */
+    /** Settings of the engine, with its log open, and a history with a node's default memory. */
     SuanpanContext engine(final LogSource logs) {
-        final boolean isHere = via == null && !isRival();
         return new SuanpanContext()
             .ledger(ledger())
-            .history(history && isHere ? RunHistory.open(this) : null)
-            .commandLog(isHere ? logs.open(this, (documents, sequence, bytes, totalBytes) -> {}) : new NoLog())
+            .history(history
+                ? new DiskHistory(new HistoryContext().directory(historyDirectory()).segmentRows(HistoryContext.segmentRowsFor(ledger())))
+                : null)
+            .commandLog(logs.open(this, (documents, sequence, bytes, totalBytes) -> {}))
             .ringCommands(ringCommands)
             .entryCommands(entryCommands)
             .entryIntervalNs(intervalNs)

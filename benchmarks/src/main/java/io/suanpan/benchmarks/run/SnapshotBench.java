@@ -1,8 +1,6 @@
 package io.suanpan.benchmarks.run;
 
-import io.suanpan.benchmarks.measure.GcPauses;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -32,14 +30,13 @@ public final class SnapshotBench {
 
     private final RunSettings settings;
     private final SnapshotContext snapshots;
-    private final LogSource logs;
     private final Progress progress;
     private final Report report;
     private final Audit audit;
     private final SnapshotCatalog catalog;
     private final List<SnapshotOutcome> outcomes = new ArrayList<>();
-    private Histogram without;
-    private Histogram with;
+    private final Histogram without = new Histogram(3);
+    private final Histogram with = new Histogram(3);
     private double accepted;
     private double seconds;
     private long stateBytes;
@@ -49,14 +46,11 @@ public final class SnapshotBench {
      *
      * @param settings  settings of the load; its directory also receives the snapshots
      * @param snapshots settings of the snapshots
-     * @param logs      opens the log
      * @param progress  receives the progress
      */
-    public SnapshotBench(
-        final RunSettings settings, final SnapshotContext snapshots, final LogSource logs, final Progress progress) {
+    public SnapshotBench(final RunSettings settings, final SnapshotContext snapshots, final Progress progress) {
         this.settings = settings;
         this.snapshots = snapshots;
-        this.logs = logs;
         this.progress = progress;
         this.report = settings.report("snapshot").put("rate", settings.shape().rate());
         this.audit = new Audit(report, settings.population(), false);
@@ -113,19 +107,17 @@ public final class SnapshotBench {
 
     private void runLive(final LedgerContext ledger) throws IOException, InterruptedException {
         final Snapshotter snapshotter = new Snapshotter(snapshots, catalog, ledger.parameters());
-        final Suanpan suanpan = Suanpan.open(context(snapshotter));
-        try (snapshotter; GcPauses pauses = new GcPauses(); Target target = Target.of(suanpan)) {
-            snapshotter.start(suanpan, null);
+        try (snapshotter; EngineTarget target = new EngineTarget(context(snapshotter), 0)) {
+            snapshotter.start(target.engine(), null);
             final Phases phases = new Phases(settings, target, audit, progress);
             phases.openAccounts();
             phases.fillTables();
-            System.gc();
-            phases.warmUp(pauses);
+            phases.warmUp(report);
             for (int round = 0; round < ROUNDS; round++) {
-                without = sum(without, phases.measure(pauses));
+                add(without, phases.measure());
                 final Thread taker = new Thread(() -> takeUntilInterrupted(snapshotter), "bench-snapshots");
                 taker.start();
-                with = sum(with, phases.measure(pauses));
+                add(with, phases.measure());
                 taker.interrupt();
                 taker.join();
             }
@@ -134,7 +126,7 @@ public final class SnapshotBench {
     }
 
     private SuanpanContext context(final Snapshotter snapshotter) {
-        return settings.engine(logs)
+        return settings.engine(LogSource::journal)
             .state(fresh -> stateBytes = fresh.tables().list().stream().mapToLong(StateTable::words).sum() * Long.BYTES)
             .onDrained(snapshotter::onDrained);
     }
@@ -151,13 +143,9 @@ public final class SnapshotBench {
         }
     }
 
-    private Histogram sum(final Histogram so, final MeasuredPeriod window) {
-        accepted += window.accepted();
-        seconds += window.seconds();
-        final Histogram sum = window.latencies().copy();
-        if (so != null) {
-            sum.add(so);
-        }
-        return sum;
+    private void add(final Histogram latencies, final Phases.Period period) {
+        accepted += period.figures().number("accepted");
+        seconds += period.figures().number("seconds");
+        latencies.add(period.latencies());
     }
 }

@@ -1,91 +1,60 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.measure.StageMeter;
-import io.suanpan.engine.Suanpan;
-import io.suanpan.engine.SuanpanContext;
-import io.suanpan.engine.SuanpanStatus;
-import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.benchmarks.report.Report;
 import io.suanpan.engine.ledger.LedgerMemory;
-import io.suanpan.engine.ring.ResultHandler;
-import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Supplier;
 
-/** Engine that is measured, or a stand-in when a test checks the benchmark itself. */
+/** Ledger that is measured: an engine in this process, a node, a cluster or another database. */
 public interface Target extends Submitter, AutoCloseable {
-    /** Makes targets. */
+    /** Opens the target of a run. */
     @FunctionalInterface
     interface Factory {
-        /**
-         * Opens a target.
-         *
-         * @param context settings of the engine
-         * @return running target
-         */
-        Target open(SuanpanContext context);
+        /** Returns a running target. Only an engine in this process opens the log. */
+        Target open(RunSettings settings, LogSource logs) throws IOException;
     }
 
     /**
-     * Opens an engine as a target.
+     * Progress of a target; 0 = the benchmark cannot see this value.
      *
-     * @param context settings of the engine
-     * @return running target
+     * @param sequence  of the last command
+     * @param transfers number of transfers that it has
+     * @param digest    of its state after that command
      */
-    static Target engine(final SuanpanContext context) {
-        return of(Suanpan.open(context));
-    }
+    record State(long sequence, long transfers, long digest) {}
 
-    /**
-     * Makes a target of an open engine.
-     *
-     * @param suanpan engine, which the target closes
-     */
-    static Target of(final Suanpan suanpan) {
-        return new Target() {
-            @Override
-            public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-                return suanpan.submit(batch, handler);
-            }
+    /** Whether it accepts commands. */
+    boolean isRunning();
 
-            @Override
-            public SuanpanStatus status() {
-                return suanpan.status();
-            }
-
-            @Override
-            public LedgerMemory memory() {
-                return suanpan.memory();
-            }
-
-            @Override
-            public void close() {
-                suanpan.close();
-            }
-        };
-    }
+    /** Reads its progress. */
+    State state() throws IOException;
 
     /** Entrance for the clients of the warm-up and the measurement. All other phases use the target itself. */
     default Submitter clients() {
         return this;
     }
 
-    /** Counters of the engine. */
-    SuanpanStatus status();
-
-    /** Memory of the tables, in bytes. */
-    LedgerMemory memory();
-
-    /**
-     * Called when the measured period begins or ends, so that a remote target can record its state.
-     *
-     * @param begins true = it begins; false = it ends
-     */
-    default void onMeasuring(final boolean begins) {
-        // The engine runs in this process, which is already measured.
+    /** Memory of the tables; 0 if they are not in this process. */
+    default LedgerMemory memory() {
+        return new LedgerMemory(0, 0, 0, 0);
     }
 
-    /** Use of the stages of another process since the last call. Call it while there is no load, which it would disturb. */
-    default StageMeter.Use stages() {
-        return StageMeter.Use.UNKNOWN;
+    /** Begins to measure the use of the stages, until the result is read. Do both without load, which they could disturb. */
+    default Supplier<StageMeter.Use> meterStages() {
+        return () -> StageMeter.Use.UNKNOWN;
+    }
+
+    /** Begins to measure the CPU time of its processes, until the result is read: nanoseconds by role, such as {@code leader}. */
+    default Supplier<Map<String, Double>> meterProcesses() {
+        return Map::of;
+    }
+
+    /** Adds checks of its own, after the last answer. */
+    default void check(final Report report) {
+        // Most targets have only the checks of every run.
     }
 
     @Override

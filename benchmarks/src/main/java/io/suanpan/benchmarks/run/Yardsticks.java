@@ -1,42 +1,87 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.load.Load;
+import io.suanpan.benchmarks.load.LoadShape;
+import io.suanpan.benchmarks.measure.EmptyPipeline;
+import io.suanpan.benchmarks.measure.ForceRate;
+import io.suanpan.benchmarks.measure.Hiccups;
+import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.report.Report;
+import io.suanpan.engine.log.Durability;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/**
- * Capabilities of the machine without the engine, measured in the same run.
- * Latencies are in nanoseconds.
- *
- * @param forces   writes of 4 KiB, each forced to disk; null if there is no disk in the run
- * @param busy     the same while all other cores are busy
- * @param hiccups  pauses of a thread that does nothing
- * @param pipeline latencies of a pipeline that does nothing, at the same rate; null = not measured
- */
-public record Yardsticks(Histogram forces, Histogram busy, Histogram hiccups, Histogram pipeline) {
-    /** Combines two measurements. */
-    static Yardsticks sum(final Yardsticks before, final Yardsticks after) {
-        return new Yardsticks(sum(before.forces, after.forces), sum(before.busy, after.busy),
-            sum(before.hiccups, after.hiccups), sum(before.pipeline, after.pipeline));
+/** Capabilities of the machine without the engine, measured in the same run, as far as they matter to its settings. One thread. */
+final class Yardsticks {
+    private static final double GLANCE_SHARE = 0.1;
+    private static final double FORCE_SECONDS = 3;
+    private static final double HICCUP_SECONDS = 5;
+    private static final int PIPELINE_SECONDS = 5;
+    private static final int PIPELINE_WARMUP_SECONDS = 3;
+
+    private final RunSettings settings;
+    private final Progress progress;
+    /** Nanoseconds of all measurements so far, by their name in reports. */
+    private final Map<String, Histogram> times = new LinkedHashMap<>();
+
+    Yardsticks(final RunSettings settings, final Progress progress) {
+        this.settings = settings;
+        this.progress = progress;
     }
 
-    private static Histogram sum(final Histogram one, final Histogram other) {
-        if (one == null) {
-            return null;
+    /** Measures once more. Without {@code --yardsticks} it is brief, so that every report shows the state of its machine. */
+    void measure() throws IOException, InterruptedException {
+        final double briefly = Math.min(1, GLANCE_SHARE * settings.seconds());
+        if (settings.yardsticks() && !settings.shape().isClosed()) {
+            add("empty_pipeline", pipeline());
         }
-        final Histogram sum = one.copy();
-        sum.add(other);
-        return sum;
+        progress.onProgress("measuring the machine", 0, "");
+        if (settings.durability() == Durability.DISK) {
+            final double seconds = settings.yardsticks() ? FORCE_SECONDS : briefly;
+            add("force", ForceRate.measure(settings.directory(), seconds));
+            add("force_busy", ForceRate.measureBusy(settings.directory(), seconds));
+        }
+        add("hiccup", Hiccups.measure(settings.yardsticks() ? HICCUP_SECONDS : briefly));
     }
 
     /** Adds the figures to a report. */
     void addTo(final Report report) {
-        if (forces != null) {
-            report.put("force_rate", 1e9 / forces.getMean()).put("force_busy_rate", 1e9 / busy.getMean());
+        final Histogram busy = times.get("force_busy");
+        if (busy != null) {
+            report.put("force_rate", 1e9 / times.get("force").getMean()).put("force_busy_rate", 1e9 / busy.getMean());
             // as commands see it that come at a fixed rate: a pause delays all that were due in it
-            report.latencies("force_busy", busy.copyCorrectedForCoordinatedOmission(busy.getValueAtPercentile(50)));
+            times.put("force_busy", busy.copyCorrectedForCoordinatedOmission(busy.getValueAtPercentile(50)));
         }
-        report.latencies("force", forces);
-        report.latencies("hiccup", hiccups);
-        report.latencies("empty_pipeline", pipeline);
+        times.forEach(report::latencies);
+    }
+
+    private void add(final String name, final Histogram more) {
+        final Histogram earlier = times.putIfAbsent(name, more);
+        if (earlier != null) {
+            earlier.add(more);
+        }
+    }
+
+    /** Measures a pipeline that does nothing, at the rate of the run. */
+    private Histogram pipeline() throws InterruptedException {
+        progress.onProgress("measuring an empty pipeline", 0, "");
+        final LoadShape shape = settings.shape();
+        final Tally tally = new Tally("empty pipeline");
+        try (EmptyPipeline pipeline = new EmptyPipeline(shape.batch())) {
+            final LoadShape alone = new LoadShape(1, 1, shape.inFlight() * shape.sessions(), shape.batch(), shape.rate(),
+                shape.idle(), shape.patience(), shape.traffic());
+            final Load load = new Load(alone, pipeline, driver -> settings.scenario().workload(settings, ~settings.seed(), driver), tally);
+            load.start();
+            for (int second = 0; second < PIPELINE_WARMUP_SECONDS; second++) {
+                TimeUnit.SECONDS.sleep(1);
+                tally.log().forget(); // its first call makes the compiler begin again
+            }
+            TimeUnit.SECONDS.sleep(PIPELINE_SECONDS);
+            load.stop();
+        }
+        return tally.latencies();
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.statement;
 
+import io.suanpan.benchmarks.load.Batches;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -79,7 +80,7 @@ final class StatementLedger {
         batch.clear();
         batch.book(Operation.ACCOUNT_TRANSFERS).accountId(accountId).fromTimestamp(from).rowLimit(rows)
             .flags(flags | PageFlags.DEBITS | PageFlags.CREDITS);
-        stamp();
+        sequence = Batches.stamp(batch.buffer(), 0, batch.count(), sequence);
         commands.wrap(batch.buffer(), 1);
         results.frames().wrap(answers, 1);
     }
@@ -115,7 +116,7 @@ final class StatementLedger {
 
     private void apply() {
         if (batch.count() > 0) {
-            stamp();
+            sequence = Batches.stamp(batch.buffer(), 0, batch.count(), sequence);
             ledger.apply(commands.wrap(batch.buffer(), batch.count()), results.frames().wrap(answers, batch.count()));
             for (int i = 0; i < batch.count(); i++) {
                 if (results.resultCode(i) != ResultCode.OK.number()) {
@@ -124,14 +125,5 @@ final class StatementLedger {
             }
             batch.clear();
         }
-    }
-
-    private void stamp() {
-        for (int i = 0; i < batch.count(); i++) {
-            sequence++;
-            CommandFrame.stamp(batch.buffer(), i << CommandFrame.SHIFT, sequence, sequence);
-        }
-        CommandFrame.control(batch.buffer(), (batch.count() - 1) << CommandFrame.SHIFT,
-            CommandFrame.END_OF_BATCH | CommandFrame.END_OF_ENTRY);
     }
 }

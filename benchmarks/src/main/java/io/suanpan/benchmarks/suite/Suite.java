@@ -1,117 +1,94 @@
 package io.suanpan.benchmarks.suite;
 
-import io.suanpan.benchmarks.report.Repetitions;
-import io.suanpan.benchmarks.report.Report;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
-/** Runs the suite, one run after the other. */
-public final class Suite {
-    private final List<SuiteRun> runs;
-    private final List<String> sharedOptions;
+/** Named series of runs. Each line has the name of a run and its options of {@code bench}. */
+public enum Suite {
+    /** An engine in this process. 583,000 a second is the largest published peak of orders. */
+    SUITE("""
+        memory                            --durability memory
+        memory-hot                        --durability memory --hot-share 0.5
+        memory-10x-accounts               --durability memory --accounts TENFOLD
+        memory-double11                   --durability memory --scenario double11
+        memory-again                      --durability memory
+        hashmap                           --durability memory --engine hashmap
+        process                           --durability process
+        process-open-loop                 --durability process --rate 583000 --yardsticks
+        process-open-loop-entry-interval  --durability process --rate 583000 --yardsticks --entry-interval 0.02ms
+        disk
+        disk-open-loop                    --rate 100000
+        disk-open-loop-entry-interval     --rate 100000 --entry-interval 1ms
+        disk-double11                     --scenario double11
+        disk-32-sessions                  --in-flight 1 --batch 1 --sessions 32
+        disk-1-session                    --in-flight 1 --batch 1 --yardsticks
+        statement-pages                   --statements
+        """),
+    /** Runs with a history, and the same without. Two threads send in the last; if they did not rest, they would take two cores. */
+    HISTORY("""
+        disk
+        disk-with-history              --history
+        disk-with-history-random-ids   --history --ids random
+        disk-32-sessions               --in-flight 1 --batch 1 --sessions 32
+        disk-with-history-32-sessions  --in-flight 1 --batch 1 --sessions 32 --history
+        past                           --history --hot-share 0.1 --rate 50000 --past 100000000 --driver-idle backoff
+        """),
+    /** The ports of a node, and the same load in process. */
+    NETWORK("""
+        in-process             --retained 1000000
+        tcp                    --retained 1000000 --via tcp
+        tls                    --retained 1000000 --via tls
+        tcp-single-transfers   --retained 1000000 --in-flight 4096 --batch 1 --via tcp
+        in-process-64-threads  --retained 1000000 --in-flight 1 --batch 1 --sessions 64
+        tcp-64-threads         --retained 1000000 --in-flight 1 --batch 1 --sessions 64 --via tcp
+        tls-64-threads         --retained 1000000 --in-flight 1 --batch 1 --sessions 64 --via tls
+        http-64-connections    --retained 1000000 --in-flight 1 --batch 1 --sessions 64 --via http
+        in-process-1-thread    --retained 1000000 --in-flight 1 --batch 1
+        tcp-1-thread           --retained 1000000 --in-flight 1 --batch 1 --via tcp
+        """),
+    /** The same, and other databases. They forget nothing, so there is no table to fill before the measurement. */
+    RIVALS(NETWORK.table + """
+        redis                      --retained 1 --engine redis --sessions 8
+        redis-64-connections       --retained 1 --engine redis --batch 1 --sessions 64
+        postgresql                 --retained 1 --engine postgresql --sessions 8
+        postgresql-64-connections  --retained 1 --engine postgresql --batch 1 --sessions 64
+        """),
+    /** Clusters on this machine, and the same load on an engine alone. */
+    CLUSTER("""
+        process                             --durability process
+        disk
+        cluster                             --members 3 --in-flight 64
+        cluster-half                        --members 3 --rate 291500
+        cluster-32-sessions                 --members 3 --in-flight 1 --batch 1 --sessions 32
+        cluster-in-one-process              --members 3 --in-flight 64 --together
+        cluster-in-one-process-no-journals  --members 3 --in-flight 64 --together --no-member-journals
+        cluster-of-one                      --members 1 --in-flight 64
+        cluster-of-one-ipc                  --members 1 --in-flight 64 --ipc
+        failover                            --accounts 100000 --failover-drill
+        failover-fast                       --accounts 100000 --failover-drill --timeouts fast
+        """);
 
-    private Suite(final List<SuiteRun> all, final List<String> only, final List<String> sharedOptions) {
-        for (final String name : only) {
-            if (all.stream().noneMatch(run -> run.name().equals(name))) {
-                throw new IllegalArgumentException(
-                    "no run is called " + name + ": " + String.join(", ", all.stream().map(SuiteRun::name).toList()));
-            }
-        }
-        this.runs = all.stream().filter(run -> only.isEmpty() || only.contains(run.name())).toList();
-        this.sharedOptions = List.copyOf(sharedOptions);
+    private final String table;
+
+    Suite(final String table) {
+        this.table = table;
     }
 
     /**
-     * Runs for an engine.
+     * Lists the arguments of {@code bench} by the name of each run.
      *
-     * @param accounts      number of accounts in all runs, except one with ten times as many
-     * @param only          names of the runs to make; empty = all
-     * @param sharedOptions options of the subcommand {@code bench} for all runs
-     * @return the suite; call {@link #run} next
-     * @throws IllegalArgumentException if no run has such a name
+     * @param shared options of all runs; those of a run follow them, and so replace them
      */
-    public static Suite engine(final int accounts, final List<String> only, final List<String> sharedOptions) {
-        return new Suite(SuiteRun.all(accounts), only, sharedOptions);
-    }
-
-    /** Runs with and without a history. The parameters are those of {@link #engine}. */
-    public static Suite history(final int accounts, final List<String> only, final List<String> sharedOptions) {
-        return new Suite(SuiteRun.history(accounts), only, sharedOptions);
-    }
-
-    /**
-     * Runs through the network ports, and the same load in process.
-     *
-     * @param accounts      number of accounts in all runs
-     * @param withRivals    whether Redis and PostgreSQL get the same load
-     * @param only          names of the runs to make; empty = all
-     * @param sharedOptions options of the subcommand {@code bench} for all runs
-     * @return the suite; call {@link #run} next
-     * @throws IllegalArgumentException if no run has such a name
-     */
-    public static Suite network(
-        final int accounts, final boolean withRivals, final List<String> only, final List<String> sharedOptions) {
-        return new Suite(SuiteRun.network(accounts, withRivals), only, sharedOptions);
-    }
-
-    /**
-     * Runs for a cluster.
-     *
-     * @param accounts      number of accounts in all runs, except those that lose a leader
-     * @param only          names of the runs to make; empty = all
-     * @param sharedOptions options of the subcommand {@code bench} for all runs
-     * @return the suite; call {@link #run} next
-     * @throws IllegalArgumentException if no run has such a name
-     */
-    public static Suite cluster(final int accounts, final List<String> only, final List<String> sharedOptions) {
-        return new Suite(SuiteRun.cluster(accounts), only, sharedOptions);
-    }
-
-    /**
-     * Runs of the caller's choice.
-     *
-     * @param runs arguments of the subcommand {@code bench}, by the name of the run
-     */
-    public static Suite of(final Map<String, List<String>> runs) {
-        return new Suite(runs.entrySet().stream().map(run -> new SuiteRun(run.getKey(), run.getValue())).toList(), List.of(), List.of());
-    }
-
-    /**
-     * Runs all benchmarks several times. They take turns, so that a slow hour of the machine affects all of them.
-     *
-     * @param log receives a line when a run starts, and when it ends
-     * @return one report for each benchmark
-     */
-    public List<Report> repeat(final int times, final PrintWriter log) throws IOException, InterruptedException {
-        final Map<String, List<Report>> reports = new LinkedHashMap<>();
-        for (int i = 0; i < times; i++) {
-            run(name -> log.printf("bench: %s%n", name).flush(), run -> log.printf("bench: %s: %s%n", run.name(), run.headline()).flush())
-                .forEach(run -> reports.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run));
-        }
-        return reports.values().stream().map(Repetitions::combine).toList();
-    }
-
-    private List<Report> run(final Consumer<String> onStart, final Consumer<Report> onReport)
-        throws IOException, InterruptedException {
-        final List<Report> reports = new ArrayList<>();
-        final Path raw = Files.createTempDirectory("bench-raw-");
-        try {
-            for (final SuiteRun run : runs) {
-                onStart.accept(run.name());
-                final Report report = new ChildJvm(run, raw).await(sharedOptions);
-                reports.add(report);
-                onReport.accept(report);
-            }
-        } finally {
-            Files.delete(raw);
-        }
-        return reports;
+    public Map<String, List<String>> runs(final int accounts, final List<String> shared) {
+        final Map<String, List<String>> runs = new LinkedHashMap<>();
+        table.replace("TENFOLD", Long.toString(10L * accounts)).lines().map(line -> List.of(line.split(" +"))).forEach(words -> {
+            final List<String> arguments = new ArrayList<>(List.of("--accounts", Integer.toString(accounts)));
+            arguments.addAll(shared);
+            arguments.addAll(words.subList(1, words.size()));
+            runs.put(words.get(0), arguments);
+        });
+        return runs;
     }
 }

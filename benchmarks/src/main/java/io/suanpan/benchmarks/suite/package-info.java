@@ -1,6 +1,5 @@
 /**
- * Suite of all targets: each run in its own JVM, so that no run influences the next, and a table of the targets that
- * were met.
+ * Series of runs, each in its own JVM, so that no run influences the next.
  */
 @Internal
 package io.suanpan.benchmarks.suite;

@@ -32,11 +32,11 @@ class ClusterTargetTest {
     }
 
     @Test
-    void shouldCarryARunWithAllItsChecks() throws InterruptedException {
-        final Report result = new BenchRun(new RunSettings("cluster", Scenario.TRANSFER, new Population(100, 0, 1L << 40),
+    void shouldCarryARunWithAllItsChecks() throws Exception {
+        final Report result = BenchRun.run(new RunSettings("cluster", Scenario.TRANSFER, new Population(100, 0, 1L << 40),
             IdKind.UUIDV7, new LoadShape(1, 1, 8, 64, 0, () -> YieldingIdleStrategy.INSTANCE, 10), Durability.MEMORY, null,
             ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 16_384, 4_096, 1_000, 100, 0, 0.2, 1, false, 3, false, null, 0, 0, null),
-            context -> open(), LogSource::journal, (phase, done, detail) -> {}).run();
+            (run, logs) -> open(), LogSource::journal, (phase, done, detail) -> {});
         assertTrue(result.isValid(), result::headline);
         assertTrue(result.number("accepted") > 0);
         assertTrue(sessionsClosed.get());
@@ -45,9 +45,9 @@ class ClusterTargetTest {
     @Test
     void shouldStandStillOnceClosed() {
         final Target target = open();
-        assertTrue(target.status().isRunning());
+        assertTrue(target.isRunning());
         target.close();
-        assertFalse(target.status().isRunning());
+        assertFalse(target.isRunning());
         assertEquals(0, target.memory().totalBytes());
     }
 }

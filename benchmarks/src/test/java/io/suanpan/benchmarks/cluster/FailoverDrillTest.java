@@ -20,7 +20,7 @@ class FailoverDrillTest {
     private static Report drill(final LosableCluster cluster, final Runnable fault) throws InterruptedException {
         final LoadShape shape = new LoadShape(1, 1, 1_024, 16, 5_000, () -> YieldingIdleStrategy.INSTANCE, 10);
         try (ClusterClient client = new ClusterClient(new ClusterClientContext(), cluster)) {
-            return new FailoverDrill(client, client.status(), POPULATION, shape, 1).run(fault, 0.3, 0.2, 5);
+            return new FailoverDrill(client, POPULATION, shape, 1).run(fault, 0.3, 0.2, 5);
         }
     }
 

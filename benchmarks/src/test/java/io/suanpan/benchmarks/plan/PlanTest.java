@@ -90,7 +90,7 @@ class PlanTest {
     }
 
     private static Calibration of(final Report... runs) {
-        return Calibration.of(new Results("test", "", Map.of("cores", "2", "cpu", "abacus"), List.of(runs), List.of()));
+        return Calibration.of(new Results("test", "", Map.of("cores", "2", "cpu", "abacus"), List.of(runs)));
     }
 
     private static Report run(final String name) {

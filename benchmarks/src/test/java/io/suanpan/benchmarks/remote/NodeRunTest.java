@@ -9,6 +9,8 @@ import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.run.BenchRun;
+import io.suanpan.benchmarks.run.LogSource;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Scenario;
 import io.suanpan.benchmarks.run.Via;
@@ -32,13 +34,13 @@ class NodeRunTest {
     @ParameterizedTest(name = "{0}, {1} threads, {2} in flight, batches of {3}, {4} legs")
     @CsvSource({"TCP, 1, 4, 16, 3", "TCP, 3, 1, 1, 1", "HTTP, 3, 1, 4, 2"})
     void shouldAccountForEveryAnswer(final Via via, final int threads, final int inFlight, final int batch, final int legs)
-        throws InterruptedException {
-        final Report report = new NodeRun(new RunSettings("suanpan", Scenario.TRANSFER, new Population(500, 0.1, 1L << 40), IdKind.UUIDV7,
+        throws Exception {
+        final Report report = BenchRun.run(new RunSettings("suanpan", Scenario.TRANSFER, new Population(500, 0.1, 1L << 40), IdKind.UUIDV7,
             new LoadShape(threads, threads, inFlight, batch, 0, () -> YieldingIdleStrategy.INSTANCE, 60,
                 new Traffic(legs, Arrival.CONSTANT, 1, 1)),
             Durability.PROCESS, directory,
             ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 32_768, 1_024, 2_000, 10_000, 0, 0.3, 1, false, 0, false, via, 0, 0, null),
-            (phase, done, detail) -> {}).run();
+            (run, logs) -> new NodeTarget(run), LogSource::journal, (phase, done, detail) -> {});
         assertTrue(report.isValid(), report::headline);
         assertEquals(via.toString(), report.text("via"));
         assertTrue(report.number("accepted") > 0 && report.number("node_cpu_ns_per_command") > 0, () -> report.members().toString());

@@ -33,13 +33,14 @@ class RivalTargetTest {
     @CsvSource({
         "redis,      /usr/bin/redis-server, 1", "redis,      /usr/bin/redis-server, 16",
         "postgresql, /usr/lib/postgresql,   1", "postgresql, /usr/lib/postgresql,   16"})
-    void shouldKeepTheSameBooks(final String name, final String program, final int batch) throws InterruptedException {
+    void shouldKeepTheSameBooks(final String name, final String program, final int batch) throws Exception {
         assumeTrue(Files.exists(Path.of(program)), () -> name + " is not installed");
         final RunSettings settings = new RunSettings(name, Scenario.TRANSFER, new Population(500, 0.1, 1L << 40), IdKind.UUIDV7,
             new LoadShape(3, 3, 1, batch, 0, () -> YieldingIdleStrategy.INSTANCE, 60), Durability.DISK, directory, ThreadingMode.SHARED,
             IdleStrategyName.DOORBELL, 16_384, 1_024, 1, 1, 0, 0.3, 1, false, 0, false, null, 0, 0, null);
-        final Report report = new BenchRun(settings, context -> RivalTarget.open(settings), LogSource::journal, (phase, done, detail) -> {})
-            .run();
+        final Report report = BenchRun.run(settings,
+            (run, logs) -> name.equals("redis") ? new Redis(directory, 500) : new Postgres(directory),
+            LogSource::journal, (phase, done, detail) -> {});
         assertTrue(report.isValid() && report.number("accepted") > 0, report::headline);
     }
 }

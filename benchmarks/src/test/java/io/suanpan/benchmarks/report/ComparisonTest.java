@@ -31,7 +31,7 @@ class ComparisonTest {
         final Path folder = Files.createDirectories(root.resolve(name));
         for (final String figures : repetitions) {
             new ReportFolder(folder, LocalDate.of(2026, 1, 1), "made-up", "bench", Map.of())
-                .write(List.of(Report.read("disk", "{" + figures + "}")), List.of());
+                .write(List.of(Report.read("disk", "{" + figures + "}")));
         }
         return folder;
     }

@@ -27,7 +27,7 @@ class ReportFolderTest {
 
     @Test
     void shouldKeepWhatIsRight() throws IOException {
-        final Path folder = folder("right").write(List.of(report("memory", VALID)), List.of());
+        final Path folder = folder("right").write(List.of(report("memory", VALID)));
         final String page = Files.readString(folder.resolve("report.md"));
         assertEquals("2026-11-23-right", folder.getFileName().toString());
         assertTrue(page.contains("**memory: 1,234,568 commands/s, p99 812 µs**"), page);
@@ -40,7 +40,7 @@ class ReportFolderTest {
 
     @Test
     void shouldKeepWhatIsWrongAndSaySo() throws IOException {
-        final Path folder = folder("wrong").write(List.of(report("memory", WRONG)), List.of());
+        final Path folder = folder("wrong").write(List.of(report("memory", WRONG)));
         final String page = Files.readString(folder.resolve("report.md"));
         assertTrue(page.contains("**memory: INVALID: digest: 1 = 2**"), page);
         assertTrue(page.contains("| memory | INVALID |"), page);
@@ -49,16 +49,17 @@ class ReportFolderTest {
     }
 
     @Test
-    void shouldTellWhichTargetsWereMet() throws IOException {
-        folder("suite").write(List.of(report("memory", VALID)),
-            List.of(new TargetResult("speed", "1/s", "2/s", true), new TargetResult("memory", "1 B", "2 B", false)));
-        assertTrue(index().contains("1 of 2 targets met"), index());
+    void shouldSayWhetherAllRunsOfASuitePassed() throws IOException {
+        folder("suite").write(List.of(report("memory", VALID), report("disk", VALID)));
+        folder("wrong").write(List.of(report("memory", VALID), report("disk", WRONG)));
+
+        assertTrue(index().contains("2 runs passed their checks") && index().contains("INVALID: digest: 1 = 2 (run disk)"), index());
     }
 
     @Test
     void shouldListTheNewestFirst() throws IOException {
-        folder("a").write(List.of(report("memory", VALID)), List.of());
-        folder("b").write(List.of(report("memory", VALID)), List.of());
+        folder("a").write(List.of(report("memory", VALID)));
+        folder("b").write(List.of(report("memory", VALID)));
         assertTrue(index().indexOf("2026-11-23-b") < index().indexOf("2026-11-23-a"));
     }
 
@@ -68,19 +69,19 @@ class ReportFolderTest {
         latencies.recordValueWithCount(812_400, 1_000);
         final Report run = report("memory", VALID);
         run.keep("latency", latencies);
-        final Path folder = folder("right").write(List.of(run), List.of());
+        final Path folder = folder("right").write(List.of(run));
         ReportFolder.render(root, true);
         assertTrue(page(folder).contains(Files.readString(folder.resolve("memory-percentiles.svg"))));
         assertTrue(Files.readString(root.resolve("index.html")).contains("2026-11-23-right/report.html"));
         run.check("<digest>", false, "1 & 2");
-        final String wrong = page(folder("wrong").write(List.of(run), List.of(new TargetResult("speed", "1/s", "2/s", true))));
+        final String wrong = page(folder("wrong").write(List.of(run)));
         assertTrue(wrong.contains("<h1 class='bad'>INVALID: &lt;digest&gt;: 1 &amp; 2") && !wrong.contains("<svg"), wrong);
     }
 
     @Test
     void shouldShowMediansAndHideNoFailure() throws Exception {
         final List<Report> runs = Stream.of(50, 10, 900, 20, 30).map(tps -> new Report("transfer").put("tps", tps)).toList();
-        final String page = page(folder("five").write(List.of(Repetitions.combine(runs)), List.of()));
+        final String page = page(folder("five").write(List.of(Repetitions.combine(runs))));
         assertTrue(page.contains("<h1>30 commands/s") && page.contains("10/s to 900/s"), page);
         runs.get(1).put("offered", 20);
         assertEquals("20/s offered, 10/s reached", Repetitions.combine(runs).headline());
@@ -91,7 +92,7 @@ class ReportFolderTest {
     @Test
     void shouldKeepAnotherReadme() throws IOException {
         Files.writeString(root.resolve("README.md"), "# Mine");
-        folder("a").write(List.of(report("memory", VALID)), List.of());
+        folder("a").write(List.of(report("memory", VALID)));
         assertEquals("# Mine", index());
     }
 

@@ -12,14 +12,10 @@ import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Openings;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.engine.SuanpanContext;
-import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
-import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -28,6 +24,7 @@ import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.TransferCommandEncoder;
 import io.suanpan.node.config.IdleStrategyName;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,8 +50,8 @@ class BenchRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldBeValidInMemory(final Scenario scenario) throws InterruptedException {
-        final Report report = run(settings(scenario, Durability.MEMORY, 0), Target::engine, LogSource::journal);
+    void shouldBeValidInMemory(final Scenario scenario) throws Exception {
+        final Report report = run(settings(scenario, Durability.MEMORY, 0), EngineTarget::new, LogSource::journal);
         assertTrue(report.isValid(), report::headline);
         assertTrue(report.number("accepted") > 0);
         if (scenario == Scenario.DOUBLE11) {
@@ -69,52 +66,61 @@ class BenchRunTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROCESS", "DISK"})
-    void shouldBeValidOnAJournal(final Durability durability) throws InterruptedException {
-        final Report report = run(settings(Scenario.HOLD_CAPTURE, durability, 0), Target::engine, LogSource::journal);
+    void shouldBeValidOnAJournal(final Durability durability) throws Exception {
+        final Report report = run(settings(Scenario.HOLD_CAPTURE, durability, 0), EngineTarget::new, LogSource::journal);
         assertTrue(report.isValid(), report::headline);
         assertEquals(25, report.number("bytes_per_command"), 10);
     }
 
     @Test
-    void shouldBeValidWithTheGreatSaleOnAJournal() throws InterruptedException {
-        final Report report = run(settings(Scenario.DOUBLE11, Durability.PROCESS, 0), Target::engine, LogSource::journal);
+    void shouldBeValidWithTheGreatSaleOnAJournal() throws Exception {
+        final Report report = run(settings(Scenario.DOUBLE11, Durability.PROCESS, 0), EngineTarget::new, LogSource::journal);
         assertTrue(report.isValid(), report::headline);
     }
 
     @Test
-    void shouldSendWholeChainsAtARate() throws InterruptedException {
-        final Report report = run(settings(Scenario.DOUBLE11, Durability.MEMORY, 5_000), Target::engine, LogSource::journal);
+    void shouldSendWholeChainsAtARate() throws Exception {
+        final Report report = run(settings(Scenario.DOUBLE11, Durability.MEMORY, 5_000), EngineTarget::new, LogSource::journal);
         assertTrue(report.isValid(), report::headline);
         assertTrue(latencies(report) > 0 && latencies(report) >= report.number("accepted"), report::headline);
     }
 
     @Test
-    void shouldBeValidAtARate() throws InterruptedException {
-        final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 5_000), Target::engine, LogSource::journal);
+    void shouldBeValidAtARate() throws Exception {
+        final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 5_000), EngineTarget::new, LogSource::journal);
         assertTrue(report.isValid(), report::headline);
         assertTrue(report.number("tps") < 6_000);
         assertTrue(latencies(report) > 0 && latencies(report) >= report.number("accepted"), report::headline);
     }
 
     @Test
-    void shouldMeasureThePlainLedgerByTheSameChecks() throws InterruptedException {
-        final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 0), PlainTarget::open, LogSource::journal);
+    void shouldShowTheStagesOfAnEngine() throws Exception {
+        final Report report = run(settings(Scenario.TRANSFER, Durability.PROCESS, 0), EngineTarget::new, LogSource::journal);
+
+        assertEquals(List.of("journal", "disk", "ledger"), List.copyOf(report.numbers("stage_share").keySet()));
+        assertTrue(report.number("entry_commands") >= 16 && report.number("ring_cpu_ns_per_command") > 0, report.members()::toString);
+    }
+
+    @Test
+    void shouldMeasureThePlainLedgerByTheSameChecks() throws Exception {
+        final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 0), (run, logs) -> new PlainTarget(500, 2_000),
+            LogSource::journal);
         assertTrue(report.isValid(), report::headline);
     }
 
     @Test
-    void shouldBeValidWhereTheLogTellsWhatItWasTold() throws InterruptedException {
+    void shouldBeValidWhereTheLogTellsWhatItWasTold() throws Exception {
         final Report report = tampered(entries -> entries);
         assertTrue(report.isValid(), report::headline);
     }
 
     @Test
-    void shouldBeInvalidWhereTheLogLostItsLastEntry() throws InterruptedException {
+    void shouldBeInvalidWhereTheLogLostItsLastEntry() throws Exception {
         assertInvalid(tampered(entries -> entries.subList(0, entries.size() - 1)), "commands in journal = commands acknowledged");
     }
 
     @Test
-    void shouldBeInvalidWhereTheLogLostAnEntry() throws InterruptedException {
+    void shouldBeInvalidWhereTheLogLostAnEntry() throws Exception {
         assertInvalid(tampered(entries -> {
             final List<KeptLog.Entry> kept = new ArrayList<>(entries);
             kept.remove(kept.size() / 2);
@@ -123,7 +129,7 @@ class BenchRunTest {
     }
 
     @Test
-    void shouldBeInvalidWhereTheLogChangedAnAmountOfItsLastTransfers() throws InterruptedException {
+    void shouldBeInvalidWhereTheLogChangedAnAmountOfItsLastTransfers() throws Exception {
         assertInvalid(tampered(entries -> {
             final KeptLog.Entry last = entries.stream()
                 .filter(entry -> CommandFrame.operation(entry.frames(), 0) == Operation.TRANSFER.number())
@@ -134,38 +140,38 @@ class BenchRunTest {
     }
 
     @Test
-    void shouldBeInvalidWhereAnAccountHasTooMuch() throws InterruptedException {
+    void shouldBeInvalidWhereAnAccountHasTooMuch() throws Exception {
         final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 0),
-            context -> new Falsified(Target.engine(context), Falsified.Falsehood.BALANCE), LogSource::journal);
+            (run, logs) -> new Falsified(new EngineTarget(run, logs), Falsified.Falsehood.BALANCE), LogSource::journal);
         assertInvalid(report, "debits = credits in ledger 156");
     }
 
     @Test
-    void shouldBeInvalidWhereAnAnswerIsLost() throws InterruptedException {
+    void shouldBeInvalidWhereAnAnswerIsLost() throws Exception {
         final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 0),
-            context -> new Falsified(Target.engine(context), Falsified.Falsehood.LOST_ANSWER), LogSource::journal);
+            (run, logs) -> new Falsified(new EngineTarget(run, logs), Falsified.Falsehood.LOST_ANSWER), LogSource::journal);
         assertInvalid(report, "every batch answered");
     }
 
     @Test
-    void shouldBeInvalidWhereADeclineWasExpectedAndNotAnswered() throws InterruptedException {
+    void shouldBeInvalidWhereADeclineWasExpectedAndNotAnswered() throws Exception {
         final Report report = run(settings(Scenario.DOUBLE11, Durability.MEMORY, 0),
-            context -> new Falsified(Target.engine(context), Falsified.Falsehood.GENEROUS), LogSource::journal);
+            (run, logs) -> new Falsified(new EngineTarget(run, logs), Falsified.Falsehood.GENEROUS), LogSource::journal);
         assertInvalid(report, "every command answered as expected");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"NOT_DONE", "LOST", "DOUBLED"})
-    void shouldBeInvalidWhereTheEngineDidNotDoWhatItAnswered(final Falsified.Falsehood falsehood) throws InterruptedException {
+    void shouldBeInvalidWhereTheEngineDidNotDoWhatItAnswered(final Falsified.Falsehood falsehood) throws Exception {
         final Report report = run(settings(Scenario.TRANSFER, Durability.MEMORY, 0),
-            context -> new Falsified(Target.engine(context), falsehood), LogSource::journal);
+            (run, logs) -> new Falsified(new EngineTarget(run, logs), falsehood), LogSource::journal);
         assertInvalid(report, "debits posted = amounts acknowledged");
     }
 
-    private Report tampered(final UnaryOperator<List<KeptLog.Entry>> tampering) throws InterruptedException {
+    private Report tampered(final UnaryOperator<List<KeptLog.Entry>> tampering) throws Exception {
         final AtomicInteger replays = new AtomicInteger();
         final KeptLog log = new KeptLog(entries -> replays.getAndIncrement() == 0 ? entries : tampering.apply(entries));
-        return run(settings(Scenario.TRANSFER, Durability.PROCESS, 2_000), Target::engine, log);
+        return run(settings(Scenario.TRANSFER, Durability.PROCESS, 2_000), EngineTarget::new, log);
     }
 
     private static void addOne(final UnsafeBuffer frames) {
@@ -175,8 +181,8 @@ class BenchRunTest {
     }
 
     private static Report run(final RunSettings settings, final Target.Factory targets, final LogSource logs)
-        throws InterruptedException {
-        return new BenchRun(settings, targets, logs, SILENT).run();
+        throws Exception {
+        return BenchRun.run(settings, targets, logs, SILENT);
     }
 
     private static List<String> codes(final Report report) {
@@ -237,7 +243,7 @@ class BenchRunTest {
                     yield engine.submit(batch, new Poorer(handler));
                 }
                 case LOST -> { // another ledger answers; the books never see the commands
-                    try (Target other = PlainTarget.open(new SuanpanContext().ledger(new LedgerContext().accounts(500).transfers(2_000)))) {
+                    try (Target other = new PlainTarget(500, 2_000)) {
                         final CommandBatch openings = new CommandBatch(500);
                         new Openings(new Population(500, 0, 1L << 40)).fill(openings, Flight.none(), 500);
                         other.submit(openings, new Richer(null));
@@ -269,13 +275,13 @@ class BenchRunTest {
         }
 
         @Override
-        public SuanpanStatus status() {
-            return engine.status();
+        public State state() throws IOException {
+            return engine.state();
         }
 
         @Override
-        public LedgerMemory memory() {
-            return engine.memory();
+        public boolean isRunning() {
+            return engine.isRunning();
         }
 
         @Override

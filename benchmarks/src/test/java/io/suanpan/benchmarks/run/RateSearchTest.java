@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.benchmarks.load.Batches;
-import io.suanpan.benchmarks.measure.Effort;
 import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Step;
 import io.suanpan.engine.log.NoLog;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,13 +64,15 @@ class RateSearchTest {
 
     @Test
     void shouldChargeEachStageWithItsOwnTime() {
-        final StageMeter stages = new StageMeter(new NoLog(), 0, LongStream.of(0, 100, 500, 700, 750).iterator()::nextLong);
+        final StageMeter stages = new StageMeter(new NoLog(), 0, LongStream.of(0, 0, 100, 500, 700, 750, 1_000).iterator()::nextLong);
+        final Supplier<StageMeter.Use> period = stages.start();
         stages.append(new Batches(2, 1).next(), 0, 0, 0);
         stages.commit();
         stages.doDeferredWork();
         stages.doDeferredWork();
-        assertEquals(Map.of("journal", 0.15, "disk", 0.4, "ledger", 0.2),
-            stages.stop(new Effort(1_000, new TreeMap<>(), 0, 0, 0, 0, 0, 0)).shares());
+        final StageMeter.Use use = period.get();
+        assertEquals(Map.of("journal", 0.15, "disk", 0.4, "ledger", 0.2), use.shares());
+        assertEquals(Map.of("journal", 0.15, "disk", 0.4, "ledger", 0.9), use.withThreads(Map.of("ledger", 0.9)).shares());
     }
 
     private static Report search(final RateSearch.Meter system) throws InterruptedException {

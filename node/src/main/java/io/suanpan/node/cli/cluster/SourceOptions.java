@@ -34,7 +34,7 @@ final class SourceOptions {
         try {
             return settings().cluster().backup().members(MemberAddress.parse(String.join(",", from), ClusterSettings.DEFAULT_BASE_PORT))
                 .address(MemberAddress.parse(at, ClusterSettings.DEFAULT_BASE_PORT).get(0));
-        } catch (final  IllegalArgumentException e) {
+        } catch (final IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
         }
     }

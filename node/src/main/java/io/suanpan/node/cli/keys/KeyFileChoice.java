@@ -29,7 +29,7 @@ final class KeyFileChoice {
         try {
             final NodeSettings settings = NodeSettings.of(config);
             return change.apply(settings.keys(data == null ? settings.data() : data));
-        } catch (final  IllegalArgumentException e) {
+        } catch (final IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
         } catch (final IOException e) {
             throw VerbException.failed(e.getMessage(), e);

@@ -1,5 +1,6 @@
-package io.suanpan.benchmarks.local;
+package io.suanpan.benchmarks.run;
 
+import io.suanpan.node.Main;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,24 +12,19 @@ import java.util.List;
  */
 public final class JavaCommand {
     /** Every access of the engine to its frames would be checked against bounds that {@code FrameCheck} has seen to. */
-    static final String NO_BOUNDS_CHECKS = "-Dagrona.disable.bounds.checks=true";
+    public static final String NO_BOUNDS_CHECKS = "-Dagrona.disable.bounds.checks=true";
 
     private JavaCommand() {}
 
-    /**
-     * Words a command.
-     *
-     * @param main      name of a class with a main method
-     * @param arguments arguments of that method
-     * @return command line, to which more arguments can be added
-     */
-    public static List<String> of(final String main, final List<String> arguments) {
+    /** Returns the command line of a verb. The caller may add more arguments. */
+    public static List<String> of(final String... arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.add(NO_BOUNDS_CHECKS);
-        command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), main));
-        command.addAll(arguments);
+        command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
+        command.add(Main.class.getName());
+        command.addAll(List.of(arguments));
         return command;
     }
 }

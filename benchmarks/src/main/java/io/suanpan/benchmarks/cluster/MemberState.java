@@ -1,4 +1,4 @@
-package io.suanpan.benchmarks.local;
+package io.suanpan.benchmarks.cluster;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.aeron.cluster.service.Cluster;

@@ -1,13 +1,14 @@
-package io.suanpan.benchmarks.local;
+package io.suanpan.benchmarks.cluster;
 
+import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.node.cluster.ClusterNodes;
+import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.node.local.MemberProcesses;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
-import io.suanpan.replication.member.Timeouts;
 import io.suanpan.replication.service.LedgerServiceContext;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
@@ -33,35 +33,10 @@ import java.util.stream.IntStream;
  * @param holds     capacity of the ledger
  */
 public record MemberSettings(
-    int members, int basePort, Path directory, Patience patience, boolean journals, int accounts, int transfers, int holds) {
-
+    int members, int basePort, Path directory, TimeoutsName patience, boolean journals, int accounts, int transfers, int holds) {
     private static final int FIRST_PORT = 13_000;
     private static final int PLACES = 300;
     private static final int PORTS = 5 * MemberAddress.PORTS;
-
-    /** Timeouts between members. */
-    public enum Patience {
-        /** Default timeouts of members. */
-        DEFAULT,
-        /** For machines with a core for each busy thread. */
-        FAST,
-        /** For many members on few cores, without elections. */
-        PATIENT;
-
-        private Timeouts timeouts() {
-            return switch (this) {
-                case DEFAULT -> Timeouts.DEFAULT;
-                case FAST -> Timeouts.FAST;
-                case PATIENT -> Timeouts.PATIENT;
-            };
-        }
-
-        /** The name in options and reports. */
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
 
     /** Base port of the first member. Two programs on this machine are unlikely to choose the same one. */
     public static int anyBasePort() {

@@ -1,13 +1,15 @@
-package io.suanpan.benchmarks.local;
+package io.suanpan.benchmarks.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.benchmarks.report.Report;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.node.config.TimeoutsName;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,9 +19,9 @@ class LocalClusterTest {
     private Path directory;
 
     @Test
-    void shouldSeeAndKillRealNodes() {
+    void shouldSeeAndKillRealNodes() throws IOException {
         final MemberSettings settings = new MemberSettings(
-            1, MemberSettings.anyBasePort(), directory, MemberSettings.Patience.DEFAULT, true, 500, 2_000, 500);
+            1, MemberSettings.anyBasePort(), directory, TimeoutsName.DEFAULT, true, 500, 2_000, 500);
         final Path driver = Path.of(settings.addresses().get(0).driverDirectory());
         try (LocalCluster cluster = LocalCluster.start(settings, false)) {
             final MemberState state = cluster.states().get(0);
@@ -27,7 +29,9 @@ class LocalClusterTest {
             assertTrue(Files.exists(driver));
             cluster.kill(0);
             Await.until("the member has gone", () -> cluster.states().isEmpty());
-            assertEquals(List.of(), cluster.awaitStates(1));
+            final Report report = new Report("failover");
+            cluster.checkState(report, "all members", 1, 1);
+            assertEquals("INVALID: all members in one state: []", report.headline());
         }
         assertFalse(Files.exists(driver), "what a killed member leaves in memory is removed");
     }

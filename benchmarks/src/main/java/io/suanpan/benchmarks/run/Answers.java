@@ -1,4 +1,4 @@
-package io.suanpan.benchmarks.remote;
+package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.engine.command.ResultBatch;
@@ -9,8 +9,8 @@ import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.PostingResultEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Answers from another process, in the frames that an engine in this process would answer with. Reusable. One thread. */
-final class Answers {
+/** Answers of another ledger, in the frames that an engine in this process would answer with. Reusable. One thread. */
+public final class Answers {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PostingResultEncoder posting = new PostingResultEncoder();
     private final AccountResultEncoder account = new AccountResultEncoder();
@@ -26,7 +26,7 @@ final class Answers {
      * @param ofAll    operation of all its commands
      * @param commands number of its commands
      */
-    Answers begin(final int ofAll, final int commands) {
+    public Answers begin(final int ofAll, final int commands) {
         operation = ofAll;
         this.commands = commands;
         count = 0;
@@ -37,25 +37,26 @@ final class Answers {
     }
 
     /** Number of commands in the batch. */
-    int commands() {
+    public int commands() {
         return commands;
     }
 
     /** Adds the result of the next command. */
-    void add(final ResultCode code, final long amount) {
+    public void add(final ResultCode code, final long amount) {
         posting.wrapAndApplyHeader(frames, next(), header).operation((short) operation).marks((short) 0).resultCode(code.number())
             .amount(amount);
     }
 
     /** Adds the account that the next command reads. The caller sets its balances. */
-    AccountResultEncoder addAccount() {
+    public AccountResultEncoder addAccount() {
         return account.wrapAndApplyHeader(frames, next(), header).operation((short) operation).marks((short) 0)
             .resultCode(ResultCode.OK.number());
     }
 
     /** Adds the account that the next command reads, from a database without versions and holds. */
-    void addAccount(final long debits, final long credits) {
-        addAccount().version(-1).ledger(Population.LEDGER).debitsPending(0).debitsPosted(debits).creditsPending(0).creditsPosted(credits);
+    public AccountResultEncoder addAccount(final long debits, final long credits) {
+        return addAccount().version(-1).ledger(Population.LEDGER).debitsPending(0).debitsPosted(debits).creditsPending(0)
+            .creditsPosted(credits);
     }
 
     private int next() {
@@ -63,7 +64,7 @@ final class Answers {
     }
 
     /** All results of the batch. Valid until the next answer begins. */
-    ResultBatch results() {
+    public ResultBatch results() {
         results.frames().wrap(frames, count);
         return results;
     }

@@ -1,4 +1,4 @@
-package io.suanpan.benchmarks.local;
+package io.suanpan.benchmarks.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.config.TimeoutsName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,7 +24,7 @@ class RunningClusterTest {
     @Test
     void shouldBeMeasuredByWhereItsMembersAre() throws IOException {
         final MemberSettings settings = new MemberSettings(
-            1, MemberSettings.anyBasePort(), directory, MemberSettings.Patience.DEFAULT, false, ACCOUNTS, 2_000, ACCOUNTS);
+            1, MemberSettings.anyBasePort(), directory, TimeoutsName.DEFAULT, false, ACCOUNTS, 2_000, ACCOUNTS);
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
         try (LocalCluster cluster = LocalCluster.start(settings, true)) {
