@@ -38,6 +38,11 @@ class PagesExhaustedTest {
         transfer 20001 1 2 1   ok
         end
         account_transfers 1 rowLimit=3   ok
+        batch
+        account_transfers 1 flags=debits|linked   linked_event_failed
+        transfer 20002 1 1 1   accounts_must_be_different
+        account_transfers 1   ok
+        end
         trial now : 156/1/0/8191/0/0 156/2/0/0/0/8191 156/3/0/0/0/0
         """;
 
