@@ -115,7 +115,7 @@ final class Capacity {
             .add("load", rate(wish.transfers()), CALCULATED, number(wish.payments()) + " payments/s × " + wish.legs() + " legs")
             .add("engine at full speed", rate(Calibration.ceiling(engine)), MEASURED, "Run " + engine.name() + ": in batches, forced to "
                 + "disk, " + number(engine.number("accounts")) + " accounts, no network"
-                + (engine.isTrue("history") ? "" : ". It had no history, which costs a node about a third"))
+                + (engine.isTrue("history") ? "" : ". It had no history, which costs a node about a tenth"))
             .add("forced write", time(calibration.forceUs()), isDiskKnown ? MEASURED : ASSUMED,
                 isDiskKnown ? "Median for 4 KiB on the measured disk" : "The report does not contain this time");
         if (slowerUs() > 0) {
