@@ -3,17 +3,29 @@ export type Integer = number | bigint;
 /** Id of a command: a number, its decimal digits, or a UUID. */
 export type Id = Integer | string;
 
-/** Members of every command. All others are in docs/reference/commands.md. */
-export interface Command {
+export type AccountFlag = "debits_must_not_exceed_credits" | "credits_must_not_exceed_debits" | "closed" | "debit_frozen" | "credit_frozen";
+export type TransferFlag = "balancing_debit" | "balancing_credit" | "closing_debit" | "closing_credit";
+
+/** Numbers for your own use. */
+export interface UserData {
+    user_data_128?: Id;
+    user_data_64?: Integer;
+    user_data_32?: number;
+}
+
+/** Members of every command that moves money. docs/reference/commands.md describes all members. */
+export interface Command extends UserData {
     /** Your number of the order or refund. The id follows from it, so the same order is paid once. */
     reference?: string;
     /** 2 for the second attempt, after the first was declined, and so on. */
     attempt?: number;
     /** Id of your own, instead of a reference. Without both, the client makes one. */
     id?: Id;
-    user_data_128?: Id;
-    user_data_64?: Integer;
-    user_data_32?: number;
+}
+
+export interface Attempt extends Command {
+    /** With ids of your own: the attempt before. No money moves unless it was declined for good. */
+    previous_id?: Id;
 }
 
 export interface Movement {
@@ -23,9 +35,10 @@ export interface Movement {
     amount: Integer;
 }
 
-export interface Transfer extends Command, Movement {
+export interface Transfer extends Attempt, Movement {
     ledger: number;
     code: number;
+    flags?: (TransferFlag | string & {})[];
 }
 
 export interface Hold extends Transfer {
@@ -34,9 +47,18 @@ export interface Hold extends Transfer {
     overcapture_bps?: number;
 }
 
+export interface Leg extends Movement, UserData {
+    op?: "transfer" | "hold";
+    ledger?: number;
+    code?: number;
+    flags?: string[];
+    timeout_s?: number;
+    overcapture_bps?: number;
+}
+
 /** Payment of several legs. Ledger and code apply to the legs that have none. */
-export interface Payment extends Command {
-    legs: (Movement & {op?: "transfer" | "hold"; ledger?: number; code?: number; flags?: string[]})[];
+export interface Payment extends Attempt {
+    legs: Leg[];
     ledger?: number;
     code?: number;
 }
@@ -45,12 +67,76 @@ export interface Completion extends Command {
     hold_id: Id;
     /** Left out = everything that remains. */
     amount?: Integer;
+    /** This member and the next three must be those of the hold, if you give them. */
+    debit_account_id?: Integer;
+    credit_account_id?: Integer;
+    ledger?: number;
+    code?: number;
 }
 
-export interface Refund extends Command {
+export interface Capture extends Completion {
+    /** false = the rest stays reserved. */
+    final?: boolean;
+}
+
+export interface Increment extends Completion {
+    amount: Integer;
+}
+
+export interface Reversal extends Command {
     original_id: Id;
+}
+
+export interface Refund extends Reversal {
     /** Left out = everything that can still be refunded. */
     amount?: Integer;
+}
+
+export interface Opening extends UserData {
+    id: Integer;
+    ledger: number;
+    code: number;
+    credit_limit?: Integer;
+    flags?: AccountFlag[];
+}
+
+export interface Lookup {
+    id: Id;
+}
+
+export interface OfAccount {
+    account_id: Integer;
+}
+
+export interface Limit extends OfAccount {
+    credit_limit: Integer;
+}
+
+export interface Freeze extends OfAccount {
+    side: "debit" | "credit" | "both";
+}
+
+export interface Velocity extends OfAccount {
+    max_debit_amount?: Integer;
+    max_debit_count?: number;
+}
+
+export interface Page extends OfAccount {
+    from?: Integer;
+    to?: Integer;
+    limit?: number;
+    reversed?: boolean;
+    debits?: boolean;
+    credits?: boolean;
+    next?: string;
+}
+
+export interface OfDate {
+    /** YYYY-MM-DD */
+    book_date: string;
+}
+
+export interface Closing extends OfAccount, OfDate {
 }
 
 export interface Outcome {
@@ -134,13 +220,55 @@ export class Client {
     hold(members: Hold): Promise<Outcome>;
 
     /** Takes what a hold reserves; with an amount, a part of it. */
-    capture(members: Completion): Promise<Outcome>;
+    capture(members: Capture): Promise<Outcome>;
 
     /** Ends a hold without taking anything. */
     release(members: Completion): Promise<Outcome>;
 
     /** Returns the money of a payment; with an amount, a part of it. */
     refund(members: Refund): Promise<Outcome>;
+
+    /** Raises an open hold by an amount. */
+    increment(members: Increment): Promise<Outcome>;
+
+    /** Undoes a payment or hold, also one that has not arrived yet. */
+    reverse(members: Reversal): Promise<Outcome>;
+
+    /** Opens an account. */
+    openAccount(members: Opening): Promise<Outcome>;
+
+    /** Sets the amount that an account may spend beyond what it has received. */
+    setLimit(members: Limit): Promise<Outcome>;
+
+    /** Stops new debits of an account, new credits, or both. */
+    freeze(members: Freeze): Promise<Outcome>;
+
+    /** Ends a freeze. */
+    unfreeze(members: Freeze): Promise<Outcome>;
+
+    /** Limits the sum and the number of an account's debits in one book date. */
+    setVelocity(members: Velocity): Promise<Outcome>;
+
+    /** Moves the book date forward. */
+    dayCut(members: OfDate): Promise<Outcome>;
+
+    /** Reads an account. The outcome's answer has it. */
+    lookupAccount(members: Lookup): Promise<Outcome>;
+
+    /** Reads the record of an id. The outcome's answer has it. */
+    lookupTransfer(members: Lookup): Promise<Outcome>;
+
+    /** Reads one page of an account's transfers. */
+    accountTransfers(members: Page): Promise<Outcome>;
+
+    /** Reads one page of an account's balances after each transfer. */
+    accountBalances(members: Page): Promise<Outcome>;
+
+    /** Reads an account's balances at the close of a book date. */
+    balancesAt(members: Closing): Promise<Outcome>;
+
+    /** Reads the sums of all accounts, by ledger and code. */
+    trialBalance(members?: Partial<OfDate>): Promise<Outcome>;
 
     /**
      * Reads an account, with every payment that was answered before. Throws an Error if no node answers.
@@ -154,6 +282,9 @@ export class Client {
      * no such account, and an Error if no node answers.
      */
     statement(accountId: Integer, options?: {newestFirst?: boolean}): AsyncGenerator<Row, void, void>;
+
+    /** Finds all records with a reference, oldest first, also declined ones. The node needs a history. */
+    search(reference: string): Promise<{readonly [member: string]: any}[]>;
 
     /** Sends any command of docs/reference/commands.md. */
     execute(op: string, members: {[member: string]: unknown}): Promise<Outcome>;

@@ -278,6 +278,62 @@ export class Client {
         return this.execute("refund", members);
     }
 
+    increment(members) {
+        return this.execute("increment", members);
+    }
+
+    reverse(members) {
+        return this.execute("reverse", members);
+    }
+
+    openAccount(members) {
+        return this.execute("open_account", members);
+    }
+
+    setLimit(members) {
+        return this.execute("set_limit", members);
+    }
+
+    freeze(members) {
+        return this.execute("freeze", members);
+    }
+
+    unfreeze(members) {
+        return this.execute("unfreeze", members);
+    }
+
+    setVelocity(members) {
+        return this.execute("set_velocity", members);
+    }
+
+    dayCut(members) {
+        return this.execute("day_cut", members);
+    }
+
+    lookupAccount(members) {
+        return this.execute("lookup_account", members);
+    }
+
+    lookupTransfer(members) {
+        return this.execute("lookup_transfer", members);
+    }
+
+    accountTransfers(members) {
+        return this.execute("account_transfers", members);
+    }
+
+    accountBalances(members) {
+        return this.execute("account_balances", members);
+    }
+
+    balancesAt(members) {
+        return this.execute("balances_at", members);
+    }
+
+    trialBalance(members = {}) {
+        return this.execute("trial_balance", members);
+    }
+
     async account(accountId) {
         const {answer, text} = await this.execute("lookup_account", {id: accountId});
         if (!answer) {
@@ -297,6 +353,15 @@ export class Client {
             yield* answer.transfers;
             query = answer.next && {next: answer.next};
         }
+    }
+
+    async search(reference) {
+        const query = new URLSearchParams({reference, min_sequence: this.#commands.sequence});
+        const {answer, text} = await this.#reads.submit(new Call(`/v1/transfers?${query}`, "", ""));
+        if (!answer) {
+            throw new Error(text);
+        }
+        return answer.transfers;
     }
 
     async execute(op, members) {

@@ -93,6 +93,30 @@ test("a long statement has each row once while payments arrive", async () => {
     }
 });
 
+test("calls of operators and all reads", async () => {
+    const account_id = CHANNEL + 70;
+    await client.openAccount({id: account_id, ledger: CNY, code: 1, flags: ["debits_must_not_exceed_credits"]});
+    await client.setLimit({account_id, credit_limit: 100});
+    await client.freeze({account_id, side: "debit"});
+    assert.equal((await pay(client, {debit_account_id: account_id})).reason, "debit_account_frozen");
+    await client.unfreeze({account_id, side: "debit"});
+    const hold = await client.hold({reference: order("TIP"), debit_account_id: account_id, credit_account_id: CHANNEL, amount: 10,
+        ledger: CNY, code: 1});
+    await client.increment({hold_id: hold.id, amount: 5});
+    assert.equal((await client.lookupTransfer({id: hold.id})).answer.remaining, 15n);
+    assert.equal((await client.reverse({original_id: hold.id})).answer.reversed, "hold");
+    await client.setVelocity({account_id, max_debit_amount: 7});
+    assert.equal((await pay(client, {debit_account_id: account_id, amount: 8})).reason, "exceeds_velocity_amount");
+    assert.equal((await client.lookupAccount({id: account_id})).answer.available, 100n);
+    const later = (await client.accountTransfers({account_id, from: hold.answer.timestamp + 1n})).answer.transfers;
+    assert.deepEqual(later.map(row => row.kind), ["increment", "reverse"]);
+    assert.equal((await client.accountBalances({account_id, limit: 1})).answer.balances[0].debits_pending, 10n);
+    assert.deepEqual((await client.search(order("TIP"))).map(record => record.id), [hold.id]);
+    assert.equal((await client.dayCut({book_date: "1970-01-01"})).reason, "book_date_must_advance");
+    assert.equal((await client.balancesAt({account_id, book_date: "2999-01-01"})).reason, "book_date_not_closed");
+    assert.equal((await client.trialBalance()).answer.rows[0].ledger, CNY);
+});
+
 test("no digit is lost", async () => {
     const amount = 2n ** 53n + 1n;
     assert.equal((await pay(client, {credit_account_id: RICH, amount})).answer.amount, amount);

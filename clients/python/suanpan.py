@@ -22,8 +22,9 @@ import time
 import weakref
 from concurrent.futures import Future
 from dataclasses import dataclass, field
+from datetime import date
 from enum import Enum
-from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Optional, Tuple, TypedDict, Union
+from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Literal, Optional, Tuple, TypedDict, Union
 from urllib.parse import urlencode, urlsplit
 from uuid import UUID
 
@@ -33,6 +34,8 @@ if TYPE_CHECKING:
 __all__ = ["Account", "Client", "Outcome", "Row", "Status"]
 
 Id = Union[int, str, UUID]
+AccountFlag = Literal["debits_must_not_exceed_credits", "credits_must_not_exceed_debits", "closed", "debit_frozen", "credit_frozen"]
+TransferFlag = Literal["balancing_debit", "balancing_credit", "closing_debit", "closing_credit"]
 
 
 class Status(str, Enum):
@@ -67,16 +70,19 @@ class Outcome:
         raise TypeError("an outcome is not true or false, because it can be unknown: look at its status")
 
 
-class _Command(TypedDict, total=False):
+class _UserData(TypedDict, total=False):
+    user_data_128: Id
+    user_data_64: int
+    user_data_32: int
+
+
+class _Command(_UserData, total=False):
     reference: str
     """Your number of the order or refund. The id follows from it, so the same order is paid once."""
     attempt: int
     """2 for the second attempt, after the first was declined, and so on."""
     id: Id
     """Id of your own, instead of a reference. Without both, the client makes one."""
-    user_data_128: Id
-    user_data_64: int
-    user_data_32: int
 
 
 class _Leg(TypedDict):
@@ -85,18 +91,29 @@ class _Leg(TypedDict):
     amount: int
 
 
-class Leg(_Leg, total=False):
+class Leg(_Leg, _UserData, total=False):
     """One transfer, or with op="hold" one hold, of a payment."""
 
     op: str
     ledger: int
     code: int
     flags: List[str]
+    timeout_s: int
+    overcapture_bps: int
 
 
-class Transfer(_Command, _Leg):
+class _Attempt(_Command, total=False):
+    previous_id: Id
+    """With ids of your own: the attempt before. No money moves unless it was declined for good."""
+
+
+class _Transfer(_Attempt, _Leg):
     ledger: int
     code: int
+
+
+class Transfer(_Transfer, total=False):
+    flags: List[TransferFlag]
 
 
 class Hold(Transfer, total=False):
@@ -104,7 +121,7 @@ class Hold(Transfer, total=False):
     overcapture_bps: int
 
 
-class Payment(_Command, total=False):
+class Payment(_Attempt, total=False):
     ledger: int
     code: int
 
@@ -113,12 +130,85 @@ class _Part(_Command, total=False):
     amount: int
 
 
-class OfHold(_Part):
+class _SameAsHold(_Part, total=False):
+    """Members that must be those of the hold, if you give them."""
+
+    debit_account_id: int
+    credit_account_id: int
+    ledger: int
+    code: int
+
+
+class OfHold(_SameAsHold):
     hold_id: Id
+
+
+class Capture(OfHold, total=False):
+    final: bool
+    """False = the rest stays reserved."""
 
 
 class OfOriginal(_Part):
     original_id: Id
+
+
+class Reversal(_Command):
+    original_id: Id
+
+
+class _Opening(_UserData):
+    id: int
+    ledger: int
+    code: int
+
+
+class Opening(_Opening, total=False):
+    credit_limit: int
+    flags: List[AccountFlag]
+
+
+class Lookup(TypedDict):
+    id: Id
+
+
+class OfAccount(TypedDict):
+    account_id: int
+
+
+class Limit(OfAccount):
+    credit_limit: int
+
+
+class Freeze(OfAccount):
+    side: Literal["debit", "credit", "both"]
+
+
+class Velocity(OfAccount, total=False):
+    max_debit_amount: int
+    max_debit_count: int
+
+
+class Page(OfAccount, total=False):
+    from_: int
+    """The member "from", which is a keyword in Python."""
+    to: int
+    limit: int
+    reversed: bool
+    debits: bool
+    credits: bool
+    next: str
+
+
+class OfDate(TypedDict):
+    book_date: Union[str, date]
+
+
+class Closing(OfAccount, OfDate):
+    pass
+
+
+class TrialBalance(TypedDict, total=False):
+    book_date: Union[str, date]
 
 
 class _Balances(TypedDict):
@@ -442,7 +532,7 @@ class Client:
         """Reserves an amount, to capture or release it later."""
         return self.execute("hold", **members)
 
-    def capture(self, **members: Unpack[OfHold]) -> Outcome:
+    def capture(self, **members: Unpack[Capture]) -> Outcome:
         """Takes what a hold reserves; with an amount, a part of it."""
         return self.execute("capture", **members)
 
@@ -453,6 +543,62 @@ class Client:
     def refund(self, **members: Unpack[OfOriginal]) -> Outcome:
         """Returns the money of a payment; with an amount, a part of it."""
         return self.execute("refund", **members)
+
+    def increment(self, **members: Unpack[OfHold]) -> Outcome:
+        """Raises an open hold by an amount."""
+        return self.execute("increment", **members)
+
+    def reverse(self, **members: Unpack[Reversal]) -> Outcome:
+        """Undoes a payment or hold, also one that has not arrived yet."""
+        return self.execute("reverse", **members)
+
+    def open_account(self, **members: Unpack[Opening]) -> Outcome:
+        """Opens an account."""
+        return self.execute("open_account", **members)
+
+    def set_limit(self, **members: Unpack[Limit]) -> Outcome:
+        """Sets the amount that an account may spend beyond what it has received."""
+        return self.execute("set_limit", **members)
+
+    def freeze(self, **members: Unpack[Freeze]) -> Outcome:
+        """Stops new debits of an account, new credits, or both."""
+        return self.execute("freeze", **members)
+
+    def unfreeze(self, **members: Unpack[Freeze]) -> Outcome:
+        """Ends a freeze."""
+        return self.execute("unfreeze", **members)
+
+    def set_velocity(self, **members: Unpack[Velocity]) -> Outcome:
+        """Limits the sum and the number of an account's debits in one book date."""
+        return self.execute("set_velocity", **members)
+
+    def day_cut(self, **members: Unpack[OfDate]) -> Outcome:
+        """Moves the book date forward."""
+        return self.execute("day_cut", **members)
+
+    def lookup_account(self, **members: Unpack[Lookup]) -> Outcome:
+        """Reads an account. The outcome's answer has it."""
+        return self.execute("lookup_account", **members)
+
+    def lookup_transfer(self, **members: Unpack[Lookup]) -> Outcome:
+        """Reads the record of an id. The outcome's answer has it."""
+        return self.execute("lookup_transfer", **members)
+
+    def account_transfers(self, **members: Unpack[Page]) -> Outcome:
+        """Reads one page of an account's transfers."""
+        return self.execute("account_transfers", **members)
+
+    def account_balances(self, **members: Unpack[Page]) -> Outcome:
+        """Reads one page of an account's balances after each transfer."""
+        return self.execute("account_balances", **members)
+
+    def balances_at(self, **members: Unpack[Closing]) -> Outcome:
+        """Reads an account's balances at the close of a book date."""
+        return self.execute("balances_at", **members)
+
+    def trial_balance(self, **members: Unpack[TrialBalance]) -> Outcome:
+        """Reads the sums of all accounts, by ledger and code."""
+        return self.execute("trial_balance", **members)
 
     def account(self, account_id: int) -> Optional[Account]:
         """Reads an account, with every payment that was answered before. None = there is no such account.
@@ -478,12 +624,24 @@ class Client:
             yield from page.answer["transfers"]
             query = {"next": page.answer["next"]} if "next" in page.answer else {}
 
+    def search(self, reference: str) -> List[Dict[str, Any]]:
+        """Finds all records with a reference, oldest first, also declined ones. The node needs a history.
+
+        Raises a TimeoutError if no node answers.
+        """
+        query = urlencode({"reference": reference, "min_sequence": self._commands.sequence})
+        found = self._submit(self._reads, _Call(f"/v1/transfers?{query}", "", "")).result()
+        if not found.answer:
+            raise TimeoutError(found.text)
+        return found.answer["transfers"]  # type: ignore[no-any-return]
+
     def execute(self, op: str, **members: Any) -> Outcome:
         """Sends any command of docs/reference/commands.md, and waits for its outcome."""
         return self.submit(op, **members).result()
 
     def submit(self, op: str, **members: Any) -> Future[Outcome]:
         """Sends any command of docs/reference/commands.md, and does not wait. With asyncio: await asyncio.wrap_future(...)."""
+        members = {"from" if name == "from_" else name: value for name, value in members.items()}
         if "linked" in members.get("flags", ()):
             raise ValueError("flags: linked is not possible, because calls travel together; use pay")
         if op in _WITH_ID and "id" not in members and "reference" not in members:

@@ -13,6 +13,7 @@ import sys
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from datetime import date
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.request import urlopen
 
@@ -88,6 +89,28 @@ class ClientTest(unittest.TestCase):
                     count += 1
                     pay(self.client, credit_account_id=account, amount=count)
             self.assertEqual(amounts, list(range(10_000, 0, -1) if newest_first else range(1, count + 1)))
+
+    def test_calls_of_operators_and_all_reads(self):
+        client, account = self.client, CHANNEL + 70
+        client.open_account(id=account, ledger=CNY, code=1, flags=["debits_must_not_exceed_credits"])
+        client.set_limit(account_id=account, credit_limit=100)
+        client.freeze(account_id=account, side="debit")
+        self.assertEqual(pay(client, debit_account_id=account).reason, "debit_account_frozen")
+        client.unfreeze(account_id=account, side="debit")
+        hold = client.hold(reference=order("TIP"), debit_account_id=account, credit_account_id=CHANNEL, amount=10, ledger=CNY, code=1)
+        client.increment(hold_id=hold.id, amount=5)
+        self.assertEqual(client.lookup_transfer(id=hold.id).answer["remaining"], 15)
+        self.assertEqual(client.reverse(original_id=hold.id).answer["reversed"], "hold")
+        client.set_velocity(account_id=account, max_debit_amount=7)
+        self.assertEqual(pay(client, debit_account_id=account, amount=8).reason, "exceeds_velocity_amount")
+        self.assertEqual(client.lookup_account(id=account).answer["available"], 100)
+        later = client.account_transfers(account_id=account, from_=hold.answer["timestamp"] + 1).answer["transfers"]
+        self.assertEqual([row["kind"] for row in later], ["increment", "reverse"])
+        self.assertEqual(client.account_balances(account_id=account, limit=1).answer["balances"][0]["debits_pending"], 10)
+        self.assertEqual([record["id"] for record in client.search(order("TIP"))], [hold.id])
+        self.assertEqual(client.day_cut(book_date=date(1970, 1, 1)).reason, "book_date_must_advance")
+        self.assertEqual(client.balances_at(account_id=account, book_date="2999-01-01").reason, "book_date_not_closed")
+        self.assertEqual(client.trial_balance().answer["rows"][0]["ledger"], CNY)
 
     def test_no_digit_is_lost(self):
         amount = 2 ** 53 + 1

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.Fields;
+import io.suanpan.engine.command.Flag;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -77,6 +81,22 @@ class OpenApiTest {
         assertEquals(documented, new TreeSet<>(api.part("paths").keySet()));
         assertEquals(Stream.of(ResultCode.values()).map(ResultCode::text).toList(),
             array(api.part("components", "schemas", "ResultCode").get("enum")));
+    }
+
+    @Test
+    void shouldDescribeEveryOperationWithItsFieldsAndFlags() {
+        for (final Operation operation : Stream.of(Operation.values()).filter(one -> !one.isOfNodes()).toList()) {
+            final Object command = array(schema("Command").get("oneOf")).stream()
+                .filter(one -> api.fault(api.properties(one).get("op"), operation.text()) == null).findFirst()
+                .orElseThrow(() -> new AssertionError("openapi.json lacks " + operation.text()));
+            final Map<String, Object> members = api.properties(command);
+            assertEquals(new TreeSet<>(Fields.of(operation).and(Field.OP, Field.FLAGS).list().stream().map(Field::text).toList()),
+                new TreeSet<>(members.keySet()), operation.text());
+            for (final Flag flag : Flag.values()) {
+                assertEquals(flag.bit(operation) != 0, api.fault(members.get("flags"), List.of(flag.text())) == null,
+                    operation.text() + " with " + flag.text());
+            }
+        }
     }
 
     /** One command a line. Each must be a command of the description, and so must its result. */

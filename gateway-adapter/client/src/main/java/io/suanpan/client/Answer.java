@@ -1,8 +1,11 @@
 package io.suanpan.client;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.UUID;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
 
 /** Answer to one request, as a view on the input of a connection. Valid only while it is read. */
 final class Answer {
@@ -34,52 +37,83 @@ final class Answer {
 
     /** Text of an answer without results. */
     String text() {
-        final byte[] text = new byte[length - Message.HEADER_BYTES];
-        for (int i = 0; i < text.length; i++) {
-            text[i] = bytes.get(start + Message.HEADER_BYTES + i);
-        }
-        return new String(text, StandardCharsets.UTF_8);
+        return text(start + Message.HEADER_BYTES, length - Message.HEADER_BYTES);
     }
 
-    private int results() {
-        return bytes.getShort(start + 6);
+    int results() {
+        return bytes.getChar(start + 6);
+    }
+
+    /** Sequence of the last result; 0 = there is none. */
+    long sequence() {
+        return status() == RESULTS && results() > 0 ? bytes.getLong(result(results() - 1) + Layout.SEQUENCE) : 0;
     }
 
     /** Start of a result frame. */
-    int result(final int index) {
+    private int result(final int index) {
         if (index >= results()) {
             throw new IllegalStateException("the answer has only " + results() + " results");
         }
         return start + Message.HEADER_BYTES + index * Layout.RESULT_BYTES;
     }
 
-    /** Start of a row of a page. */
-    int row(final int index) {
+    /** Start of a row, or of the references behind the last one. */
+    private int row(final int index) {
         return start + Message.HEADER_BYTES + results() * Layout.RESULT_BYTES + index * Layout.ROW_BYTES;
     }
 
     Reason reason(final int index) {
-        return Reason.ofNumber(unsignedShort(result(index) + Layout.RESULT_CODE));
+        return Reason.ofNumber(bytes.getChar(result(index) + Layout.RESULT_CODE));
     }
 
-    long longAt(final int offset) {
-        return bytes.getLong(offset);
+    /** Whether a read has found its account. Throws an {@link UnansweredException} if it has failed for another reason. */
+    boolean isFound(final int index) {
+        final Reason code = reason(index);
+        if (code != Reason.OK && code != Reason.NOT_FOUND && code != Reason.ACCOUNT_NOT_FOUND) {
+            throw new UnansweredException(code.text());
+        }
+        return code == Reason.OK;
     }
 
-    int intAt(final int offset) {
-        return bytes.getInt(offset);
+    /** Copy of a result frame. */
+    ByteBuffer frame(final int index) {
+        return copy(result(index), Layout.RESULT_BYTES);
     }
 
-    int unsignedShort(final int offset) {
-        return bytes.getShort(offset) & 0xFFFF;
+    /** Converts the rows of the only result, each with its reference. Null = there is no such account. */
+    <T> List<T> page(final BiFunction<ByteBuffer, String, T> toRow) {
+        if (!isFound(0)) {
+            return null;
+        }
+        final int count = bytes.getInt(result(0) + Layout.ROW_COUNT);
+        final List<String> references = references(count);
+        final List<T> rows = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            rows.add(toRow.apply(copy(row(i), Layout.ROW_BYTES), references.get(1 + i)));
+        }
+        return rows;
     }
 
-    int unsignedByte(final int offset) {
-        return bytes.get(offset) & 0xFF;
+    /** Reference of each result, and then of each row; null = none. */
+    List<String> references(final int rows) {
+        final List<String> texts = new ArrayList<>();
+        for (int at = row(rows); texts.size() < results() + rows;) {
+            final int size = at < start + length ? bytes.get(at) : 0;
+            texts.add(size == 0 ? null : text(at + 1, size));
+            at += 1 + size;
+        }
+        return texts;
     }
 
-    /** Id whose low half is at an offset, with the high half behind it. */
-    UUID id(final int offset) {
-        return new UUID(longAt(offset + Long.BYTES), longAt(offset));
+    private String text(final int offset, final int size) {
+        return new String(copy(offset, size).array(), StandardCharsets.UTF_8);
+    }
+
+    private ByteBuffer copy(final int offset, final int size) {
+        final byte[] copy = new byte[size];
+        final int position = bytes.position();
+        bytes.position(offset);
+        bytes.get(copy).position(position);
+        return ByteBuffer.wrap(copy).order(ByteOrder.LITTLE_ENDIAN);
     }
 }

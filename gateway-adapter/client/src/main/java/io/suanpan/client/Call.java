@@ -23,13 +23,18 @@ final class Call<T> {
     /**
      * Creates a call.
      *
-     * @param executor completes the future; null = the thread that reads the answer does, for a caller that waits
+     * @param minSequence see {@link Message}
+     * @param executor    completes the future; null = the thread that reads the answer does, for a caller that waits
      */
-    Call(final Request<T> request, final long deadlineNs, final Executor executor) {
+    Call(final Request<T> request, final long minSequence, final long deadlineNs, final Executor executor) {
         this.request = request;
-        this.message = new Message(request);
+        this.message = new Message(request, minSequence);
         this.deadlineNs = deadlineNs;
         this.executor = executor;
+    }
+
+    boolean isRead() {
+        return request.options() != 0;
     }
 
     /** Whether the caller's thread waits for the answer. */

@@ -1,7 +1,8 @@
 package io.suanpan.client;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.time.LocalDate;
+import java.util.Locale;
 import java.util.UUID;
 
 /**
@@ -12,42 +13,42 @@ import java.util.UUID;
  *     .amount(9_940).ledger(156).code(1)
  * }</pre>
  *
- * <p>Each command needs an id or a reference. Sent again with the same one, it is applied only once. Amounts are
+ * <p>Each command that moves money needs an id or a reference. Sent again with the same one, it is applied only once. Amounts are
  * integers in the smallest unit of the currency. Not thread-safe; the client copies the command when you send it.
  */
 public final class Command extends Request<Outcome> {
+    /** Side of an account that a freeze stops. */
+    public enum Side {
+        /** The account cannot pay. */
+        DEBIT,
+        /** The account cannot receive. */
+        CREDIT,
+        /** The account can do neither. */
+        BOTH
+    }
+
     static final int LINKED = 1;
-    private static final int ACCOUNT_TEMPLATE = 1;
-    private static final int TRANSFER_TEMPLATE = 2;
-    private static final int OPEN_ACCOUNT = 1;
-    private static final int TRANSFER = 2;
-    private static final int HOLD = 3;
-    private static final int CAPTURE = 4;
-    private static final int RELEASE = 5;
-    private static final int INCREMENT = 6;
-    private static final int REFUND = 7;
-    private static final int REVERSE = 8;
-    private static final String[] NAMES = {
-        "", "open_account", "transfer", "hold", "capture", "release", "increment", "refund", "reverse"
-    };
     private static final long ALL = -1;
     private static final int NOT_FINAL = 1 << 5;
-    private static final int DEBITS_MUST_NOT_EXCEED_CREDITS = 1 << 1;
-    private static final int CREDITS_MUST_NOT_EXCEED_DEBITS = 1 << 2;
 
-    private final int operation;
+    private final Operation operation;
     private final ByteBuffer frame;
     private final Key key = new Key();
 
-    private Command(final int template, final int operation) {
+    private Command(final Operation operation) {
         this.operation = operation;
-        this.frame = ByteBuffer.wrap(Layout.command(template, operation)).order(ByteOrder.LITTLE_ENDIAN);
+        this.frame = operation.frame();
     }
 
-    private static Command on(final int operation, final UUID other, final long amount) {
-        final Command command = new Command(TRANSFER_TEMPLATE, operation);
-        command.frame.putLong(Layout.OTHER_LO, other.getLeastSignificantBits())
-            .putLong(Layout.OTHER_HI, other.getMostSignificantBits()).putLong(Layout.AMOUNT, amount);
+    private static Command on(final Operation operation, final UUID other, final long amount) {
+        final Command command = new Command(operation);
+        Layout.putId(command.frame, Layout.OTHER_LO, other).putLong(Layout.AMOUNT, amount);
+        return command;
+    }
+
+    private static Command on(final Operation operation, final long accountId) {
+        final Command command = new Command(operation);
+        command.frame.putLong(Layout.ID_LO, accountId);
         return command;
     }
 
@@ -57,44 +58,72 @@ public final class Command extends Request<Outcome> {
      * @param accountId 1 to 2^63-1
      */
     public static Command openAccount(final long accountId) {
-        final Command command = new Command(ACCOUNT_TEMPLATE, OPEN_ACCOUNT);
-        command.frame.putLong(Layout.ID_LO, accountId);
-        return command;
+        return on(Operation.OPEN_ACCOUNT, accountId);
     }
 
     /** Moves an amount from the debit account to the credit account. */
     public static Command transfer() {
-        return new Command(TRANSFER_TEMPLATE, TRANSFER);
+        return new Command(Operation.TRANSFER);
     }
 
     /** Reserves an amount, until it is captured or released. */
     public static Command hold() {
-        return new Command(TRANSFER_TEMPLATE, HOLD);
+        return new Command(Operation.HOLD);
     }
 
     /** Takes an amount of a hold, or all that remains, and ends the hold. */
     public static Command capture(final UUID holdId) {
-        return on(CAPTURE, holdId, ALL);
+        return on(Operation.CAPTURE, holdId, ALL);
     }
 
     /** Ends a hold; the debit account can spend the amount again. */
     public static Command release(final UUID holdId) {
-        return on(RELEASE, holdId, ALL);
+        return on(Operation.RELEASE, holdId, ALL);
     }
 
     /** Raises an open hold by an amount. */
     public static Command increment(final UUID holdId) {
-        return on(INCREMENT, holdId, 0);
+        return on(Operation.INCREMENT, holdId, 0);
     }
 
     /** Gives back an amount of a transfer or capture, or all that is left of it. */
     public static Command refund(final UUID originalId) {
-        return on(REFUND, originalId, ALL);
+        return on(Operation.REFUND, originalId, ALL);
     }
 
     /** Undoes a command, also one that has not arrived yet: then it never will be applied. */
     public static Command reverse(final UUID originalId) {
-        return on(REVERSE, originalId, 0);
+        return on(Operation.REVERSE, originalId, 0);
+    }
+
+    /** Sets the amount that an account may spend beyond what it has received. */
+    public static Command setLimit(final long accountId, final long creditLimit) {
+        return on(Operation.SET_LIMIT, accountId).creditLimit(creditLimit);
+    }
+
+    /** Stops new debits of an account, new credits, or both. */
+    public static Command freeze(final long accountId, final Side side) {
+        return on(Operation.FREEZE, accountId).side(side);
+    }
+
+    /** Ends a freeze. */
+    public static Command unfreeze(final long accountId, final Side side) {
+        return on(Operation.UNFREEZE, accountId).side(side);
+    }
+
+    /** Limits the sum and the number of an account's debits in one book date; 0 = no limit. */
+    public static Command setVelocity(final long accountId, final long maxDebitAmount, final long maxDebitCount) {
+        final Command command = on(Operation.SET_VELOCITY, accountId);
+        command.frame.putLong(Layout.MAX_DEBIT_AMOUNT, Layout.inRange("max_debit_amount", maxDebitAmount, 0, Long.MAX_VALUE))
+            .putInt(Layout.MAX_DEBIT_COUNT, (int) Layout.inRange("max_debit_count", maxDebitCount, 0, 0xFFFF_FFFFL));
+        return command;
+    }
+
+    /** Moves the book date forward. */
+    public static Command dayCut(final LocalDate bookDate) {
+        final Command command = new Command(Operation.DAY_CUT);
+        command.frame.putInt(Layout.BOOK_DATE, Layout.epochDay(bookDate));
+        return command;
     }
 
     /** Sets the id, which you choose and store before the first attempt. */
@@ -130,37 +159,34 @@ public final class Command extends Request<Outcome> {
         return this;
     }
 
+    /** Names the attempt before, if you choose ids yourself. No money moves unless that attempt was declined for good. */
+    public Command previousId(final UUID value) {
+        require("previous_id", operation == Operation.TRANSFER || operation == Operation.HOLD);
+        key.previousId(value);
+        return this;
+    }
+
     /** Sets the account that pays. */
     public Command debitAccountId(final long value) {
-        frame.putLong(Layout.DEBIT_ACCOUNT, value);
-        return this;
+        return put("debit_account_id", Layout.OF_TRANSFER, Layout.DEBIT_ACCOUNT, Long.BYTES, value);
     }
 
     /** Sets the account that receives. */
     public Command creditAccountId(final long value) {
-        frame.putLong(Layout.CREDIT_ACCOUNT, value);
-        return this;
+        return put("credit_account_id", Layout.OF_TRANSFER, Layout.CREDIT_ACCOUNT, Long.BYTES, value);
     }
 
     /** Sets the amount in the smallest unit of the currency, from 0. */
     public Command amount(final long value) {
-        if (value < 0 || operation == OPEN_ACCOUNT) { // -1 would mean all there is; an account has its limit there
-            throw new IllegalArgumentException("amount: must be 0 to 2^63-1, and not of an account; is " + value);
-        }
-        frame.putLong(Layout.AMOUNT, value);
-        return this;
+        return put("amount", Layout.OF_TRANSFER, Layout.AMOUNT, Long.BYTES, Layout.inRange("amount", value, 0, Long.MAX_VALUE));
     }
 
     /** Sets the amount that a new account may spend beyond what it has received. */
     public Command creditLimit(final long value) {
-        if (value < 0 || operation != OPEN_ACCOUNT) {
-            throw new IllegalArgumentException("credit_limit: must be 0 to 2^63-1, of an account; is " + value);
-        }
-        frame.putLong(Layout.AMOUNT, value);
-        return this;
+        return put("credit_limit", Layout.OF_ACCOUNT, Layout.AMOUNT, Long.BYTES, Layout.inRange("credit_limit", value, 0, Long.MAX_VALUE));
     }
 
-    /** Sets the currency, such as 156 for CNY. */
+    /** Sets the currency, such as 156 for CNY. The number is unsigned. */
     public Command ledger(final int value) {
         frame.putInt(Layout.LEDGER, value);
         return this;
@@ -168,21 +194,23 @@ public final class Command extends Request<Outcome> {
 
     /** Sets the kind of transfer or account: 1 to 65,535. */
     public Command code(final int value) {
-        if (value < 0 || value > 0xFFFF) {
-            throw new IllegalArgumentException("code: must be 0 to 65535, is " + value);
-        }
-        frame.putShort(Layout.CODE, (short) value);
+        frame.putChar(Layout.CODE, (char) Layout.inRange("code", value, 0, 0xFFFF));
         return this;
     }
 
-    /** Sets the time after which a hold expires, in seconds; 0, the default, = never. */
+    /** Sets the time after which a hold expires, in unsigned seconds; 0, the default, = never. */
     public Command timeoutS(final int value) {
-        frame.putInt(Layout.TIMEOUT, value);
-        return this;
+        return put("timeout_s", Layout.OF_TRANSFER, Layout.TIMEOUT, Integer.BYTES, value);
+    }
+
+    /** Lets the captures of a hold take more than its amount: 0 to 65,535 hundredths of a percent. */
+    public Command overcaptureBps(final int value) {
+        return put("overcapture_bps", Layout.OF_TRANSFER, Layout.OVERCAPTURE, 2, Layout.inRange("overcapture_bps", value, 0, 0xFFFF));
     }
 
     /** Keeps the hold open after this capture. */
     public Command notFinal() {
+        require("final", operation.template == Layout.OF_TRANSFER);
         return flag(NOT_FINAL);
     }
 
@@ -200,19 +228,31 @@ public final class Command extends Request<Outcome> {
 
     /** Sets a number for your own use. */
     public Command userData128(final UUID value) {
-        frame.putLong(Layout.USER_DATA_128_LO, value.getLeastSignificantBits())
-            .putLong(Layout.USER_DATA_128_HI, value.getMostSignificantBits());
+        Layout.putId(frame, Layout.USER_DATA_128_LO, value);
+        return this;
+    }
+
+    /** Adds flags to a new account, a transfer or a hold. */
+    public Command flags(final Flag... flags) {
+        for (final Flag flag : flags) {
+            require("flags: " + flag.name().toLowerCase(Locale.ROOT), flag.template == operation.template);
+            flag(flag.bit);
+        }
         return this;
     }
 
     /** Opens an account that cannot spend more than it has, such as a wallet. */
     public Command debitsMustNotExceedCredits() {
-        return flag(DEBITS_MUST_NOT_EXCEED_CREDITS);
+        return flags(Flag.DEBITS_MUST_NOT_EXCEED_CREDITS);
     }
 
     /** Opens an account that cannot receive more than it has spent. */
     public Command creditsMustNotExceedDebits() {
-        return flag(CREDITS_MUST_NOT_EXCEED_DEBITS);
+        return flags(Flag.CREDITS_MUST_NOT_EXCEED_DEBITS);
+    }
+
+    private Command side(final Side side) {
+        return flag((side.ordinal() + 1) * Flag.DEBIT_FROZEN.bit);
     }
 
     private Command flag(final int flag) {
@@ -220,18 +260,33 @@ public final class Command extends Request<Outcome> {
         return this;
     }
 
+    /** Sets a field whose bytes mean something else in other messages. The node refuses all other foreign fields. */
+    private Command put(final String name, final int template, final int offset, final int bytes, final long value) {
+        require(name, value == 0 || template == operation.template);
+        for (int i = 0; i < bytes && template == operation.template; i++) {
+            frame.put(offset + i, (byte) (value >>> i * Byte.SIZE));
+        }
+        return this;
+    }
+
+    private void require(final String name, final boolean isMember) {
+        if (!isMember) {
+            throw new IllegalArgumentException(name + ": is not a member of " + operation.text);
+        }
+    }
+
     /** Whether the command can be a leg of a payment. */
     boolean isLeg() {
-        return (operation == TRANSFER || operation == HOLD) && key.isEmpty();
+        return (operation == Operation.TRANSFER || operation == Operation.HOLD) && key.isEmpty();
     }
 
     /** Writes a command with its id, and that of the attempt before unless it is null. */
     void writeLeg(final Message message, final UUID id, final UUID previous, final boolean isLast) {
-        final int offset = message.add(frame.array());
-        message.id(offset, id.getMostSignificantBits(), id.getLeastSignificantBits());
+        final int offset = message.add(frame);
+        message.id(offset + Layout.ID_LO, id);
         message.addFlags(offset, isLast ? 0 : LINKED);
         if (previous != null) {
-            message.previous(offset, previous);
+            message.id(offset + Layout.OTHER_LO, previous);
         }
     }
 
@@ -247,14 +302,14 @@ public final class Command extends Request<Outcome> {
 
     @Override
     void write(final Message message) {
-        if (operation != OPEN_ACCOUNT) {
-            final String name = NAMES[operation];
-            writeLeg(message, key.id(name), operation <= HOLD ? key.previous(name) : null, true);
+        if (operation.template == Layout.OF_TRANSFER) {
+            final boolean namesPrevious = operation == Operation.TRANSFER || operation == Operation.HOLD;
+            writeLeg(message, key.id(operation.text), namesPrevious ? key.previous(operation.text) : null, true);
             message.reference(key.reference(), 1);
         } else if (key.isEmpty()) {
-            message.add(frame.array());
+            message.add(frame);
         } else {
-            throw new IllegalArgumentException("id: an account has only the id with which it is opened");
+            throw new IllegalArgumentException("id: " + operation.text + " has no id, reference or attempt of its own");
         }
     }
 

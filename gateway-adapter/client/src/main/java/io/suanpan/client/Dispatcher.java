@@ -34,6 +34,7 @@ final class Dispatcher implements Runnable {
     private final ReadingTurn turn = new ReadingTurn();
     private final SharedWrites writes = new SharedWrites();
     private volatile boolean isClosed;
+    private volatile long sequence;
 
     // Guarded by the map.
     private final Map<Long, Call<?>> open = new LinkedHashMap<>();
@@ -41,6 +42,8 @@ final class Dispatcher implements Runnable {
     private long lastNumber;
     /** Connection that takes requests; null = there is none. */
     private Connection ready;
+    /** For each node, the number of connections that must still end before requests have options again. */
+    private final int[] withoutOptions;
 
     // Only for the thread that has the turn.
     private List<Runnable> answered = new ArrayList<>();
@@ -59,6 +62,7 @@ final class Dispatcher implements Runnable {
         this.ports = ports;
         this.key = key;
         this.tls = tls;
+        this.withoutOptions = new int[hosts.length];
         try {
             selector = Selector.open();
         } catch (final IOException e) {
@@ -118,14 +122,19 @@ final class Dispatcher implements Runnable {
     }
 
     /** Adds a call to a connection, if there is one. Returns its place there. */
-    private static long send(final Call<?> call, final Connection to) {
+    private long send(final Call<?> call, final Connection to) {
         if (to == null) {
             return 0;
         }
         call.isSent = true;
         call.retryNs = 0;
         call.sentNs = System.nanoTime();
-        return to.add(call.message.bytes(call.number));
+        return to.add(call.message.bytes(call.number, withoutOptions[node] == 0));
+    }
+
+    /** Sequence of the newest command that was answered. */
+    long sequence() {
+        return sequence;
     }
 
     void close() {
@@ -226,12 +235,17 @@ final class Dispatcher implements Runnable {
             }
             wasLost = call.wasLost;
             writes.onAnswer(connection.heardNs() - call.sentNs);
+            if (status == Answer.BAD_INPUT && call.message.wantsOnlyReferences() && answer.text().startsWith("length:")) {
+                withoutOptions[node] = 2; // an older node: it ends this connection, and the next one sends the read again
+                return;
+            }
             if (status > Answer.BAD_INPUT && status != Answer.NOT_ALLOWED) {
                 refused(call, answer);
                 return;
             }
         }
         failures = 0;
+        sequence = Math.max(sequence, call.isRead() ? 0 : answer.sequence());
         if (status == Answer.NOT_ALLOWED) {
             notAllowed(call, answer.text());
             return;
@@ -326,6 +340,7 @@ final class Dispatcher implements Runnable {
         refusal = null;
         synchronized (open) {
             ready = null;
+            withoutOptions[node] = Math.max(0, withoutOptions[node] - 1);
             for (final Call<?> call : open.values()) {
                 call.wasLost |= call.isSent;
                 call.isSent = false;

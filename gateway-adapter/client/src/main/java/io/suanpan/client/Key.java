@@ -5,11 +5,16 @@ import java.util.UUID;
 /** Idempotency key of a command or payment: an id, or a reference from which the id follows. */
 final class Key {
     private UUID id;
+    private UUID previous;
     private String reference;
     private int attempt;
 
     void id(final UUID value) {
         id = value;
+    }
+
+    void previousId(final UUID value) {
+        previous = value;
     }
 
     void reference(final String value) {
@@ -24,7 +29,7 @@ final class Key {
     }
 
     boolean isEmpty() {
-        return id == null && reference == null;
+        return id == null && reference == null && previous == null && attempt == 0;
     }
 
     /** Reference; null = none. */
@@ -33,7 +38,7 @@ final class Key {
     }
 
     UUID id(final String operation) {
-        if (isEmpty()) {
+        if (id == null && reference == null) {
             throw new IllegalArgumentException("id: is missing; set an id or a reference, and use the same one in every attempt");
         }
         if (attempt > 0 && (id != null || reference == null)) {
@@ -44,6 +49,9 @@ final class Key {
 
     /** Id of the attempt before; null = this is the first. */
     UUID previous(final String operation) {
-        return attempt > 1 ? DerivedIds.of(operation, reference, attempt - 1) : null;
+        if (attempt > 1 && previous != null) {
+            throw new IllegalArgumentException("previous_id: cannot stand beside an attempt; it follows from the reference");
+        }
+        return attempt > 1 ? DerivedIds.of(operation, reference, attempt - 1) : previous;
     }
 }

@@ -1,5 +1,9 @@
 package io.suanpan.client;
 
+import java.nio.ByteBuffer;
+import java.time.LocalDate;
+import java.util.UUID;
+
 /** Offsets in the frames of commands, results and rows, as in {@code docs/reference/protocol.md}. */
 final class Layout {
     static final int COMMAND_BYTES = 128;
@@ -7,38 +11,45 @@ final class Layout {
     static final int ROW_BYTES = 208;
     static final int MAX_COMMANDS = 8_190;
 
+    // Templates of commands
+    static final int OF_ACCOUNT = 1;
+    static final int OF_TRANSFER = 2;
+    static final int OF_LOOKUP = 3;
+    static final int OF_BOOKS = 4;
+    static final int OF_REFERENCE = 6;
+
     static final int TEMPLATE = 2;
-    static final int OPERATION = 8;
     static final int FLAGS = 10;
 
     // Commands
     static final int CODE = 12;
     static final int REFERENCE_TEXT = 12;
+    static final int OVERCAPTURE = 14;
     static final int ID_LO = 16;
-    static final int ID_HI = 24;
     static final int DEBIT_ACCOUNT = 32;
+    static final int MAX_DEBIT_AMOUNT = 32;
     static final int FROM = 32;
     static final int CREDIT_ACCOUNT = 40;
     static final int TO = 40;
     static final int AMOUNT = 48;
     static final int OTHER_LO = 56;
-    static final int OTHER_HI = 64;
     static final int USER_DATA_128_LO = 72;
-    static final int USER_DATA_128_HI = 80;
     static final int USER_DATA_64 = 88;
     static final int USER_DATA_32 = 96;
     static final int TIMEOUT = 100;
     static final int ROW_LIMIT = 100;
+    static final int MAX_DEBIT_COUNT = 100;
     static final int LEDGER = 104;
+    static final int BOOK_DATE = 108;
 
     // Results
+    static final int MARKS = 9;
     static final int RESULT_CODE = 10;
     static final int RESULT_REASON = 12;
     static final int ROW_COUNT = 12;
     static final int SEQUENCE = 16;
     static final int TIMESTAMP = 24;
     static final int RESULT_ID_LO = 32;
-    static final int RESULT_ID_HI = 40;
     static final int RESULT_AMOUNT = 48;
     static final int TRUNCATED_AT = 48;
     static final int AVAILABLE = 56;
@@ -47,15 +58,25 @@ final class Layout {
 
     private Layout() {}
 
-    /** Header and operation of an empty command frame. */
-    static byte[] command(final int template, final int operation) {
-        final byte[] frame = new byte[COMMAND_BYTES];
-        frame[0] = COMMAND_BYTES - 8;
-        frame[TEMPLATE] = (byte) template;
-        frame[4] = (byte) 8711;
-        frame[5] = (byte) (8711 >> 8);
-        frame[6] = 1;
-        frame[OPERATION] = (byte) operation;
-        return frame;
+    /** Id whose low half is at an offset, with the high half behind it. */
+    static UUID id(final ByteBuffer bytes, final int offset) {
+        return new UUID(bytes.getLong(offset + Long.BYTES), bytes.getLong(offset));
+    }
+
+    static ByteBuffer putId(final ByteBuffer bytes, final int offset, final UUID id) {
+        return bytes.putLong(offset, id.getLeastSignificantBits()).putLong(offset + Long.BYTES, id.getMostSignificantBits());
+    }
+
+    static int epochDay(final LocalDate date) {
+        return (int) inRange("book_date, in days since 1970", date.toEpochDay(), 1, LocalDate.of(9999, 12, 31).toEpochDay());
+    }
+
+    /** Refuses a value that its field cannot have. */
+    static long inRange(final String name, final long value, final long least, final long most) {
+        if (value < least || value > most) {
+            throw new IllegalArgumentException(
+                name + ": must be " + least + " to " + (most == Long.MAX_VALUE ? "2^63-1" : most + "") + ", is " + value);
+        }
+        return value;
     }
 }

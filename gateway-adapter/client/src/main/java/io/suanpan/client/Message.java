@@ -10,29 +10,39 @@ import java.util.UUID;
 /** Bytes of one request. It can be sent more than once. */
 final class Message {
     static final int HEADER_BYTES = 16;
+    /** Option: the node answers a read from its own state. */
+    static final int LOCAL = 1;
+    /** Option: the only frame is a reference to search for. */
+    static final int SEARCH = 2;
+    /** Option: the answer has the references of its records. */
+    static final int REFERENCES = 4;
+    private static final int OPTIONS = 6;
     private static final int NUMBER = 8;
     private static final int HAS_REFERENCE = 1 << 6;
-    private static final int REFERENCE_TEMPLATE = 6;
-    private static final int REFERENCE_OPERATION = 18;
     private static final int MAX_REFERENCE_BYTES = 100;
 
     private final ByteBuffer bytes;
     private final List<String> references = new ArrayList<>();
     private final List<Integer> referenced = new ArrayList<>();
+    private final int options;
+    private final int start;
     private int count;
 
-    Message(final Request<?> request) {
+    /** Encodes a request. A search needs a least sequence; other reads with one are local; -1 = none. */
+    Message(final Request<?> request, final long minSequence) {
         final int frames = request.commands() + request.references();
         if (frames < 1 || frames > Layout.MAX_COMMANDS) {
             throw new IllegalArgumentException(
                 "request: must have 1 to " + Layout.MAX_COMMANDS + " commands and references, has " + frames);
         }
-        bytes = ByteBuffer.allocate(HEADER_BYTES + frames * Layout.COMMAND_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        bytes.putInt(0, bytes.capacity()).putInt(4, frames);
+        options = request.options() & ~(minSequence < 0 ? LOCAL : 0);
+        start = HEADER_BYTES + ((options & LOCAL) == 0 ? 0 : Long.BYTES);
+        bytes = ByteBuffer.allocate(start + frames * Layout.COMMAND_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.putInt(0, bytes.capacity()).putInt(4, frames).putLong(HEADER_BYTES, minSequence); // or the first frame overwrites it
         request.write(this);
         for (int i = 0; i < references.size(); i++) {
             final int distance = count - referenced.get(i);
-            final int offset = add(Layout.command(REFERENCE_TEMPLATE, REFERENCE_OPERATION));
+            final int offset = add(Operation.REFERENCE.frame());
             bytes.putShort(offset + Layout.FLAGS, (short) (distance << 1));
             bytes.position(offset + Layout.REFERENCE_TEXT);
             bytes.put(references.get(i).getBytes(StandardCharsets.UTF_8));
@@ -40,27 +50,21 @@ final class Message {
     }
 
     /** Appends a command frame and returns its offset. */
-    int add(final byte[] frame) {
-        final int offset = HEADER_BYTES + count++ * Layout.COMMAND_BYTES;
+    int add(final ByteBuffer frame) {
+        final int offset = start + count++ * Layout.COMMAND_BYTES;
         bytes.position(offset);
-        bytes.put(frame);
+        bytes.put(frame.array());
         return offset;
     }
 
     /** Offset of the newest command frame. */
     int last() {
-        return HEADER_BYTES + (count - 1) * Layout.COMMAND_BYTES;
+        return start + (count - 1) * Layout.COMMAND_BYTES;
     }
 
-    /** Sets the id of a transfer-like command. */
-    void id(final int offset, final long hi, final long lo) {
-        bytes.putLong(offset + Layout.ID_LO, lo).putLong(offset + Layout.ID_HI, hi);
-    }
-
-    /** Sets the id of the attempt before. */
-    void previous(final int offset, final UUID id) {
-        bytes.putLong(offset + Layout.OTHER_LO, id.getLeastSignificantBits());
-        bytes.putLong(offset + Layout.OTHER_HI, id.getMostSignificantBits());
+    /** Sets an id; the offset is that of the frame plus that of the field. */
+    void id(final int offset, final UUID id) {
+        Layout.putId(bytes, offset, id);
     }
 
     void addFlags(final int offset, final int flags) {
@@ -75,7 +79,7 @@ final class Message {
         references.add(text);
         referenced.add(count - commands);
         for (int i = 1; i <= commands; i++) {
-            addFlags(HEADER_BYTES + (count - i) * Layout.COMMAND_BYTES, HAS_REFERENCE);
+            addFlags(start + (count - i) * Layout.COMMAND_BYTES, HAS_REFERENCE);
         }
     }
 
@@ -86,9 +90,14 @@ final class Message {
         return text;
     }
 
+    /** Whether references are the only option. A node without options can answer the rest of such a request. */
+    boolean wantsOnlyReferences() {
+        return options == REFERENCES;
+    }
+
     /** The finished bytes, with the number that their answer will have. */
-    byte[] bytes(final long number) {
-        bytes.putLong(NUMBER, number);
+    byte[] bytes(final long number, final boolean knowsOptions) {
+        bytes.putChar(OPTIONS, (char) (knowsOptions || !wantsOnlyReferences() ? options : 0)).putLong(NUMBER, number);
         return bytes.array();
     }
 

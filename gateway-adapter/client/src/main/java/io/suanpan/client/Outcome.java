@@ -1,5 +1,6 @@
 package io.suanpan.client;
 
+import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
@@ -27,44 +28,35 @@ public final class Outcome {
         UNKNOWN
     }
 
-    private static final UUID NO_ID = new UUID(0, 0);
+    private static final ByteBuffer NO_ANSWER = ByteBuffer.allocate(Layout.RESULT_BYTES);
+    private static final int HAS_BALANCES = 2;
+    private static final String[] UNDONE = {"", "hold", "posting", "tombstone"};
 
     private final Status status;
     private final Reason reason;
     private final String text;
     private final int leg;
-    private final UUID id;
-    private final long sequence;
-    private final long timestampNs;
-    private final long amount;
-    private final long available;
-    private final long limit;
+    private final ByteBuffer frame;
 
-    private Outcome(final Status status, final Reason reason, final String text, final int leg, final Answer from, final int frame) {
-        final boolean hasFigures = from != null && from.unsignedShort(frame + Layout.TEMPLATE) == Layout.DECLINED_BY_AMOUNT;
+    private Outcome(final Status status, final Reason reason, final String text, final int leg, final ByteBuffer frame) {
         this.status = status;
         this.reason = reason;
         this.text = text;
         this.leg = leg;
-        this.id = from == null ? NO_ID : from.id(frame + Layout.RESULT_ID_LO);
-        this.sequence = from == null ? 0 : from.longAt(frame + Layout.SEQUENCE);
-        this.timestampNs = from == null ? 0 : from.longAt(frame + Layout.TIMESTAMP);
-        this.amount = from == null ? 0 : from.longAt(frame + Layout.RESULT_AMOUNT);
-        this.available = hasFigures ? from.longAt(frame + Layout.AVAILABLE) : 0;
-        this.limit = hasFigures ? from.longAt(frame + Layout.LIMIT) : 0;
+        this.frame = frame;
     }
 
     static Outcome missing(final boolean isUnknown, final String why) {
-        return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, null, 0);
+        return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, NO_ANSWER);
     }
 
     /** Combines the results of the legs of a payment. A single command has one. */
     static Outcome of(final Answer answer, final int first, final int legs, final boolean wasLost) {
         final int broken = brokenLeg(answer, first, legs);
-        final int frame = answer.result(first + Math.max(0, broken - 1));
+        final ByteBuffer frame = answer.frame(first + Math.max(0, broken - 1));
         Reason code = answer.reason(first + Math.max(0, broken - 1));
         if (broken == 0) {
-            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, answer, frame);
+            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, frame);
         }
         if (code == Reason.EXISTS) { // this leg was done, but not as a part of this payment
             code = Reason.EXISTS_WITH_DIFFERENT_FLAGS;
@@ -72,16 +64,16 @@ public final class Outcome {
         final int leg = legs == 1 ? 0 : broken;
         if (code == Reason.RECALL_NEEDED) {
             return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code,
-                "the node has lost an old record that it needs; its operator must rebuild the history", leg, answer, frame);
+                "the node has lost an old record that it needs; its operator must rebuild the history", leg, frame);
         }
         if (wasLost && !code.isFinal()) {
             return new Outcome(Status.UNKNOWN, code,
-                "the last attempt was declined as " + code.text() + ", but an earlier one may still arrive", leg, answer, frame);
+                "the last attempt was declined as " + code.text() + ", but an earlier one may still arrive", leg, frame);
         }
-        final int firstReason = answer.unsignedShort(frame + Layout.RESULT_REASON);
+        final int firstReason = frame.getChar(Layout.RESULT_REASON);
         final Reason told = code == Reason.ID_ALREADY_FAILED && firstReason != 0 ? Reason.ofNumber(firstReason) : code;
-        final String text = told == Reason.OTHER ? "result code " + answer.unsignedShort(frame + Layout.RESULT_CODE) : told.text();
-        return new Outcome(Status.DECLINED, told, text, leg, answer, frame);
+        final String text = told == Reason.OTHER ? "result code " + (int) frame.getChar(Layout.RESULT_CODE) : told.text();
+        return new Outcome(Status.DECLINED, told, text, leg, frame);
     }
 
     /** Number of the leg that broke the payment, from 1; 0 = all legs are done, now or earlier. */
@@ -125,32 +117,51 @@ public final class Outcome {
 
     /** Id of the command; of a payment that succeeded, the id of its first leg. All zeros if the ledger has not answered. */
     public UUID id() {
-        return id;
+        return Layout.id(frame, Layout.RESULT_ID_LO);
     }
 
     /** Permanent number of the command in the ledger, from 1; 0 = the ledger has not answered. */
     public long sequence() {
-        return sequence;
+        return frame.getLong(Layout.SEQUENCE);
     }
 
     /** Time of the command in the ledger, in nanoseconds since 1970; 0 = the ledger has not answered. */
     public long timestampNs() {
-        return timestampNs;
+        return frame.getLong(Layout.TIMESTAMP);
     }
 
     /** Amount that has moved or was declined, in the smallest unit; of a payment, that of one leg. */
     public long amount() {
-        return amount;
+        return frame.getLong(Layout.RESULT_AMOUNT);
     }
 
     /** Most that would have been accepted, if the amount was the reason of a decline; otherwise 0. */
     public long available() {
-        return available;
+        return hasFigures() ? frame.getLong(Layout.AVAILABLE) : 0;
     }
 
     /** Limit behind {@link #available()}; 0 = none. */
     public long limit() {
-        return limit;
+        return hasFigures() ? frame.getLong(Layout.LIMIT) : 0;
+    }
+
+    /** Balances of the debit account after the command; null = it has changed none in this call. */
+    public Balances debitAccount() {
+        return (frame.get(Layout.MARKS) & HAS_BALANCES) == 0 ? null : new Balances(frame, 72);
+    }
+
+    /** Balances of the credit account, as in {@link #debitAccount()}. */
+    public Balances creditAccount() {
+        return (frame.get(Layout.MARKS) & HAS_BALANCES) == 0 ? null : new Balances(frame, 120);
+    }
+
+    /** Object that a reversal has found: {@code hold}, {@code posting}, or {@code tombstone} for none. Empty for other commands. */
+    public String reversed() {
+        return status == Status.SUCCEEDED ? UNDONE[frame.get(152)] : "";
+    }
+
+    private boolean hasFigures() {
+        return frame.getChar(Layout.TEMPLATE) == Layout.DECLINED_BY_AMOUNT;
     }
 
     @Override

@@ -64,6 +64,12 @@ public final class Payment extends Request<Outcome> {
         return this;
     }
 
+    /** Names the attempt before, as in {@link Command#previousId}. */
+    public Payment previousId(final UUID value) {
+        key.previousId(value);
+        return this;
+    }
+
     @Override
     int commands() {
         return legs.length;

@@ -16,6 +16,11 @@ public abstract class Request<T> {
         return 0;
     }
 
+    /** Options that the request can have, see {@link Message}. */
+    int options() {
+        return 0;
+    }
+
     /** Appends the commands. */
     abstract void write(Message message);
 
@@ -28,10 +33,12 @@ public abstract class Request<T> {
     abstract T read(Answer answer, int first, boolean wasLost);
 
     /**
-     * Makes the answer to a request that the ledger did not answer in time.
+     * Makes the answer to a request that the ledger did not answer in time. A read has none.
      *
      * @param isUnknown false = certainly nothing was applied
      * @param why       for people
      */
-    abstract T missing(boolean isUnknown, String why);
+    T missing(final boolean isUnknown, final String why) {
+        throw new UnansweredException(why);
+    }
 }

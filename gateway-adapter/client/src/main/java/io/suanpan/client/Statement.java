@@ -1,8 +1,6 @@
 package io.suanpan.client;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -17,50 +15,56 @@ import java.util.List;
  * }</pre>
  */
 public final class Statement extends Request<Statement.Page> {
-    private static final int BOOK_TEMPLATE = 4;
-    private static final int ACCOUNT_TRANSFERS = 22;
     private static final int REVERSED = 1 << 1;
-    private static final int DEBITS_AND_CREDITS = 3 << 2;
+    private static final int DEBITS = 1 << 2;
+    private static final int CREDITS = 1 << 3;
 
-    private final long accountId;
-    private boolean isReversed;
-    private long fromNs;
-    private long toNs;
-    private int limit = Layout.MAX_COMMANDS;
+    private final ByteBuffer frame = Operation.ACCOUNT_TRANSFERS.frame();
 
-    private Statement(final long accountId) {
-        this.accountId = accountId;
+    private Statement(final long accountId, final int flags) {
+        frame.putLong(Layout.ID_LO, accountId).putChar(Layout.FLAGS, (char) flags).putInt(Layout.ROW_LIMIT, Layout.MAX_COMMANDS);
     }
 
     /** Reads the transfers of an account. */
     public static Statement of(final long accountId) {
-        return new Statement(accountId);
+        return new Statement(accountId, DEBITS | CREDITS);
     }
 
     /** Puts the newest transfer first. */
     public Statement newestFirst() {
-        isReversed = true;
+        return flags(REVERSED, 0);
+    }
+
+    /** Leaves out the credits of the account. */
+    public Statement debitsOnly() {
+        return flags(DEBITS, CREDITS);
+    }
+
+    /** Leaves out the debits of the account. */
+    public Statement creditsOnly() {
+        return flags(CREDITS, DEBITS);
+    }
+
+    private Statement flags(final int added, final int removed) {
+        frame.putChar(Layout.FLAGS, (char) ((frame.getChar(Layout.FLAGS) | added) & ~removed));
         return this;
     }
 
     /** Begins at a time, inclusive: nanoseconds since 1970. */
     public Statement fromNs(final long value) {
-        fromNs = value;
+        frame.putLong(Layout.FROM, value);
         return this;
     }
 
     /** Ends at a time, inclusive: nanoseconds since 1970. */
     public Statement toNs(final long value) {
-        toNs = value;
+        frame.putLong(Layout.TO, value);
         return this;
     }
 
     /** Sets the most rows of a page: 1 to 8,190, the default. */
     public Statement limit(final int value) {
-        if (value < 1 || value > Layout.MAX_COMMANDS) {
-            throw new IllegalArgumentException("limit: must be 1 to " + Layout.MAX_COMMANDS + ", is " + value);
-        }
-        limit = value;
+        frame.putInt(Layout.ROW_LIMIT, (int) Layout.inRange("limit", value, 1, Layout.MAX_COMMANDS));
         return this;
     }
 
@@ -70,41 +74,31 @@ public final class Statement extends Request<Statement.Page> {
     }
 
     @Override
+    int options() {
+        return Message.LOCAL | Message.REFERENCES;
+    }
+
+    @Override
     void write(final Message message) {
-        final ByteBuffer frame = ByteBuffer.wrap(Layout.command(BOOK_TEMPLATE, ACCOUNT_TRANSFERS)).order(ByteOrder.LITTLE_ENDIAN);
-        frame.putShort(Layout.FLAGS, (short) (DEBITS_AND_CREDITS | (isReversed ? REVERSED : 0)));
-        frame.putLong(Layout.ID_LO, accountId).putLong(Layout.FROM, fromNs).putLong(Layout.TO, toNs).putInt(Layout.ROW_LIMIT, limit);
-        message.add(frame.array());
+        message.add(frame);
     }
 
     @Override
     Page read(final Answer answer, final int first, final boolean wasLost) {
-        final Reason code = answer.reason(first);
-        if (code == Reason.NOT_FOUND) {
+        final List<StatementRow> rows = answer.page(StatementRow::new);
+        final ByteBuffer page = answer.frame(0);
+        return rows == null ? null : new Page(Collections.unmodifiableList(rows), next(page, rows), page.getLong(Layout.TRUNCATED_AT));
+    }
+
+    /** Continues behind the last row; no two rows of an account have the same time. The page repeats what was asked for. */
+    private static Statement next(final ByteBuffer page, final List<StatementRow> rows) {
+        if (rows.isEmpty() || rows.size() < page.getInt(96)) {
             return null;
         }
-        if (code != Reason.OK) {
-            throw new UnansweredException(code.text());
-        }
-        final List<StatementRow> rows = new ArrayList<>();
-        final int count = answer.intAt(answer.result(first) + Layout.ROW_COUNT);
-        for (int i = 0; i < count; i++) {
-            rows.add(new StatementRow(answer, answer.row(i)));
-        }
-        return new Page(Collections.unmodifiableList(rows), count < limit ? null : behind(rows.get(count - 1).timestampNs()),
-            answer.longAt(answer.result(first) + Layout.TRUNCATED_AT));
-    }
-
-    /** No two rows of an account have the same time. */
-    private Statement behind(final long lastNs) {
-        final Statement next = of(accountId).limit(limit).fromNs(isReversed ? fromNs : lastNs + 1).toNs(isReversed ? lastNs - 1 : toNs);
-        next.isReversed = isReversed;
-        return next;
-    }
-
-    @Override
-    Page missing(final boolean isUnknown, final String why) {
-        throw new UnansweredException(why);
+        final long lastNs = rows.get(rows.size() - 1).timestampNs();
+        final boolean isReversed = (page.getChar(100) & REVERSED) != 0;
+        return new Statement(page.getLong(Layout.RESULT_ID_LO), page.getChar(100)).limit(page.getInt(96))
+            .fromNs(isReversed ? page.getLong(80) : lastNs + 1).toNs(isReversed ? lastNs - 1 : page.getLong(88));
     }
 
     /** Rows of a statement, and the request for those behind them. */
@@ -129,10 +123,7 @@ public final class Statement extends Request<Statement.Page> {
             return next;
         }
 
-        /**
-         * Time before which rows may be missing, in nanoseconds since 1970; 0 = none are missing. A cluster answers here only
-         * with what is in memory. Its HTTP port has the whole statement.
-         */
+        /** Time before which rows may be missing, in nanoseconds since 1970; 0 = none are missing. */
         public long truncatedAtNs() {
             return truncatedAtNs;
         }

@@ -32,14 +32,17 @@ public final class SuanpanClient implements AutoCloseable {
 
     private final Dispatcher dispatcher;
     private final long patienceNs;
+    /** Least sequence of local reads; -1 = reads are not local. */
+    private final long minSequence;
 
     SuanpanClient(final Dispatcher dispatcher) {
-        this(dispatcher, DEADLINE);
+        this(dispatcher, DEADLINE.toNanos(), -1);
     }
 
-    private SuanpanClient(final Dispatcher dispatcher, final Duration deadline) {
+    private SuanpanClient(final Dispatcher dispatcher, final long patienceNs, final long minSequence) {
         this.dispatcher = dispatcher;
-        this.patienceNs = deadline.toNanos();
+        this.patienceNs = patienceNs;
+        this.minSequence = minSequence;
     }
 
     /**
@@ -65,7 +68,17 @@ public final class SuanpanClient implements AutoCloseable {
      * outcomes that are unknown rarer, and costs nothing while the node answers.
      */
     public SuanpanClient within(final Duration deadline) {
-        return new SuanpanClient(dispatcher, deadline);
+        return new SuanpanClient(dispatcher, deadline.toNanos(), minSequence);
+    }
+
+    /**
+     * Returns the same client with local reads: the connected node answers them from its own state, also a follower or a standby.
+     * The answers include every payment that this client has made before, but may lack the newest of other clients.
+     *
+     * @param minSequence {@link Outcome#sequence()} of another client's payment that the answers must include; 0 = none
+     */
+    public SuanpanClient local(final long minSequence) {
+        return new SuanpanClient(dispatcher, patienceNs, Layout.inRange("min_sequence", minSequence, 0, Long.MAX_VALUE));
     }
 
     /**
@@ -104,7 +117,9 @@ public final class SuanpanClient implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> send(final Request<T> request, final Executor executor) {
-        final Call<T> call = new Call<>(request, System.nanoTime() + patienceNs, executor);
+        final boolean isLocal = minSequence >= 0 || (request.options() & Message.SEARCH) != 0;
+        final long least = isLocal ? Math.max(minSequence, dispatcher.sequence()) : -1;
+        final Call<T> call = new Call<>(request, least, System.nanoTime() + patienceNs, executor);
         dispatcher.submit(call);
         return call.future;
     }

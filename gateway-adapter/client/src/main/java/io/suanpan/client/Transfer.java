@@ -1,85 +1,174 @@
 package io.suanpan.client;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 
-/** Record of a command, found by its id. Accounts and amounts have a meaning only if {@link #result()} is {@code OK}. */
-public final class Transfer {
-    private static final int LOOKUP_TRANSFER = 21;
+/** Record of a command. Accounts and amounts have a meaning only if {@link #result()} is {@code OK}. */
+public class Transfer {
+    private static final String[] STATES = {"", "held", "captured", "released", "expired"};
 
-    private final Reason result;
-    private final long amount;
-    private final long debitAccountId;
-    private final long creditAccountId;
-    private final long refunded;
+    private final ByteBuffer frame;
+    private final String reference;
 
-    private Transfer(final Reason result, final Answer answer, final int frame) {
-        this.result = result;
-        amount = answer.longAt(frame + 48);
-        debitAccountId = answer.longAt(frame + 56);
-        creditAccountId = answer.longAt(frame + 64);
-        refunded = answer.longAt(frame + 144);
+    Transfer(final ByteBuffer frame, final String reference) {
+        this.frame = frame;
+        this.reference = reference;
     }
 
     /** Reads the record of an id. */
     public static Request<Transfer> read(final UUID id) {
-        return new Read(id);
+        return new Read<>(Message.REFERENCES, answer -> all(answer).get(0),
+            Layout.putId(Operation.LOOKUP_TRANSFER.frame(), Layout.ID_LO, id));
+    }
+
+    /**
+     * Finds all records with a reference, oldest first, also declined ones. The answer includes every payment that this client
+     * has made before. The node needs a history.
+     */
+    public static Request<List<Transfer>> search(final String reference) {
+        final byte[] text = Message.checkedReference(reference).getBytes(StandardCharsets.UTF_8);
+        return new Read<>(Message.SEARCH | Message.REFERENCES, Transfer::all, ByteBuffer.wrap(Arrays.copyOf(text, Layout.COMMAND_BYTES)));
+    }
+
+    private static List<Transfer> all(final Answer answer) {
+        final List<String> references = answer.references(0);
+        final List<Transfer> records = new ArrayList<>();
+        for (int i = 0; i < answer.results(); i++) {
+            final Reason code = answer.reason(i);
+            if (code != Reason.OK && code != Reason.DECLINED && code != Reason.ALREADY_REVERSED && code != Reason.NOT_FOUND) {
+                throw new UnansweredException(code.text());
+            }
+            records.add(new Transfer(answer.frame(i), references.get(i)));
+        }
+        return records;
     }
 
     /** {@code OK}, {@code DECLINED}, {@code ALREADY_REVERSED}, or {@code NOT_FOUND}: the command may still arrive. */
     public Reason result() {
-        return result;
+        return Reason.ofNumber(frame.getChar(Layout.RESULT_CODE));
+    }
+
+    /** Reason of a decline; {@code OK} if there was none. */
+    public Reason reason() {
+        return Reason.ofNumber(frame.getChar(Layout.RESULT_REASON));
+    }
+
+    /** Id of the command. */
+    public UUID id() {
+        return Layout.id(frame, 32);
+    }
+
+    /** Order number; null = it has none, or the node cannot tell it. */
+    public String reference() {
+        return reference;
+    }
+
+    /** Operation, such as {@code transfer}, {@code capture} or {@code refund}. */
+    public String kind() {
+        return Operation.text(frame.get(128));
     }
 
     /** Amount in the smallest unit. */
     public long amount() {
-        return amount;
+        return frame.getLong(48);
     }
 
     /** Account that paid. */
     public long debitAccountId() {
-        return debitAccountId;
+        return frame.getLong(56);
     }
 
     /** Account that received. */
     public long creditAccountId() {
-        return creditAccountId;
+        return frame.getLong(64);
+    }
+
+    /** Id of the hold, of the original command or of the attempt before; all zeros if there is none. */
+    public UUID otherId() {
+        return Layout.id(frame, 72);
+    }
+
+    /** Your own number. */
+    public UUID userData128() {
+        return Layout.id(frame, 88);
+    }
+
+    /** Your own number. */
+    public long userData64() {
+        return frame.getLong(104);
+    }
+
+    /** Your own number. */
+    public int userData32() {
+        return frame.getInt(112);
+    }
+
+    /** Currency. */
+    public int ledger() {
+        return frame.getInt(120);
+    }
+
+    /** Kind of transfer. */
+    public int code() {
+        return frame.getChar(124);
+    }
+
+    /** Whether the command had a flag. */
+    public boolean has(final Flag flag) {
+        return flag.template == Layout.OF_TRANSFER && (frame.getChar(126) & flag.bit) != 0;
+    }
+
+    /** Book date; null = the command came before the first day-cut. */
+    public LocalDate bookDate() {
+        return frame.getInt(132) == 0 ? null : LocalDate.ofEpochDay(frame.getInt(132));
+    }
+
+    /** Time in the ledger, in nanoseconds since 1970. */
+    public long timestampNs() {
+        return frame.getLong(136);
+    }
+
+    /** Permanent number in the ledger. */
+    public long sequence() {
+        return frame.getLong(152);
     }
 
     /** Sum of the refunds. It has this meaning only for a transfer or capture. */
     public long refunded() {
-        return refunded;
+        return frame.getLong(144);
     }
 
-    private static final class Read extends Request<Transfer> {
-        private final UUID id;
+    /** State of a hold: {@code held}, {@code captured}, {@code released} or {@code expired}; empty for other records. */
+    public String status() {
+        return isHold() && result() == Reason.OK ? STATES[frame.get(129)] : "";
+    }
 
-        Read(final UUID id) {
-            this.id = id;
-        }
+    /** Whether this is a hold that can still be captured. */
+    public boolean isOpen() {
+        return status().equals("held");
+    }
 
-        @Override
-        int commands() {
-            return 1;
-        }
+    /** Amount that an open hold still reserves; 0 for other records. */
+    public long remaining() {
+        return isOpen() ? frame.getLong(144) : 0;
+    }
 
-        @Override
-        void write(final Message message) {
-            message.id(message.add(Layout.command(Account.LOOKUP_TEMPLATE, LOOKUP_TRANSFER)), id.getMostSignificantBits(),
-                id.getLeastSignificantBits());
-        }
+    /** Life of a hold in seconds; 0 = it never expires, or this is no hold. */
+    public int timeoutS() {
+        return isHold() ? frame.getInt(116) : 0;
+    }
 
-        @Override
-        Transfer read(final Answer answer, final int first, final boolean wasLost) {
-            final Reason code = answer.reason(first);
-            if (code != Reason.OK && code != Reason.DECLINED && code != Reason.ALREADY_REVERSED && code != Reason.NOT_FOUND) {
-                throw new UnansweredException(code.text());
-            }
-            return new Transfer(code, answer, answer.result(first));
-        }
+    /** Share that captures may take on top of a hold, in basis points. */
+    public int overcaptureBps() {
+        return frame.getChar(130);
+    }
 
-        @Override
-        Transfer missing(final boolean isUnknown, final String why) {
-            throw new UnansweredException(why);
-        }
+    private boolean isHold() {
+        return kind().equals(Operation.HOLD.text);
     }
 }

@@ -1,0 +1,31 @@
+package io.suanpan.client;
+
+/** Flag of an account, or of a transfer or hold. {@code docs/reference/money-rules.md} says what each one does. */
+public enum Flag {
+    /** The account cannot spend more than it has, such as a wallet. */
+    DEBITS_MUST_NOT_EXCEED_CREDITS(Layout.OF_ACCOUNT, 1),
+    /** The account cannot receive more than it has spent. */
+    CREDITS_MUST_NOT_EXCEED_DEBITS(Layout.OF_ACCOUNT, 2),
+    /** The account accepts no postings. */
+    CLOSED(Layout.OF_ACCOUNT, 4),
+    /** The account accepts no debits. */
+    DEBIT_FROZEN(Layout.OF_ACCOUNT, 5),
+    /** The account accepts no credits. */
+    CREDIT_FROZEN(Layout.OF_ACCOUNT, 6),
+    /** The amount is reduced to what the debit account has. */
+    BALANCING_DEBIT(Layout.OF_TRANSFER, 1),
+    /** The amount is reduced to what the credit account owes. */
+    BALANCING_CREDIT(Layout.OF_TRANSFER, 2),
+    /** The hold closes its debit account as long as it is open. */
+    CLOSING_DEBIT(Layout.OF_TRANSFER, 3),
+    /** The hold closes its credit account as long as it is open. */
+    CLOSING_CREDIT(Layout.OF_TRANSFER, 4);
+
+    final int template;
+    final int bit;
+
+    Flag(final int template, final int shift) {
+        this.template = template;
+        this.bit = 1 << shift;
+    }
+}

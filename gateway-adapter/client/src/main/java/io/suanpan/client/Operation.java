@@ -1,0 +1,56 @@
+package io.suanpan.client;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Locale;
+
+/** Operation with its number and the message that carries it, as in {@code docs/reference/protocol.md}. */
+enum Operation {
+    OPEN_ACCOUNT(1, Layout.OF_ACCOUNT),
+    TRANSFER(2, Layout.OF_TRANSFER),
+    HOLD(3, Layout.OF_TRANSFER),
+    CAPTURE(4, Layout.OF_TRANSFER),
+    RELEASE(5, Layout.OF_TRANSFER),
+    INCREMENT(6, Layout.OF_TRANSFER),
+    REFUND(7, Layout.OF_TRANSFER),
+    REVERSE(8, Layout.OF_TRANSFER),
+    SET_LIMIT(9, Layout.OF_ACCOUNT),
+    FREEZE(10, Layout.OF_ACCOUNT),
+    UNFREEZE(11, Layout.OF_ACCOUNT),
+    SET_VELOCITY(12, Layout.OF_ACCOUNT),
+    DAY_CUT(13, Layout.OF_BOOKS),
+    REFERENCE(18, Layout.OF_REFERENCE),
+    LOOKUP_ACCOUNT(20, Layout.OF_LOOKUP),
+    LOOKUP_TRANSFER(21, Layout.OF_LOOKUP),
+    ACCOUNT_TRANSFERS(22, Layout.OF_BOOKS),
+    BALANCES_AT(24, Layout.OF_BOOKS),
+    TRIAL_BALANCE(25, Layout.OF_BOOKS);
+
+    private static final int SCHEMA = 8711;
+    private static final int VERSION = 1;
+
+    final int template;
+    final String text = name().toLowerCase(Locale.ROOT);
+    private final int number;
+
+    Operation(final int number, final int template) {
+        this.number = number;
+        this.template = template;
+    }
+
+    /** Name of an operation; empty = this client does not know the number. */
+    static String text(final int number) {
+        for (final Operation operation : values()) {
+            if (operation.number == number) {
+                return operation.text;
+            }
+        }
+        return "";
+    }
+
+    /** Creates a frame whose fields are all 0. */
+    ByteBuffer frame() {
+        return ByteBuffer.allocate(Layout.COMMAND_BYTES).order(ByteOrder.LITTLE_ENDIAN)
+            .putInt(Layout.COMMAND_BYTES - Long.BYTES | template << 16).putInt(SCHEMA | VERSION << 16).put((byte) number);
+    }
+}

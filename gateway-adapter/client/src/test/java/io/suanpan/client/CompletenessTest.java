@@ -1,0 +1,129 @@
+package io.suanpan.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.suanpan.client.Command.Side;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.Fields;
+import io.suanpan.engine.command.Flag;
+import io.suanpan.engine.command.FrameCheck;
+import io.suanpan.engine.command.Operation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** Each of the three clients can send every operation of users, with every field and flag. */
+class CompletenessTest {
+    private static final List<Operation> OPERATIONS = Stream.of(Operation.values()).filter(operation -> !operation.isOfNodes()).toList();
+    private static final UUID ID = new UUID(1, 2);
+    private static final LocalDate DATE = LocalDate.of(2026, 11, 11);
+
+    /** All that a client must offer, each as the name of an operation and that of a field or flag. */
+    private static Set<String> needed() {
+        final Set<String> needed = new TreeSet<>();
+        for (final Operation operation : OPERATIONS) {
+            Fields.of(operation).list().forEach(field -> needed.add(operation.text() + ' ' + field.text()));
+            Stream.of(Flag.values()).filter(flag -> flag.bit(operation) != 0 && flag != Flag.LINKED && flag != Flag.HISTORY)
+                .forEach(flag -> needed.add(operation.text() + ' ' + flag.text()));
+        }
+        needed.remove("transfer timeout_s"); // the ledger declines every value
+        return needed;
+    }
+
+    private static Command order(final Command command) {
+        return command.reference("ORDER-1").attempt(2).userData128(ID).userData64(3).userData32(4);
+    }
+
+    private static Command posting(final Command command) {
+        return order(command).debitAccountId(5).creditAccountId(6).amount(7).ledger(8).code(9);
+    }
+
+    private static io.suanpan.client.Flag[] flags(final int template) {
+        return Stream.of(io.suanpan.client.Flag.values()).filter(flag -> flag.template == template).toArray(io.suanpan.client.Flag[]::new);
+    }
+
+    private static List<Request<?>> fullRequests() {
+        return List.of(
+            Command.openAccount(1).ledger(2).code(3).creditLimit(4).userData128(ID).userData64(5).userData32(6)
+                .flags(flags(Layout.OF_ACCOUNT)),
+            posting(Command.transfer()).flags(flags(Layout.OF_TRANSFER)),
+            posting(Command.hold()).flags(flags(Layout.OF_TRANSFER)).timeoutS(1).overcaptureBps(2),
+            posting(Command.capture(ID)).notFinal(), posting(Command.release(ID)), posting(Command.increment(ID)),
+            order(Command.refund(ID)).amount(1), order(Command.reverse(ID)),
+            Command.setLimit(1, 2), Command.freeze(1, Side.DEBIT), Command.unfreeze(1, Side.BOTH), Command.setVelocity(1, 2, 3),
+            Command.dayCut(DATE), Account.read(1), Transfer.read(ID), Statement.of(1).fromNs(2).toNs(3).limit(4).newestFirst(),
+            Balances.at(1, DATE), TrialBalance.at(DATE));
+    }
+
+    @Test
+    void shouldSendEverythingFromJava() {
+        final Set<String> lacking = needed();
+        for (final Request<?> request : fullRequests()) {
+            final byte[] bytes = new Message(request, -1).bytes(1, true);
+            final UnsafeBuffer frame = new UnsafeBuffer(bytes, Message.HEADER_BYTES, CommandFrame.BYTES);
+            final Operation operation = Operation.ofNumber(CommandFrame.operation(frame, 0));
+            assertNull(FrameCheck.fault(frame, 0, CommandFrame.BYTES), operation.text());
+            // An attempt shows only in the id, and the next page is a request of its own.
+            Fields.of(operation).list().stream().filter(field -> field.lo(frame, 0) != 0 || field == Field.ATTEMPT || field == Field.NEXT)
+                .forEach(field -> lacking.remove(operation.text() + ' ' + field.text()));
+            Stream.of(Flag.values()).filter(flag -> (CommandFrame.flags(frame, 0) & flag.bit(operation)) != 0)
+                .forEach(flag -> lacking.remove(operation.text() + ' ' + flag.text()));
+        }
+        lacking.removeIf(name -> name.startsWith("account_balances ")); // its frames and rows are those of account_transfers
+        assertEquals(Set.of(), lacking);
+    }
+
+    @Test
+    void shouldHaveMethodsAndTypesForEverythingInPython() throws IOException {
+        final String source = Files.readString(Path.of("../../clients/python/suanpan.py"));
+        assertEquals(Set.of(), lacking(source, "(?m)^(?:class %1$s\\b.*\\n(?:(?: .*)?\\n)*|%1$s = .*)",
+            op -> "def \\w+\\(self, .*Unpack\\[(.*)]\\) -> Outcome:\\n(?:        .*\\n)*? +return self.execute\\(.*\"" + op + '"'));
+    }
+
+    @Test
+    void shouldHaveMethodsAndTypesForEverythingInNode() throws IOException {
+        final String source = Files.readString(Path.of("../../clients/node/suanpan.mjs"));
+        final String types = Files.readString(Path.of("../../clients/node/suanpan.d.mts"));
+        assertEquals(Set.of(), lacking(types, "(?m)^export (?:interface %1$s\\b.*\\n(?: .*\\n)*|type %1$s = .*)",
+            op -> " (?:" + String.join("|", found(source, "(\\w+)\\(members.*\\n +return this.execute\\(.*\"" + op + '"'))
+                + ")\\(members\\??: (.*)\\): Promise"));
+    }
+
+    private static Set<String> lacking(final String source, final String definition, final UnaryOperator<String> method) {
+        final Set<String> lacking = needed();
+        for (final Operation operation : OPERATIONS) {
+            final Set<String> offered = new TreeSet<>();
+            found(source, method.apply(operation.text())).forEach(type -> collect(source, definition, type, offered));
+            offered.forEach(name -> lacking.remove(operation.text() + ' ' + name));
+        }
+        return lacking;
+    }
+
+    /** Adds the members and the texts of a piece of source, and those of all types that it names. */
+    private static void collect(final String source, final String definition, final String piece, final Set<String> names) {
+        final String code = piece.replaceAll("(?s)\"\"\".*?\"\"\"|/\\*.*?\\*/", "");
+        names.addAll(found(code, "(?m)^    (\\w+?)_?\\??: "));
+        names.addAll(found(code, "\"(\\w+)\""));
+        for (final String type : found(code, "\\b(_?[A-Z]\\w+)")) {
+            if (names.add(type)) {
+                found(source, '(' + definition.formatted(type) + ')').forEach(body -> collect(source, definition, body, names));
+            }
+        }
+    }
+
+    private static List<String> found(final String text, final String pattern) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
+    }
+}
