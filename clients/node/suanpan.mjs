@@ -145,7 +145,8 @@ class Sender {
             const body = isRead ? "" : `[${calls.map(call => call.text)}]`;
             const {status, answer} = await this.#exchange(calls[0].path, body);
             if (status === 200) {
-                this.#answered(calls, isRead ? [answer] : answer);
+                const read = Array.isArray(answer) ? {result: "ok", sequence: 0n, transfers: answer} : answer; // a search is an array
+                this.#answered(calls, isRead ? [read] : answer);
                 return true;
             }
             return this.#refused(calls, status, answer);

@@ -439,6 +439,8 @@ class _Sender:
                 return True
             body = f"[{','.join(call.text for call in calls)}]" if calls[0].text else ""
             status, answer = await asyncio.wait_for(self._connection.exchange(calls[0].path, body), _PATIENCE_S)
+            if status == 200 and not body and isinstance(answer, list):  # a search
+                answer = {"result": "ok", "sequence": 0, "transfers": answer}
             if status == 200:
                 self._answered(calls, answer if body else [answer])
                 return True
