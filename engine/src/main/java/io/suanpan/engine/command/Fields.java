@@ -56,7 +56,7 @@ public final class Fields {
 
     /** Adds a required field. */
     public Fields needs(final Field field) {
-        return and(new Fields(new Field[]{field}, field.bit(), null));
+        return and(new Fields(new Field[] {field}, field.bit(), null));
     }
 
     /** Declares that the answer is a page, whose rows have this name in the text format. */

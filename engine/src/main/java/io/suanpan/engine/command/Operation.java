@@ -18,7 +18,8 @@ public enum Operation {
         Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S).and(Fields.CONTENT)),
     /** Reserves an amount. */
     HOLD(3, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S, Field.OVERCAPTURE_BPS).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S, Field.OVERCAPTURE_BPS)
+            .and(Fields.CONTENT)),
     /** Posts all or part of a hold. */
     CAPTURE(4, OperationKind.BOOKING, Layout.TRANSFER,
         Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL).and(Fields.CONTENT)),

@@ -22,8 +22,7 @@ public class Transfer {
 
     /** Reads the record of an id. */
     public static Request<Transfer> read(final UUID id) {
-        return new Read<>(Message.REFERENCES, answer -> all(answer).get(0),
-            Layout.putId(Operation.LOOKUP_TRANSFER.frame(), Layout.ID_LO, id));
+        return new Read<>(0, answer -> all(answer).get(0), Layout.putId(Operation.LOOKUP_TRANSFER.frame(), Layout.ID_LO, id));
     }
 
     /**
@@ -63,7 +62,7 @@ public class Transfer {
         return Layout.id(frame, 32);
     }
 
-    /** Order number; null = it has none, or the node cannot tell it. */
+    /** Order number of a statement's row or a search's record; null = it has none, or the node has no history. */
     public String reference() {
         return reference;
     }
