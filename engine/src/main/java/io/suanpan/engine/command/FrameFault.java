@@ -67,6 +67,7 @@ public enum FrameFault {
 
     private final String text;
     private final Layout layout;
+    @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so
     private final Fields fields;
 
     FrameFault(final String text) {

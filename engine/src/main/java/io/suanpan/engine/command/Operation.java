@@ -124,6 +124,7 @@ public enum Operation {
     private final int number;
     private final OperationKind kind;
     private final Layout layout;
+    @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so
     private final Fields fields;
     private final String text;
 
