@@ -53,7 +53,7 @@ final class Message {
     int add(final ByteBuffer frame) {
         final int offset = start + count++ * Layout.COMMAND_BYTES;
         bytes.position(offset);
-        bytes.put(frame.array());
+        bytes.put(frame.array(), frame.arrayOffset(), Layout.COMMAND_BYTES);
         return offset;
     }
 
