@@ -264,7 +264,7 @@ public final class Command extends Request<Outcome> {
     private Command put(final String name, final int template, final int offset, final int bytes, final long value) {
         require(name, value == 0 || template == operation.template);
         for (int i = 0; i < bytes && template == operation.template; i++) {
-            frame.put(offset + i, (byte) (value >>> i * Byte.SIZE));
+            frame.put(offset + i, (byte) (value >>> (i * Byte.SIZE)));
         }
         return this;
     }

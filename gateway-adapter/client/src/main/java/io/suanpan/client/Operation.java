@@ -51,6 +51,6 @@ enum Operation {
     /** Creates a frame whose fields are all 0. */
     ByteBuffer frame() {
         return ByteBuffer.allocate(Layout.COMMAND_BYTES).order(ByteOrder.LITTLE_ENDIAN)
-            .putInt(Layout.COMMAND_BYTES - Long.BYTES | template << 16).putInt(SCHEMA | VERSION << 16).put((byte) number);
+            .putInt((Layout.COMMAND_BYTES - Long.BYTES) | template << 16).putInt(SCHEMA | VERSION << 16).put((byte) number);
     }
 }
