@@ -5,12 +5,16 @@ import java.util.UUID;
 /** Record of a command, found by its id. Accounts and amounts have a meaning only if {@link #result()} is {@code OK}. */
 public final class Transfer {
     private static final int LOOKUP_TRANSFER = 21;
+    private static final int HOLD = 3;
+    private static final int HELD = 1;
 
     private final Reason result;
     private final long amount;
     private final long debitAccountId;
     private final long creditAccountId;
     private final long refunded;
+    private final int ledger;
+    private final boolean isOpen;
 
     private Transfer(final Reason result, final Answer answer, final int frame) {
         this.result = result;
@@ -18,6 +22,8 @@ public final class Transfer {
         debitAccountId = answer.longAt(frame + 56);
         creditAccountId = answer.longAt(frame + 64);
         refunded = answer.longAt(frame + 144);
+        ledger = (int) answer.longAt(frame + 120);
+        isOpen = result == Reason.OK && answer.unsignedShort(frame + 128) == (HELD << Byte.SIZE | HOLD);
     }
 
     /** Reads the record of an id. */
@@ -48,6 +54,21 @@ public final class Transfer {
     /** Sum of the refunds. It has this meaning only for a transfer or capture. */
     public long refunded() {
         return refunded;
+    }
+
+    /** Ledger of the record, which is its currency; unsigned. */
+    public int ledger() {
+        return ledger;
+    }
+
+    /** Whether the record is a hold that has not ended. */
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    /** Amount that an open hold still reserves; otherwise 0. */
+    public long remaining() {
+        return isOpen ? refunded : 0;
     }
 
     private static final class Read extends Request<Transfer> {

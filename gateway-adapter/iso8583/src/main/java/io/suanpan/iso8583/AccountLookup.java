@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -17,6 +18,7 @@ final class AccountLookup {
 
     private final int field;
     private final Map<String, Long> accounts = new HashMap<>();
+    private final Set<Long> listedAccounts;
     private final List<Pattern> patterns = new ArrayList<>();
 
     AccountLookup(final Config config, final String name, final int field) {
@@ -25,14 +27,11 @@ final class AccountLookup {
         config.getObject(name + ".accounts").forEach((key, id) -> accounts.put(key, accountId(String.valueOf(id.unwrapped()))
             .orElseThrow(() -> new IllegalArgumentException(
                 name + ".accounts: the account id in line " + id.origin().lineNumber() + " must be 1 to 2^63-1"))));
+        listedAccounts = Set.copyOf(accounts.values());
         for (final String text : config.getStringList(name + ".patterns")) {
             patterns.add(pattern(text, name + ".patterns: must be a regular expression with one group, is " + text));
         }
         IsoSettings.require(!accounts.isEmpty() || !patterns.isEmpty(), name + ": needs accounts or patterns");
-    }
-
-    int field() {
-        return field;
     }
 
     OptionalLong find(final CardMessage message) {
@@ -48,6 +47,22 @@ final class AccountLookup {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /**
+     * Whether a reversal names another account than that of its original. It need not name any. An unknown value is another
+     * one, unless its entry may have been removed since the payment: a pattern takes the id from the value, and a table would
+     * still have the account.
+     */
+    boolean namesOther(final CardMessage reversal, final long accountId) {
+        if (!reversal.has(field)) {
+            return false;
+        }
+        final OptionalLong named = find(reversal);
+        if (named.isPresent()) {
+            return named.getAsLong() != accountId;
+        }
+        return listedAccounts.contains(accountId) || (accounts.isEmpty() && !reversal.text(field).contains(Long.toString(accountId)));
     }
 
     private static Pattern pattern(final String text, final String rule) {

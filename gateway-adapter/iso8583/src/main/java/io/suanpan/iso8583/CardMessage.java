@@ -5,6 +5,7 @@ import com.solab.iso8583.IsoMessage;
 /** Request of a switch. Its methods throw {@link FieldException} if a field is missing or has the wrong form. */
 final class CardMessage {
     static final int AUTHORISATION = 0x0100;
+    static final int AUTHORISATION_ADVICE = 0x0120;
     static final int FINANCIAL = 0x0200;
     static final int FINANCIAL_ADVICE = 0x0220;
     static final int REVERSAL = 0x0400;
@@ -41,6 +42,15 @@ final class CardMessage {
         return parsed.getType() & ~REPEAT;
     }
 
+    boolean isReversal() {
+        return type() == REVERSAL || type() == REVERSAL_ADVICE;
+    }
+
+    /** Whether the message reports something that has already happened to money. */
+    boolean isReport() {
+        return isReversal() || type() == AUTHORISATION_ADVICE || type() == FINANCIAL_ADVICE;
+    }
+
     boolean has(final int field) {
         return parsed.hasField(field);
     }
@@ -75,6 +85,15 @@ final class CardMessage {
 
     long amount() {
         return Long.parseLong(digits(AMOUNT, 1, 12));
+    }
+
+    int currency() {
+        return Integer.parseInt(digits(CURRENCY, 3));
+    }
+
+    /** Whether the processing code is that of goods and services. */
+    boolean isForGoods() {
+        return digits(PROCESSING_CODE, 6).startsWith("00");
     }
 
     static boolean isDigits(final String text) {

@@ -6,9 +6,7 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
 import java.time.Clock;
 import java.time.LocalDate;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,26 +17,31 @@ final class Issuer {
     /** Ids that no account can have. The ledger then declines for good, unless it has paid an earlier copy of the message. */
     private static final long NO_CARD = -2;
     private static final long NO_MERCHANT = -3;
-    private static final String GOODS_AND_SERVICES = "00";
     /** Sign-on, sign-off, cutover and echo test. */
     private static final Set<String> NETWORK_CODES = Set.of("001", "002", "201", "301");
 
     private final IsoSettings settings;
     private final SuanpanClient ledger;
     private final Clock clock;
+    private final Reversals reversals;
 
     Issuer(final IsoSettings settings, final SuanpanClient ledger, final Clock clock) {
         this.settings = settings;
         this.ledger = ledger;
         this.clock = clock;
+        this.reversals = new Reversals(settings, ledger);
     }
 
     /** Decides a request. If the future fails, the outcome is unknown and the switch must get no response. */
     CompletableFuture<Response> decide(final CardMessage message) {
+        return book(message).thenApply(response -> logIfNotBooked(message, response));
+    }
+
+    private CompletableFuture<Response> book(final CardMessage message) {
         try {
             return switch (message.type()) {
                 case CardMessage.AUTHORISATION, CardMessage.FINANCIAL, CardMessage.FINANCIAL_ADVICE -> pay(message, key(message));
-                case CardMessage.REVERSAL, CardMessage.REVERSAL_ADVICE -> reverse(message, key(message).original(message));
+                case CardMessage.REVERSAL, CardMessage.REVERSAL_ADVICE -> reversals.decide(message, key(message).original(message));
                 case CardMessage.NETWORK, CardMessage.NETWORK_ADVICE -> now(network(message));
                 default -> now(Response.INVALID_TRANSACTION);
             };
@@ -63,10 +66,10 @@ final class Issuer {
     }
 
     private CompletableFuture<Response> pay(final CardMessage message, final MessageKey key) {
-        if (!message.digits(CardMessage.PROCESSING_CODE, 6).startsWith(GOODS_AND_SERVICES)) {
+        if (!message.isForGoods()) {
             return now(Response.INVALID_TRANSACTION);
         }
-        final int currency = Integer.parseInt(message.digits(CardMessage.CURRENCY, 3));
+        final int currency = message.currency();
         if (currency == 0) { // a capture would take it as any currency
             throw new FieldException(CardMessage.CURRENCY, "not a currency");
         }
@@ -76,7 +79,7 @@ final class Issuer {
         return ledger.submit(command).thenCompose(outcome -> {
             final Response response = Response.of(outcome);
             if (!response.isDone()) {
-                return now(key.type() == CardMessage.FINANCIAL_ADVICE ? logIfNotBooked("completion", key, response) : response);
+                return now(response);
             }
             return outcome.reason() == Reason.EXISTS ? approveAgain(key) : now(Response.approved(key.id()));
         });
@@ -96,70 +99,52 @@ final class Issuer {
         return Command.capture(authorisation.id());
     }
 
-    /** The ledger answers {@code exists} also after a reversal. An approval would then give goods away. */
-    private CompletableFuture<Response> approveAgain(final MessageKey key) {
-        return ledger.submit(Transfer.read(key.reversalId())).thenApply(reversal -> switch (reversal.result()) {
-            case NOT_FOUND -> Response.approved(key.id());
-            case OK -> Response.INVALID_TRANSACTION;
-            default -> throw new NoResponseException(key.reference() + " was paid, and may have been reversed");
-        });
-    }
-
-    private CompletableFuture<Response> reverse(final CardMessage message, final MessageKey original) {
-        final long amount = message.amount();
-        final long kept = message.has(CardMessage.REPLACEMENT_AMOUNTS)
-            ? Long.parseLong(message.firstDigits(CardMessage.REPLACEMENT_AMOUNTS, 12)) : 0;
-        final OptionalLong card = message.has(settings.cards.field()) ? settings.cards.find(message) : OptionalLong.empty();
-        return ledger.submit(Transfer.read(original.id())).thenCompose(found -> {
-            final boolean isOtherCard = card.isPresent() && card.getAsLong() != found.debitAccountId();
-            if (found.result() == Reason.OK && (found.amount() != amount || isOtherCard)) {
-                return now(Response.NO_ORIGINAL);
-            }
-            if (kept > amount) {
-                return now(Response.INVALID_AMOUNT);
-            }
-            return kept == 0 ? reverseAll(original) : reversePart(original, found, amount - kept);
-        }).thenApply(response -> logIfNotBooked("reversal of", original, response));
-    }
-
     /**
-     * A declined id stays declined, but the repeat of a reversal must succeed when the merchant has money again. A new id
-     * is safe here, because all reversals together never give back more than the original has moved.
+     * The ledger answers {@code exists} also for a payment that has ended. An approval would then give goods away. An
+     * authorisation is approved only while it reserves its amount.
      */
-    private CompletableFuture<Response> reverseAll(final MessageKey original) {
-        return sendReversal(original, original.reversalId()).thenCompose(
-            first -> first.isDone() || first.equals(Response.NO_ACTION) ? now(first) : sendReversal(original, UUID.randomUUID()));
-    }
-
-    private CompletableFuture<Response> sendReversal(final MessageKey original, final UUID id) {
-        return ledger.submit(Command.reverse(original.id()).id(id).reference(original.reference())).thenApply(outcome -> {
-            final Response response = Response.of(outcome);
-            return switch (outcome.reason()) {
-                case HOLD_ALREADY_RELEASED, HOLD_EXPIRED -> Response.DONE;
-                case HOLD_ALREADY_CAPTURED -> Response.NO_ACTION;
-                default -> response;
-            };
+    private CompletableFuture<Response> approveAgain(final MessageKey key) {
+        return ledger.submit(Transfer.read(key.id())).thenCompose(paid -> {
+            if (paid.result() != Reason.OK) {
+                throw new NoResponseException(key.reference() + " was paid, but the node has forgotten it");
+            }
+            if (key.type() == CardMessage.AUTHORISATION) {
+                return now(approveIf(paid.isOpen() && paid.remaining() >= paid.amount(), key));
+            }
+            return ledger.submit(Transfer.read(key.reversalId())).thenApply(reversal -> switch (reversal.result()) {
+                case NOT_FOUND -> approveIf(paid.amount() == 0 || paid.refunded() < paid.amount(), key);
+                case OK -> Response.INVALID_TRANSACTION;
+                default -> throw new NoResponseException(key.reference() + " was paid, and may have been reversed");
+            });
         });
     }
 
-    private CompletableFuture<Response> reversePart(final MessageKey original, final Transfer found, final long amount) {
-        if (found.result() == Reason.NOT_FOUND) {
-            throw new NoResponseException("a partial reversal has arrived before " + original.reference());
-        }
-        if (found.result() != Reason.OK) {
-            return now(Response.NO_ORIGINAL);
-        }
-        return ledger.submit(Command.refund(original.id()).id(original.partialReversalId()).reference(original.reference()).amount(amount))
-            .thenApply(Response::of);
+    private static Response approveIf(final boolean stands, final MessageKey key) {
+        return stands ? Response.approved(key.id()) : Response.INVALID_TRANSACTION;
     }
 
-    /** Many switches ignore the response code of an advice, so an operator must hear of it. */
-    private static Response logIfNotBooked(final String kind, final MessageKey key, final Response response) {
-        if (!response.isDone()) {
-            LOG.warn("NOT BOOKED: {} {} got response code {}. Compare it with the switch's records", kind, key.reference(),
-                response.code());
+    /** Many switches ignore the response code of an advice or a reversal, so an operator must hear of one that moves no money. */
+    private Response logIfNotBooked(final CardMessage message, final Response response) {
+        if (message.isReport() && !response.isDone()) {
+            LOG.warn("NOT BOOKED: {} got response code {}{}. Compare it with the switch's records", describe(message), response.code(),
+                response.detail() == null ? "" : " (" + response.detail() + ")");
+        } else if (response.idle() != null) {
+            LOG.warn("NO MONEY RETURNED: {} got response code 00 ({}). Compare it with the switch's records", describe(message),
+                response.idle().label());
         }
         return response;
+    }
+
+    /** Names a message for the log, as far as its fields allow. Unchecked fields stay out, because they can contain card data. */
+    private String describe(final CardMessage message) {
+        String text = "a message of type 0" + Integer.toHexString(message.type());
+        try {
+            final MessageKey key = MessageKey.of(message, settings.usesLocalTime, LocalDate.now(clock));
+            text = key.reference();
+            return message.isReversal() ? text + ", the reversal of " + key.original(message).reference() + "," : text;
+        } catch (final FieldException e) {
+            return text;
+        }
     }
 
     private static CompletableFuture<Response> now(final Response response) {

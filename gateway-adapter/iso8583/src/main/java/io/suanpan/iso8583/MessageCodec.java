@@ -6,6 +6,7 @@ import com.solab.iso8583.MessageFactory;
 import com.solab.iso8583.parse.FieldParseInfo;
 import com.typesafe.config.Config;
 import java.io.UnsupportedEncodingException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.Arrays;
@@ -23,6 +24,9 @@ final class MessageCodec {
     private static final int TYPE_BYTES = 4;
     private static final int HEX_BITMAP_BYTES = 16;
     private static final int RESPONSE_BIT = 0x10;
+    /** A TPDU has this byte, then 2 bytes of the destination and 2 bytes of the source. */
+    private static final byte TPDU_ID = 0x60;
+    private static final int TPDU_BYTES = 5;
     /** Fields that a response repeats. Tracks, PIN and chip data are not among them. */
     private static final int[] ECHOED = {2, 3, 4, 7, 11, 12, 13, 15, 23, 25, 32, 33, 37, 41, 42, 49, 70, 90, 95, 102, 103};
 
@@ -31,10 +35,12 @@ final class MessageCodec {
     private final Set<String> requestTypes = new HashSet<>();
     private final int headerBytes;
     private final boolean hasBinaryBitmap;
+    private final boolean swapsTpdu;
 
     MessageCodec(final Config config, final int headerBytes, final boolean hasBinaryBitmap) {
         this.headerBytes = headerBytes;
         this.hasBinaryBitmap = hasBinaryBitmap;
+        swapsTpdu = headerBytes >= TPDU_BYTES && config.getBoolean("swap-tpdu");
         for (int field = 2; field <= LAST_FIELD; field++) {
             fields.put(field, format(field, config.getString("fields." + field)));
         }
@@ -79,7 +85,12 @@ final class MessageCodec {
         set(out, CardMessage.APPROVAL_CODE, response.approval());
         set(out, CardMessage.RESPONSE_CODE, response.code());
         set(out, CardMessage.ADDITIONAL_RESPONSE, response.detail());
-        return out.writeData();
+        final byte[] bytes = out.writeData();
+        if (swapsTpdu && bytes[0] == TPDU_ID) {
+            final ByteBuffer header = ByteBuffer.wrap(bytes);
+            header.putInt(1, Integer.rotateLeft(header.getInt(1), Short.SIZE));
+        }
+        return bytes;
     }
 
     private static FieldParseInfo format(final int field, final String text) {

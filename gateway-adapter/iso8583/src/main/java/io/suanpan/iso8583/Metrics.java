@@ -1,6 +1,7 @@
 package io.suanpan.iso8583;
 
 import io.netty.channel.Channel;
+import io.suanpan.iso8583.Response.Idle;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ final class Metrics {
     private static final String PREFIX = "suanpan_iso8583_";
 
     private final Map<String, Long> responses = new TreeMap<>();
+    private final Map<Idle, Long> idleReversals = new EnumMap<>(Idle.class);
     private final Map<Drop, Long> drops = new EnumMap<>(Drop.class);
     private final Map<Drop, Long> loggedNs = new EnumMap<>(Drop.class);
 
@@ -26,6 +28,9 @@ final class Metrics {
 
     synchronized void onResponse(final CardMessage request, final Response response) {
         responses.merge("{type=\"0" + Integer.toHexString(request.type()) + "\",code=\"" + response.code() + "\"}", 1L, Long::sum);
+        if (response.idle() != null) {
+            idleReversals.merge(response.idle(), 1L, Long::sum);
+        }
     }
 
     /** Counts a drop. Logs one line a second for each reason at most, so that a sender cannot fill the disk. */
@@ -45,6 +50,11 @@ final class Metrics {
     synchronized String text(final Map<String, Long> gauges) {
         final StringBuilder out = new StringBuilder("# TYPE " + PREFIX + "responses_total counter\n");
         responses.forEach((labels, count) -> out.append(PREFIX + "responses_total" + labels + " " + count + "\n"));
+        out.append("# TYPE " + PREFIX + "reversals_without_money_total counter\n");
+        for (final Idle idle : Idle.values()) {
+            out.append(
+                PREFIX + "reversals_without_money_total{reason=\"" + idle.label() + "\"} " + idleReversals.getOrDefault(idle, 0L) + "\n");
+        }
         out.append("# TYPE " + PREFIX + "dropped_total counter\n");
         for (final Drop drop : Drop.values()) {
             out.append(PREFIX + "dropped_total{reason=\"" + label(drop) + "\"} " + dropped(drop) + "\n");

@@ -11,13 +11,37 @@ import java.util.UUID;
  * @param code     field 39
  * @param approval field 38; null = none
  * @param detail   field 44; null = none
+ * @param idle     reason why a reversal has code 00 although it returns no money; otherwise null
  */
-record Response(String code, String approval, String detail) {
+record Response(String code, String approval, String detail, Idle idle) {
     static final Response DONE = new Response("00", null, null);
     static final Response INVALID_TRANSACTION = new Response("12", null, null);
     static final Response INVALID_AMOUNT = new Response("13", null, null);
     static final Response NO_ACTION = new Response("21", null, null);
     static final Response NO_ORIGINAL = new Response("25", null, null);
+
+    /** Reason why a reversal is done without returning money. */
+    enum Idle {
+        /** The ledger has no such original. It may be late, or the switch has named it wrongly. */
+        NO_ORIGINAL,
+        /** The original was declined. */
+        DECLINED,
+        /** The original has expired, its money went back in another way, or the merchant keeps all of it. */
+        ENDED;
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private Response(final String code, final String approval, final String detail) {
+        this(code, approval, detail, null);
+    }
+
+    /** Confirms a reversal that has nothing to return. */
+    static Response idle(final Idle why) {
+        return new Response(DONE.code, null, null, why);
+    }
 
     /** Approves a payment. The approval code is the beginning of its id, so a repeat gets the same one. */
     static Response approved(final UUID id) {

@@ -264,6 +264,21 @@ class IsoServerTest {
     }
 
     @Test
+    void shouldSwapTheAddressesOfATpdu() throws IOException {
+        assertHeader("header-bytes = 5", "`\0\u0003\u0080\u00ff", "`\u0080\u00ff\0\u0003");
+        assertHeader("header-bytes = 7", "`ABCD12", "`CDAB12");
+        assertHeader("header-bytes = 5, swap-tpdu = false", "`ABCD", "`ABCD");
+        assertHeader("header-bytes = 5", "ISO01", "ISO01");
+        assertHeader("header-bytes = 4", "`ABC", "`ABC");
+    }
+
+    private void assertHeader(final String settings, final String sent, final String expected) throws IOException {
+        final Link link = start(settings);
+        link.send(Link.framed(sent + PURCHASE.substring(2)));
+        assertEquals(Link.framed(expected + Step.named("purchase").response().substring(2)), link.receive());
+    }
+
+    @Test
     void shouldKeepItsLimits() throws IOException {
         start("idle-timeout = 20ms").assertClosedAfter(PURCHASE.substring(0, 9));
         start("connections = 1").play("echo test");
