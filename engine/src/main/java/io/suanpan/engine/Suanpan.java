@@ -272,8 +272,7 @@ public final class Suanpan implements AutoCloseable {
     }
 
     private static CommandBatch encode(final List<Command> commands) {
-        final int references = (int) commands.stream().filter(command -> !command.merchantReference().isEmpty()).count();
-        final CommandBatch batch = new CommandBatch(commands.size() + references);
+        final CommandBatch batch = new CommandBatch(commands.stream().mapToInt(Command::frames).sum());
         for (int i = 0; i < commands.size(); i++) {
             commands.get(i).encode(batch);
             final String fault = fault(commands.get(i), batch.buffer(), i << CommandFrame.SHIFT);
@@ -286,8 +285,12 @@ public final class Suanpan implements AutoCloseable {
 
     private static String fault(final Command command, final UnsafeBuffer buffer, final int offset) {
         final FrameFault fault = FrameCheck.fault(buffer, offset, CommandFrame.BYTES);
-        return fault != null ? fault.text()
-            : LostField.text(command, Command.decode(buffer, offset).toBuilder().merchantReference(command.merchantReference()).build());
+        if (fault != null) {
+            return fault.text();
+        }
+        final Command carried = Command.decode(buffer, offset);
+        return LostField.text(command, carried.toBuilder().merchantReference(command.merchantReference()).previousId(command.previousId())
+            .fees(command.fees()).rule(carried.rule().isEmpty() ? "" : command.rule()).build());
     }
 
     private RuntimeException refusal(final Submission submission) {

@@ -22,6 +22,7 @@
             <type name="version" primitiveType="uint16"/>
         </composite>
         <type name="referenceText" primitiveType="uint8" length="100" description="UTF-8, and zeros behind it"/>
+        <type name="ruleName" primitiveType="uint8" length="32" description="UTF-8, and zeros behind it"/>
     </types>
 
     <!-- Commands -->
@@ -62,8 +63,9 @@
         <field name="userData128Hi" id="14" type="uint64" offset="72"/>
         <field name="userData64" id="15" type="uint64" offset="80"/>
         <field name="userData32" id="16" type="uint32" offset="88"/>
-        <field name="timeoutS" id="17" type="uint32" offset="92"/>
+        <field name="timeoutS" id="17" type="uint32" offset="92" description="pay, capture: lower half of the key of the fee rule"/>
         <field name="ledger" id="18" type="uint32" offset="96"/>
+        <field name="ruleKeyHi" id="21" type="uint32" offset="100" description="pay, capture: upper half of the key of the fee rule"/>
         <field name="timestamp" id="19" type="int64" offset="104"/>
         <field name="sequence" id="20" type="int64" offset="112"/>
     </sbe:message>
@@ -125,13 +127,26 @@
         <field name="sequence" id="11" type="int64" offset="112"/>
     </sbe:message>
 
+    <sbe:message name="RuleCommand" id="8" blockLength="120" description="Sets or reads a fee rule; the fees are details behind all commands">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="control" id="2" type="uint8" offset="1"/>
+        <field name="flags" id="3" type="uint16" offset="2"/>
+        <field name="key" id="4" type="uint16" offset="6" description="Number of the key that asked, set by the node; only of set_rule"/>
+        <field name="rule" id="5" type="ruleName" offset="24"/>
+        <field name="ruleVersion" id="6" type="uint32" offset="92" description="lookup_rule; 0: the newest"/>
+        <field name="timestamp" id="7" type="int64" offset="104"/>
+        <field name="sequence" id="8" type="int64" offset="112"/>
+    </sbe:message>
+
     <!-- Results -->
 
     <sbe:message name="PostingResult" id="101" blockLength="168" description="Outcome of a command, with the balances after it">
         <field name="operation" id="1" type="uint8" offset="0"/>
-        <field name="marks" id="2" type="uint8" offset="1" description="Bit 0: replayed; bit 1: balances present"/>
+        <field name="marks" id="2" type="uint8" offset="1" description="Bit 0: replayed; bit 1: balances present; bit 2: legs omitted; bit 3: dry run"/>
         <field name="resultCode" id="3" type="uint16" offset="2"/>
         <field name="reason" id="22" type="uint16" offset="4" description="Of id_already_failed: why the first command was declined"/>
+        <field name="leg" id="40" type="uint8" offset="6" description="Number of the leg that was declined; 0: none, or there is only one"/>
+        <field name="legs" id="41" type="uint8" offset="7" description="Number of rows with the legs; 0: one leg and no rule"/>
         <field name="sequence" id="4" type="int64" offset="8"/>
         <field name="timestamp" id="5" type="int64" offset="16"/>
         <field name="idLo" id="6" type="uint64" offset="24"/>
@@ -150,6 +165,7 @@
         <field name="creditCreditsPending" id="19" type="int64" offset="128"/>
         <field name="creditCreditsPosted" id="20" type="int64" offset="136"/>
         <field name="reversed" id="21" type="uint8" offset="144" description="Reversed: what a reverse undid; 0 for all else"/>
+        <field name="legPosition" id="42" type="int32" offset="148" description="Number of the first row with legs"/>
         <field name="debitAvailable" id="23" type="int64" offset="152" description="What the guard of the debited account still allows; -2^63: it has none"/>
         <field name="creditAvailable" id="24" type="int64" offset="160"/>
     </sbe:message>
@@ -184,6 +200,8 @@
         <field name="marks" id="2" type="uint8" offset="1"/>
         <field name="resultCode" id="3" type="uint16" offset="2"/>
         <field name="reason" id="28" type="uint16" offset="4" description="Why the command was declined; 0: it was done"/>
+        <field name="leg" id="40" type="uint8" offset="6" description="Number of the leg that was declined; 0: none, or there is only one"/>
+        <field name="legs" id="41" type="uint8" offset="7" description="Number of rows with the legs; 0: one leg and no rule"/>
         <field name="sequence" id="4" type="int64" offset="8" description="Of the read"/>
         <field name="timestamp" id="5" type="int64" offset="16" description="Of the read"/>
         <field name="idLo" id="6" type="uint64" offset="24"/>
@@ -197,7 +215,7 @@
         <field name="userData128Hi" id="14" type="uint64" offset="88"/>
         <field name="userData64" id="15" type="uint64" offset="96"/>
         <field name="userData32" id="16" type="uint32" offset="104"/>
-        <field name="timeoutS" id="17" type="uint32" offset="108"/>
+        <field name="timeoutS" id="17" type="uint32" offset="108" description="Of a transfer or capture: the version of its fee rule"/>
         <field name="ledger" id="18" type="uint32" offset="112"/>
         <field name="code" id="19" type="uint16" offset="116"/>
         <field name="flags" id="20" type="uint16" offset="118"/>
@@ -209,7 +227,7 @@
         <field name="remaining" id="26" type="int64" offset="136" description="What a live hold still holds; what was refunded of a posting"/>
         <field name="recordSequence" id="27" type="int64" offset="144"/>
         <field name="available" id="29" type="int64" offset="152" description="With a reason: as in DeclineResult; -2^63: the amount was not the reason"/>
-        <field name="ruleLimit" id="30" type="int64" offset="160"/>
+        <field name="ruleLimit" id="30" type="int64" offset="160" description="With legs, its lower half is the number of their first row"/>
     </sbe:message>
 
     <sbe:message name="PageResult" id="104" blockLength="168" description="Answer of a read with rows; the rows stand in the node's row memory">
@@ -251,6 +269,7 @@
         <field name="marks" id="2" type="uint8" offset="1"/>
         <field name="resultCode" id="3" type="uint16" offset="2"/>
         <field name="reason" id="4" type="uint16" offset="4"/>
+        <field name="leg" id="40" type="uint8" offset="6" description="Number of the leg that was declined; 0: none, or there is only one"/>
         <field name="sequence" id="5" type="int64" offset="8"/>
         <field name="timestamp" id="6" type="int64" offset="16"/>
         <field name="idLo" id="7" type="uint64" offset="24"/>

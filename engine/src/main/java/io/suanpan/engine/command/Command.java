@@ -3,6 +3,7 @@ package io.suanpan.engine.command;
 import io.suanpan.engine.sbe.AccountCommandEncoder;
 import io.suanpan.engine.sbe.BookCommandEncoder;
 import io.suanpan.engine.sbe.TransferCommandEncoder;
+import java.util.List;
 import java.util.function.ToLongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,6 +34,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param bookDate        epoch day; 0 = now, where a read allows it
  * @param sizes           new sizes of the ledger's tables
  * @param merchantReference order number, or another text that the caller knows the payment by; empty = none
+ * @param previousId      attempt before a capture, release, increment, refund or reverse; 0 = none
+ * @param rule            name of a fee rule; empty = none
+ * @param ruleVersion     version that {@code lookup_rule} reads; 0 = the newest
+ * @param fees            fees of {@code set_rule}
  */
 public record Command(
     Operation operation,
@@ -57,7 +62,32 @@ public record Command(
     int rowLimit,
     int bookDate,
     TableRows sizes,
-    String merchantReference) {
+    String merchantReference,
+    Id128 previousId,
+    String rule,
+    int ruleVersion,
+    List<Fee> fees) {
+    /** Copies the fees. */
+    public Command {
+        fees = List.copyOf(fees);
+    }
+
+    /**
+     * Creates a command without a fee rule.
+     *
+     * @deprecated use {@link #of}
+     */
+    @Deprecated
+    public Command(
+        final Operation operation, final Id128 id, final int flags, final long debitAccountId, final long creditAccountId,
+        final long amount, final Id128 reference, final Id128 userData128, final long userData64, final int userData32,
+        final int timeoutS, final int ledger, final int code, final long creditLimit, final int overcaptureBps,
+        final long maxDebitAmount, final int maxDebitCount, final long fromTimestamp, final long toTimestamp, final int rowLimit,
+        final int bookDate, final TableRows sizes, final String merchantReference) {
+        this(operation, id, flags, debitAccountId, creditAccountId, amount, reference, userData128, userData64, userData32, timeoutS,
+            ledger, code, creditLimit, overcaptureBps, maxDebitAmount, maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate,
+            sizes, merchantReference, Id128.ZERO, "", 0, List.of());
+    }
 
     /**
      * Creates a command without sizes and without an order number.
@@ -91,7 +121,8 @@ public record Command(
      *
      * @param buffer buffer with the frame
      * @param offset start of the frame
-     * @return the command, without control bits, timestamp, sequence and reference
+     * @return the command, without control bits, timestamp, sequence, reference, previous id and fees. The
+     *         rule of a payment is the key of its name
      */
     public static Command decode(final UnsafeBuffer buffer, final int offset) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, offset));
@@ -105,7 +136,8 @@ public record Command(
             (int) lo.applyAsLong(Field.OVERCAPTURE_BPS), lo.applyAsLong(Field.MAX_DEBIT_AMOUNT),
             (int) lo.applyAsLong(Field.MAX_DEBIT_COUNT), lo.applyAsLong(Field.FROM), lo.applyAsLong(Field.TO),
             (int) lo.applyAsLong(Field.LIMIT), (int) lo.applyAsLong(Field.BOOK_DATE),
-            operation == Operation.GROW ? TableRows.decode(buffer, offset) : TableRows.NONE, "");
+            operation == Operation.GROW ? TableRows.decode(buffer, offset) : TableRows.NONE, "",
+            Id128.ZERO, RuleNames.read(buffer, offset), (int) lo.applyAsLong(Field.VERSION), List.of());
     }
 
     private static Id128 id(final Field field, final UnsafeBuffer buffer, final int offset) {
@@ -113,8 +145,8 @@ public record Command(
     }
 
     /**
-     * Appends this command to a batch, without its reference: {@link CommandBatch#references} adds the references of all
-     * commands behind the last one.
+     * Appends this command to a batch, without its reference, previous id and fees: {@link CommandBatch#references} adds
+     * those of all commands behind the last one.
      *
      * @param batch batch with room for one more command
      */
@@ -126,7 +158,16 @@ public record Command(
             case BOOK -> encode(batch.book(operation));
             case RECORD, REFERENCE -> throw new IllegalArgumentException("operation: " + operation.text() + " is no command of its own");
             case SIZES -> sizes.encode(batch.buffer(), batch.append(operation, 0));
+            case RULE -> Field.VERSION.put(batch.buffer(), batch.append(operation, flags), 0, ruleVersion);
         }
+        if (!rule.isEmpty() && operation.fields().has(Field.RULE)) {
+            RuleNames.write(batch.buffer(), (batch.count() - 1) << CommandFrame.SHIFT, rule);
+        }
+    }
+
+    /** Number of frames that this command takes in a batch: its own, and those of its reference, previous id and fees. */
+    public int frames() {
+        return 1 + (merchantReference.isEmpty() ? 0 : 1) + (previousId.equals(Id128.ZERO) ? 0 : 1) + Fee.lines(fees);
     }
 
     private void encode(final BookCommandEncoder encoder) {
@@ -171,6 +212,6 @@ public record Command(
             .userData32(userData32).timeoutS(timeoutS).ledger(ledger).code(code).creditLimit(creditLimit)
             .overcaptureBps(overcaptureBps).maxDebitAmount(maxDebitAmount).maxDebitCount(maxDebitCount)
             .fromTimestamp(fromTimestamp).toTimestamp(toTimestamp).rowLimit(rowLimit).bookDate(bookDate).sizes(sizes)
-            .merchantReference(merchantReference);
+            .merchantReference(merchantReference).previousId(previousId).rule(rule).ruleVersion(ruleVersion).fees(fees);
     }
 }

@@ -85,7 +85,7 @@ public final class CommandBatch {
         return count;
     }
 
-    /** Number of references among the commands. They are the last ones, and get no results. */
+    /** Number of references, previous ids and lines of fees among the commands. They are the last ones, and get no results. */
     public int references() {
         return references;
     }
@@ -243,8 +243,7 @@ public final class CommandBatch {
         if (index < 0 || index >= commands || !mayHaveReference(index)) {
             throw new IllegalArgumentException("reference: command " + index + " is none that can have a reference");
         }
-        final int offset = append(Operation.REFERENCE, (count - index) << 1);
-        references++;
+        final int offset = attach(index);
         buffer.putBytes(offset + ReferenceFrames.TEXT, text.getBytes(StandardCharsets.UTF_8));
         for (int leg = ReferenceFrames.commands(window.wrap(buffer, commands), index) - 1; leg >= 0; leg--) {
             CommandFrame.addFlags(buffer, (index + leg) << CommandFrame.SHIFT, TransferFlags.HAS_REFERENCE);
@@ -253,7 +252,48 @@ public final class CommandBatch {
     }
 
     /**
-     * Adds the references of commands that are already in the batch.
+     * Names the attempt before a capture, release, increment, refund or reverse. Like a reference, it comes behind all commands.
+     *
+     * @param index    index of the command
+     * @param previous id of a command that was declined for good
+     */
+    public CommandBatch previous(final int index, final Id128 previous) {
+        final int operation = operationAt(index);
+        if (operation < Operation.CAPTURE.number() || operation > Operation.REVERSE.number()) {
+            throw new IllegalArgumentException("previousId: command " + index + " is none that can have it");
+        }
+        final int offset = attach(index);
+        buffer.putByte(offset + ReferenceFrames.TEXT, (byte) DetailFrames.PREVIOUS);
+        Field.ID.put(buffer, offset, previous.hi(), previous.lo());
+        return this;
+    }
+
+    /**
+     * Gives a {@code set_rule} its fees. Like references, they come behind all commands: one frame for each fee and each band.
+     *
+     * @param index index of the command
+     * @param fees  in the order in which they are taken
+     */
+    public CommandBatch fees(final int index, final List<Fee> fees) {
+        if (operationAt(index) != Operation.SET_RULE.number()) {
+            throw new IllegalArgumentException("fees: command " + index + " is no set_rule");
+        }
+        DetailFrames.lines(fees).forEach(line -> DetailFrames.line(buffer, attach(index), line, 0));
+        return this;
+    }
+
+    private int operationAt(final int index) {
+        return index < 0 || index >= count ? 0 : CommandFrame.operation(buffer, index << CommandFrame.SHIFT);
+    }
+
+    private int attach(final int index) {
+        final int offset = append(Operation.REFERENCE, (count - index) << 1);
+        references++;
+        return offset;
+    }
+
+    /**
+     * Adds the references, previous ids and fees of commands that are already in the batch.
      *
      * @param commands all commands of the batch, in their order
      */
@@ -261,6 +301,12 @@ public final class CommandBatch {
         for (int i = 0; i < commands.size(); i++) {
             if (!commands.get(i).merchantReference().isEmpty()) {
                 reference(i, commands.get(i).merchantReference());
+            }
+            if (!commands.get(i).previousId().equals(Id128.ZERO)) {
+                previous(i, commands.get(i).previousId());
+            }
+            if (!commands.get(i).fees().isEmpty()) {
+                fees(i, commands.get(i).fees());
             }
         }
         return this;

@@ -1,5 +1,7 @@
 package io.suanpan.engine.command;
 
+import java.util.List;
+
 /** Collects the fields of a command. Not thread-safe. */
 public final class CommandBuilder {
     private final Operation operation;
@@ -26,6 +28,10 @@ public final class CommandBuilder {
     private TableRows sizes = TableRows.NONE;
     private String merchantReference = "";
     private int attempt;
+    private Id128 previousId = Id128.ZERO;
+    private String rule = "";
+    private int ruleVersion;
+    private List<Fee> fees = List.of();
 
     CommandBuilder(final Operation operation) {
         this.operation = operation;
@@ -262,13 +268,53 @@ public final class CommandBuilder {
     }
 
     /**
-     * Sets the number of the attempt to make a payment. After a decline, the next attempt needs the next number. A transfer
-     * or hold then names the attempt before it, and the ledger refuses it unless that one was declined for good.
+     * Sets the number of the attempt to make a payment. After a decline, the next attempt needs the next number. The ledger
+     * refuses it unless the attempt before it was declined for good.
      *
      * @param value from 1, which is the default. Only for commands that have a reference and no id
      */
     public CommandBuilder attempt(final int value) {
         attempt = value;
+        return this;
+    }
+
+    /**
+     * Names the attempt before this one, for commands with ids of your own.
+     *
+     * @param value id of a command that was declined for good
+     */
+    public CommandBuilder previousId(final Id128 value) {
+        previousId = value;
+        return this;
+    }
+
+    /**
+     * Sets the fee rule of a {@code pay} or {@code capture}, or the one to set or to read.
+     *
+     * @param value 1 to 32 bytes of UTF-8 without control characters, not beginning with {@code #}; empty = none
+     */
+    public CommandBuilder rule(final String value) {
+        rule = value;
+        return this;
+    }
+
+    /**
+     * Sets the version that {@code lookup_rule} reads.
+     *
+     * @param value from 1; 0 = the newest
+     */
+    public CommandBuilder ruleVersion(final int value) {
+        ruleVersion = value;
+        return this;
+    }
+
+    /**
+     * Sets the fees of {@code set_rule}.
+     *
+     * @param value at most {@link Fee#MAX_FEES}, in the order in which they are taken
+     */
+    public CommandBuilder fees(final List<Fee> value) {
+        fees = value;
         return this;
     }
 
@@ -287,11 +333,15 @@ public final class CommandBuilder {
         }
         final int number = attempt == 0 ? 1 : attempt;
         final Id128 key = isDerived ? ReferenceIds.id(operation.text(), merchantReference, number) : id;
-        final Id128 other = number != 1 && operation.fields().has(Field.PREVIOUS_ID)
-            ? ReferenceIds.id(operation.text(), merchantReference, number - 1) : reference;
-        return new Command(operation, key, flags, debitAccountId, creditAccountId, amount, other, userData128,
+        final boolean isPayment = Operation.isPayment(operation.number());
+        final Id128 previous = Integer.compareUnsigned(number, isPayment ? 1 : ReferenceIds.FOUND_ATTEMPTS) > 0
+            ? ReferenceIds.id(operation.text(), merchantReference, number - 1) : previousId;
+        final boolean isWhole = operation.fields().has(Field.WHOLE) && (flags & TransferFlags.WHOLE) != 0;
+        return new Command(operation, key, flags, debitAccountId, creditAccountId, isWhole && amount == 0 ? CommandFrame.ALL : amount,
+            isPayment && !previous.equals(Id128.ZERO) ? previous : reference, userData128,
             userData64, userData32, timeoutS, ledger, code, creditLimit, overcaptureBps, maxDebitAmount,
-            maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate, sizes, merchantReference);
+            maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate, sizes, merchantReference,
+            isPayment ? Id128.ZERO : previous, rule, ruleVersion, fees);
     }
 
     private void requireReference() {

@@ -206,14 +206,50 @@ public final class CommandFrame {
         return buffer.getInt(offset + ROW_LIMIT, ORDER);
     }
 
-    /** Most rows that the answer to a command can have. The real number is often much smaller. */
+    /** Most rows of the page that answers a command; legs do not count. The real number is often much smaller. */
     public static int mostRows(final UnsafeBuffer buffer, final int offset) {
         final Operation operation = Operation.ofNumber(operation(buffer, offset));
         if (operation == null || operation.fields().rows() == null) {
             return 0;
         }
+        if (operation == Operation.LOOKUP_RULE) {
+            return Fee.MAX_LINES;
+        }
         final long limit = operation.fields().has(Field.LIMIT) ? Field.LIMIT.lo(buffer, offset) : RowMemory.MAX_PAGE;
         return (int) Math.min(limit, RowMemory.MAX_PAGE);
+    }
+
+    /** Key of the fee rule of a {@code pay} or {@code capture}, see {@link RuleNames}; 0 = none, or another command. */
+    public static long ruleKey(final UnsafeBuffer buffer, final int offset) {
+        final int operation = operation(buffer, offset);
+        return operation == Operation.PAY.number() || operation == Operation.CAPTURE.number()
+            ? (timeoutS(buffer, offset) & 0xFFFF_FFFFL) | (long) bookDate(buffer, offset) << Integer.SIZE : 0;
+    }
+
+    /** Sets the key of the fee rule of a {@code pay} or {@code capture}. */
+    public static void ruleKey(final UnsafeBuffer buffer, final int offset, final long key) {
+        buffer.putInt(offset + TIMEOUT_S, (int) key, ORDER);
+        buffer.putInt(offset + BOOK_DATE, (int) (key >>> Integer.SIZE), ORDER);
+    }
+
+    /** Whether a command is a {@code transfer}, {@code hold} or {@code pay}. It names its own accounts, and the attempt before it. */
+    public static boolean isPayment(final UnsafeBuffer buffer, final int offset) {
+        return Operation.isPayment(operation(buffer, offset));
+    }
+
+    /** Whether a command acts on all legs of the payment that it names. */
+    public static boolean namesLegs(final UnsafeBuffer buffer, final int offset) {
+        final int operation = operation(buffer, offset);
+        return operation == Operation.REVERSE.number() || (operation >= Operation.CAPTURE.number() && operation < Operation.REVERSE.number()
+            && (flags(buffer, offset) & (TransferFlags.WHOLE | TransferFlags.PROPORTIONAL)) != 0);
+    }
+
+    /** Most legs that a command can make, under rules with {@link RuleChange#ORDERS}. */
+    public static int mostLegs(final UnsafeBuffer buffer, final int offset) {
+        if (operation(buffer, offset) <= Operation.HOLD.number()) {
+            return 1;
+        }
+        return namesLegs(buffer, offset) ? Payment.MAX_LEGS : ruleKey(buffer, offset) == 0 ? 1 : 1 + Fee.MAX_FEES;
     }
 
     /** Book date that a command names: epoch day; 0 = now, if the read allows it. */

@@ -77,6 +77,18 @@ public enum Field {
     REFERENCE(FieldType.REFERENCE, TransferFlags.HAS_REFERENCE),
     /** Number of the attempt, from which the id follows. */
     ATTEMPT(FieldType.U32),
+    /** Name of a fee rule. */
+    RULE(FieldType.RULE),
+    /** Version of a fee rule; 0 = the newest. */
+    VERSION(FieldType.U32, CommandFrame.TIMEOUT_S),
+    /** Fees of a rule. */
+    FEES(FieldType.FEES),
+    /** The refund gives back fees too. */
+    REFUNDED_FEES(FEES, FieldType.FEE_REFUND, TransferFlags.PROPORTIONAL),
+    /** All holds of a payment are captured or released. */
+    WHOLE(FieldType.IF_TRUE, TransferFlags.WHOLE),
+    /** The command changes nothing. */
+    DRY_RUN(FieldType.IF_TRUE, TransferFlags.DRY_RUN),
     /** Time of a script's clock. */
     AT_NS(FieldType.CLOCK),
     /** Last record up to which the history was read. */
@@ -116,8 +128,13 @@ public enum Field {
 
     /** Creates a field with the name and place of another, and a narrower type. */
     Field(final Field other, final FieldType type) {
+        this(other, type, other.place);
+    }
+
+    /** Creates a field with the name of another. */
+    Field(final Field other, final FieldType type, final int place) {
         this.type = type;
-        this.place = other.place;
+        this.place = place;
         this.text = other.text;
         this.slot = other.slot;
     }

@@ -42,6 +42,12 @@ public enum FieldType {
     REFERENCE(0, 0, ReferenceFrames.RULE),
     /** Legs of a payment. */
     LEGS(0, 0, "must be an array of 1 to " + Payment.MAX_LEGS + " objects"),
+    /** Name of a fee rule, see {@link RuleNames}. */
+    RULE(0, 0, RuleNames.RULE),
+    /** Fees of a rule, in frames of their own: see {@link DetailFrames}. */
+    FEES(0, 0, "must be an array of at most " + Fee.MAX_FEES + " objects"),
+    /** Treatment of the fees in a refund; {@code proportional} sets its flag. */
+    FEE_REFUND(0, 0, "must be proportional or none"),
     /** Number of an {@link Act}. */
     ACT(8, 0, ""),
     /** See {@link TableRows}. */

@@ -20,9 +20,9 @@ public enum Flag {
     /** No credits. */
     CREDIT_FROZEN(AccountFlags.CREDIT_FROZEN, Operation.OPEN_ACCOUNT),
     /** At most what the debit account has. */
-    BALANCING_DEBIT(TransferFlags.BALANCING_DEBIT, Operation.TRANSFER, Operation.HOLD),
+    BALANCING_DEBIT(TransferFlags.BALANCING_DEBIT, Operation.TRANSFER, Operation.HOLD, Operation.PAY),
     /** At most what the credit account owes. */
-    BALANCING_CREDIT(TransferFlags.BALANCING_CREDIT, Operation.TRANSFER, Operation.HOLD),
+    BALANCING_CREDIT(TransferFlags.BALANCING_CREDIT, Operation.TRANSFER, Operation.HOLD, Operation.PAY),
     /** Closes the debit account. */
     CLOSING_DEBIT(TransferFlags.CLOSING_DEBIT, Operation.TRANSFER, Operation.HOLD),
     /** Closes the credit account. */

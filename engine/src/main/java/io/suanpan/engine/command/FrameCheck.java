@@ -39,6 +39,12 @@ public final class FrameCheck {
         final BitSet foreign = bits(CommandFrame.CODE, CommandFrame.TIMESTAMP - CommandFrame.CODE);
         fields.list().forEach(field -> foreign.andNot(bits(field)));
         foreign.andNot(bits(CommandFrame.KEY, operation.kind() == OperationKind.CONTROL ? Short.BYTES : 0));
+        if (operation.layout() == Operation.Layout.RULE) {
+            foreign.andNot(bits(RuleNames.NAME, RuleNames.MAX_BYTES));
+        } else if (fields.has(Field.RULE)) { // the halves of its key
+            foreign.andNot(bits(Field.TIMEOUT_S));
+            foreign.andNot(bits(Field.BOOK_DATE));
+        }
         final List<Zeros> all = new ArrayList<>();
         for (final FrameFault fault : FrameFault.values()) {
             for (final Field field : fault.fields(operation.layout())) {
@@ -112,7 +118,21 @@ public final class FrameCheck {
                 return zero.fault;
             }
         }
-        return null;
+        return orderFault(buffer, offset, operation);
+    }
+
+    private static FrameFault orderFault(final UnsafeBuffer buffer, final int offset, final Operation operation) {
+        if (operation.layout() == Operation.Layout.RULE) {
+            final boolean isName = ReferenceFrames.isText(buffer, offset + RuleNames.NAME, RuleNames.MAX_BYTES);
+            return isName && buffer.getByte(offset + RuleNames.NAME) != '#' ? null : FrameFault.RULE_MISSING;
+        }
+        if (operation == Operation.PAY) {
+            return CommandFrame.ruleKey(buffer, offset) == 0 ? FrameFault.RULE_MISSING : null;
+        }
+        final int given = CommandFrame.flags(buffer, offset);
+        return operation.layout() == Operation.Layout.TRANSFER && (given & TransferFlags.WHOLE) != 0
+            && (CommandFrame.amount(buffer, offset) != CommandFrame.ALL || CommandFrame.ruleKey(buffer, offset) != 0
+                || (given & TransferFlags.NOT_FINAL) != 0) ? FrameFault.WHOLE_WITH_PART : null;
     }
 
     /** Moves the foreign ones among some bits to the list of checks. */

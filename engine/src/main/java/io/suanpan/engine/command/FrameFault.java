@@ -26,6 +26,12 @@ public enum FrameFault {
     UNKNOWN_FLAG("flags: the operation has no such flag"),
     /** A freeze must name the sides to stop. */
     SIDE_MISSING("flags: freeze and unfreeze need debit_frozen, credit_frozen or both"),
+    /** A rule has a name, and a payment by rule has its key. */
+    RULE_MISSING("rule: " + RuleNames.RULE),
+    /** A capture or release of a whole payment takes all of each hold. */
+    WHOLE_WITH_PART("whole: cannot stand beside an amount, a rule or final:false"),
+    /** A line of a rule has the ranges of a {@link Fee}, and a previous attempt has an id. */
+    DETAIL_OUT_OF_RANGE("detail: a fee, a band or a previous id is out of range"),
     /** Arrays limit the sizes of tables. */
     SIZE_OUT_OF_RANGE("sizes: must be 0 to 60,000,000, those of groups 0 to 8,190"),
     /** Amounts are 0 to 2^63-1. Some operations also accept the value for everything that remains. */

@@ -21,16 +21,17 @@ public enum Operation {
         Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S, Field.OVERCAPTURE_BPS).and(Fields.CONTENT)),
     /** Posts all or part of a hold. */
     CAPTURE(4, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL, Field.WHOLE, Field.RULE).and(Fields.CONTENT)),
     /** Releases a whole hold. */
     RELEASE(5, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.WHOLE).and(Fields.CONTENT)),
     /** Raises a live hold. */
     INCREMENT(6, OperationKind.BOOKING, Layout.TRANSFER,
         Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Fields.CONTENT)),
     /** Gives back all or part of a transfer or capture. */
-    REFUND(7, OperationKind.BOOKING, Layout.TRANSFER, Fields.ORDER.and(Field.ORIGINAL_ID, Field.AMOUNT).and(Fields.USER_DATA)),
-    /** Undoes a hold or a posting. If its id is unknown, blocks that id. */
+    REFUND(7, OperationKind.BOOKING, Layout.TRANSFER,
+        Fields.ORDER.and(Field.ORIGINAL_ID, Field.AMOUNT, Field.REFUNDED_FEES).and(Fields.USER_DATA)),
+    /** Undoes a hold, a posting, or all legs of a payment. If its id is unknown, blocks that id. */
     REVERSE(8, OperationKind.BOOKING, Layout.TRANSFER, Fields.ORDER.and(Field.ORIGINAL_ID).and(Fields.USER_DATA)),
     /** Sets an account's credit limit. */
     SET_LIMIT(9, OperationKind.CONTROL, Layout.ACCOUNT, Fields.of(Field.ACCOUNT_ID).needs(Field.CREDIT_LIMIT)),
@@ -75,7 +76,14 @@ public enum Operation {
     /** Reads the sums of all accounts, by ledger and code. */
     TRIAL_BALANCE(25, OperationKind.AUDIT, Layout.BOOK, Fields.of(Field.BOOK_DATE).rows("rows")),
     /** Raises the {@link RulesVersion} to the number in the lower half of the id; never lowers it. The node's own. */
-    UPGRADE(26, OperationKind.NODE, Layout.LOOKUP, Fields.of().needs(Field.RULES));
+    UPGRADE(26, OperationKind.NODE, Layout.LOOKUP, Fields.of().needs(Field.RULES)),
+    /** Posts an amount, and takes the fees of a rule out of it. */
+    PAY(27, OperationKind.BOOKING, Layout.TRANSFER,
+        Fields.ORDER.and(Field.PREVIOUS_ID).needs(Field.RULE).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Fields.CONTENT)),
+    /** Sets the next version of a fee rule. */
+    SET_RULE(28, OperationKind.CONTROL, Layout.RULE, Fields.of().needs(Field.RULE).needs(Field.FEES)),
+    /** Reads a version of a fee rule. */
+    LOOKUP_RULE(30, OperationKind.READ, Layout.RULE, Fields.of().needs(Field.RULE).and(Field.VERSION).rows("fees"));
 
     /** SBE message that carries an operation. */
     public enum Layout {
@@ -92,7 +100,9 @@ public enum Operation {
         /** {@code ReferenceCommand}. */
         REFERENCE(6),
         /** {@code SizesCommand}. */
-        SIZES(7);
+        SIZES(7),
+        /** {@code RuleCommand}. */
+        RULE(8);
 
         private final int templateId;
 
@@ -112,6 +122,7 @@ public enum Operation {
     private static final int CONTROLS = bits(operation -> operation.kind == OperationKind.CONTROL);
     private static final int READS = bits(operation -> operation.kind == OperationKind.READ || operation.kind == OperationKind.AUDIT);
     private static final int ON_RECORDS = bits(operation -> operation.layout == Layout.TRANSFER || operation == LOOKUP_TRANSFER);
+    private static final int PAYMENTS = bits(operation -> operation == TRANSFER || operation == HOLD || operation == PAY);
     private static final Operation[] BY_NUMBER = new Operation[32];
 
     static {
@@ -130,7 +141,7 @@ public enum Operation {
         this.number = number;
         this.kind = kind;
         this.layout = layout;
-        this.fields = fields;
+        this.fields = isOfNodes() ? fields : fields.and(Field.DRY_RUN);
         this.text = name().toLowerCase(Locale.ROOT);
     }
 
@@ -163,10 +174,15 @@ public enum Operation {
      * Whether an operation is an act of an operator: the journal has it with the key that asked.
      *
      * @param number number of the operation
-     * @return true for limits, freezes and the day-cut
+     * @return true for limits, freezes, fee rules and the day-cut
      */
     public static boolean isOfOperators(final int number) {
         return isIn(CONTROLS, number);
+    }
+
+    /** Whether an operation begins a payment: it names its own accounts, and the attempt before it in its own frame. */
+    static boolean isPayment(final int number) {
+        return isIn(PAYMENTS, number);
     }
 
     /** Whether users cannot ask for the operation: only nodes use it, or it is a part of another command. */

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * References of commands: order numbers, or other texts that the caller knows a payment by. Each has a frame of its own
  * behind all commands of its batch, so that commands without a reference stay as small as they are, and no chain has a
- * reference in it. The reference of a payment belongs to all its legs.
+ * reference in it. The reference of a payment belongs to all its legs. {@link DetailFrames} travel in the same way.
  */
 public final class ReferenceFrames {
     /** Most bytes of a reference, in UTF-8. */
@@ -44,14 +44,15 @@ public final class ReferenceFrames {
      * @return the text
      */
     public static String text(final UnsafeBuffer buffer, final int offset) {
-        final byte[] bytes = new byte[length(buffer, offset)];
+        final byte[] bytes = new byte[length(buffer, offset + TEXT, MAX_BYTES)];
         buffer.getBytes(offset + TEXT, bytes);
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static int length(final UnsafeBuffer buffer, final int offset) {
+    /** Bytes of a text that ends with zeros, or at its limit. */
+    static int length(final UnsafeBuffer buffer, final int at, final int most) {
         int length = 0;
-        while (length < MAX_BYTES && buffer.getByte(offset + TEXT + length) != 0) {
+        while (length < most && buffer.getByte(at + length) != 0) {
             length++;
         }
         return length;
@@ -73,17 +74,25 @@ public final class ReferenceFrames {
         if ((CommandFrame.flags(buffer, offset) & TransferFlags.LINKED) != 0 || distance(buffer, offset) == 0) {
             return FrameFault.UNKNOWN_FLAG;
         }
-        final int length = length(buffer, offset);
+        if (DetailFrames.kind(buffer, offset) != 0) {
+            return DetailFrames.isValid(buffer, offset) ? null : FrameFault.DETAIL_OUT_OF_RANGE;
+        }
+        return isText(buffer, offset + TEXT, MAX_BYTES) ? null : FrameFault.RESERVED_NOT_ZERO;
+    }
+
+    /** Whether some bytes are a text without control characters, and zeros behind it. */
+    static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
+        final int length = length(buffer, at, bytes);
         int wrong = length == 0 ? 1 : 0;
-        for (int i = 0; i < MAX_BYTES; i++) {
-            final byte one = buffer.getByte(offset + TEXT + i);
+        for (int i = 0; i < bytes; i++) {
+            final byte one = buffer.getByte(at + i);
             wrong |= i < length ? (one >= 0 && one < ' ') || one == DELETE ? 1 : 0 : one;
         }
-        return wrong == 0 ? null : FrameFault.RESERVED_NOT_ZERO;
+        return wrong == 0;
     }
 
     /**
-     * Whether the references of a batch are its last frames, each for a command that expects one.
+     * Whether the references and details of a batch are its last frames, each for a command that expects one.
      *
      * @param buffer     buffer with well-formed frames
      * @param start      start of the batch
@@ -93,14 +102,24 @@ public final class ReferenceFrames {
      */
     public static boolean fit(final UnsafeBuffer buffer, final int start, final int end, final int references) {
         final int behind = end - references * CommandFrame.BYTES;
-        int last = start - 1;
-        for (int offset = behind; offset < end; offset += CommandFrame.BYTES) {
+        int lastWithText = start - 1;
+        int lastWithDetails = start - 1;
+        int offset = behind;
+        while (offset < end) {
             final int command = offset - distance(buffer, offset) * CommandFrame.BYTES;
-            if (CommandFrame.operation(buffer, offset) != Operation.REFERENCE.number() || command <= last || command >= behind
-                || !expects(buffer, command)) {
+            if (CommandFrame.operation(buffer, offset) != Operation.REFERENCE.number() || command >= behind) {
                 return false;
             }
-            last = command;
+            if (DetailFrames.kind(buffer, offset) == 0) {
+                offset = command > lastWithText && expects(buffer, command) ? offset + CommandFrame.BYTES : -1;
+                lastWithText = command;
+            } else {
+                offset = command > lastWithDetails ? DetailFrames.end(buffer, command, offset, end) : -1;
+                lastWithDetails = command;
+            }
+            if (offset < 0) {
+                return false;
+            }
         }
         return true;
     }
@@ -143,7 +162,7 @@ public final class ReferenceFrames {
         final UnsafeBuffer buffer = commands.buffer();
         for (int i = 0; i < commands.count(); i++) {
             final int offset = commands.offset(i);
-            if (CommandFrame.operation(buffer, offset) == Operation.REFERENCE.number()) {
+            if (CommandFrame.operation(buffer, offset) == Operation.REFERENCE.number() && DetailFrames.kind(buffer, offset) == 0) {
                 references = references.isEmpty() ? new HashMap<>() : references;
                 final int first = i - distance(buffer, offset);
                 final String text = text(buffer, offset);

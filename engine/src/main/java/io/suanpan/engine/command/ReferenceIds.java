@@ -14,8 +14,11 @@ import java.security.NoSuchAlgorithmException;
  * decimal digits, and the reference. The rule is part of the wire format and never changes.
  */
 public final class ReferenceIds {
-    /** Name of payments with legs, in place of an operation. */
+    /** Name of payments with legs, in place of an operation. {@code pay} has the same ids. */
     public static final String ENTRY = "entry";
+
+    /** Highest attempt that the ledger recognises by the id alone. A later one must name the attempt before it. */
+    public static final int FOUND_ATTEMPTS = 16;
 
     private static final long VERSION = 0xF000L;
     private static final long VERSION_8 = 0x8000L;
@@ -32,12 +35,26 @@ public final class ReferenceIds {
      * @return its idempotency key
      */
     public static Id128 id(final String operation, final String reference, final int attempt) {
-        final String lines = operation + '\n' + Integer.toUnsignedString(attempt) + '\n' + reference;
+        final String name = operation.equals(Operation.PAY.text()) ? ENTRY : operation;
+        final String lines = name + '\n' + Integer.toUnsignedString(attempt) + '\n' + reference;
         final ByteBuffer digest = ByteBuffer.wrap(sha256().digest(lines.getBytes(StandardCharsets.UTF_8)));
-        return new Id128((digest.getLong() & ~VERSION) | VERSION_8, (digest.getLong() & -1L >>> 2) | VARIANT);
+        return new Id128(hi(digest.getLong()), lo(digest.getLong()));
     }
 
-    private static MessageDigest sha256() {
+    /** Whether an id has the version and the variant of the derived ones. */
+    static boolean mayBeDerived(final long idHi, final long idLo) {
+        return hi(idHi) == idHi && lo(idLo) == idLo;
+    }
+
+    static long hi(final long bits) {
+        return (bits & ~VERSION) | VERSION_8;
+    }
+
+    static long lo(final long bits) {
+        return (bits & -1L >>> 2) | VARIANT;
+    }
+
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (final NoSuchAlgorithmException e) {

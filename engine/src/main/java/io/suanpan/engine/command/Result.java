@@ -1,5 +1,7 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
+
 /**
  * Result of a command, as an immutable value; the hot path reads {@link ResultFrame} instead.
  *
@@ -22,6 +24,7 @@ package io.suanpan.engine.command;
  * @param debitAvailable see {@link AccountRecord#available()}, of the debited account after the posting
  * @param creditAvailable the same of the credited account
  * @param figures   why the amount was declined, now or by the first command; null if it was not
+ * @param details   legs, fee rule and dry run; never null
  */
 public record Result(
     Operation operation,
@@ -41,7 +44,17 @@ public record Result(
     ResultCode reason,
     Long debitAvailable,
     Long creditAvailable,
-    Figures figures) {
+    Figures figures,
+    ResultDetails details) {
+    /** Creates a result without details. */
+    public Result(
+        final Operation operation, final ResultCode code, final long sequence, final long timestamp, final boolean replayed,
+        final Id128 id, final long amount, final Balances debit, final Balances credit, final AccountRecord account,
+        final TransferRecord transfer, final Reversed reversed, final ClosingBalances closing, final Page page, final ResultCode reason,
+        final Long debitAvailable, final Long creditAvailable, final Figures figures) {
+        this(operation, code, sequence, timestamp, replayed, id, amount, debit, credit, account, transfer, reversed, closing, page,
+            reason, debitAvailable, creditAvailable, figures, ResultDetails.NONE);
+    }
 
     /**
      * Creates a result without a reason, available amounts or figures.
@@ -55,5 +68,12 @@ public record Result(
         final TransferRecord transfer, final Reversed reversed, final ClosingBalances closing, final Page page) {
         this(operation, code, sequence, timestamp, replayed, id, amount, debit, credit, account, transfer, reversed, closing, page,
             null, null, null, null);
+    }
+
+    /** The same result with other details. */
+    @Internal
+    public Result with(final ResultDetails value) {
+        return value.equals(details) ? this : new Result(operation, code, sequence, timestamp, replayed, id, amount, debit, credit,
+            account, transfer, reversed, closing, page, reason, debitAvailable, creditAvailable, figures, value);
     }
 }

@@ -146,14 +146,37 @@ public final class ResultBatch {
     }
 
     /**
-     * Rows of a successful page read.
+     * Rows of a successful page read, or the legs of a command.
      *
      * @param index index of the command in its batch
      * @return the rows, valid until the next call
      */
     public RowPage rows(final int index) {
-        final PageResultDecoder result = page(index);
-        return rowPage.wrap(rows, rowMask, result.rowPosition(), result.rowCount());
+        return rowPage.wrap(rows, rowMask, ResultFrame.rowPosition(frames.buffer(), frames.offset(index)), rowCount(index));
+    }
+
+    /**
+     * Whether a result is a page, or has legs.
+     *
+     * @param index index of the command in its batch
+     * @return true = {@link #rows} applies
+     */
+    public boolean hasRows(final int index) {
+        return ResultFrame.legs(frames.buffer(), frames.offset(index)) != 0 || isPage(index);
+    }
+
+    /**
+     * Legs, fee rule and dry run of a result. Allocates, unless it has none of these.
+     *
+     * @param index index of the command in its batch
+     * @return the details
+     */
+    public ResultDetails details(final int index) {
+        return ResultDecoding.details(this, index);
+    }
+
+    private int rowCount(final int index) {
+        return isPage(index) ? page(index).rowCount() : ResultFrame.legs(frames.buffer(), frames.offset(index));
     }
 
     /**
@@ -181,11 +204,11 @@ public final class ResultBatch {
         }
     }
 
-    /** Number of rows of all page reads together. */
+    /** Number of rows of all pages and legs together. */
     public int rowCount() {
         int rowCount = 0;
         for (int i = 0; i < count(); i++) {
-            rowCount += isPage(i) ? page(i).rowCount() : 0;
+            rowCount += rowCount(i);
         }
         return rowCount;
     }
@@ -212,7 +235,7 @@ public final class ResultBatch {
         copy.frames.wrap(target, count());
         int position = 0;
         for (int i = 0; i < count(); i++) {
-            if (isPage(i)) {
+            if (hasRows(i)) {
                 position = copyRows(i, copy, position, older[i]);
             }
         }
@@ -220,7 +243,7 @@ public final class ResultBatch {
     }
 
     private int copyRows(final int index, final ResultBatch copy, final int first, final UnsafeBuffer older) {
-        final PageResultEncoder page = new PageResultEncoder().wrap(copy.frames.buffer(), copy.body(index)).rowPosition(first);
+        ResultFrame.rowPosition(copy.frames.buffer(), copy.frames.offset(index), first);
         if (older == null) {
             return copyRows(rows(index), rows(index).count(), copy, first);
         }
@@ -229,7 +252,7 @@ public final class ResultBatch {
         final int own = Math.min(page(index).rowCount(), page(index).rowLimit() - olderRows);
         copy.rows.putBytes((first + (isReversed ? own : 0)) * RowMemory.ROW_BYTES, older, 0, older.capacity());
         copyRows(rows(index), own, copy, first + (isReversed ? 0 : olderRows));
-        page.rowCount(own + olderRows).olderDebit(0).olderCredit(0);
+        new PageResultEncoder().wrap(copy.frames.buffer(), copy.body(index)).rowCount(own + olderRows).olderDebit(0).olderCredit(0);
         return first + own + olderRows;
     }
 
@@ -277,7 +300,7 @@ public final class ResultBatch {
      * @return the result
      */
     public Result result(final int index) {
-        return ResultDecoding.decode(this, index);
+        return ResultDecoding.decode(this, index).with(details(index));
     }
 
     /** Converts all results into immutable values. Allocates. Returns one result for each command. */

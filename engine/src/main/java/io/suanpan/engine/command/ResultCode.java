@@ -55,6 +55,8 @@ public enum ResultCode {
     EXISTS_WITH_DIFFERENT_CODE(21, false),
     /** The id was used before with another overcapture_bps. */
     EXISTS_WITH_DIFFERENT_OVERCAPTURE_BPS(22, false),
+    /** The id was used before with another fee rule. */
+    EXISTS_WITH_DIFFERENT_RULE(23, false),
     /** An account can have only one of the two guards. */
     FLAGS_ARE_MUTUALLY_EXCLUSIVE(30, false),
     /** The ledger is zero or missing. */
@@ -151,6 +153,8 @@ public enum ResultCode {
     ORIGINAL_NOT_REFUNDABLE(94, false),
     /** All refunds together would exceed the posted amount. */
     EXCEEDS_ORIGINAL_AMOUNT(95, false),
+    /** No fee rule has that name. */
+    RULE_NOT_FOUND(96, true),
     /** The account does not exist. */
     ACCOUNT_NOT_FOUND(110, false),
     /** The new book date is not after the current one. */
@@ -177,7 +181,11 @@ public enum ResultCode {
      */
     RECALL_NEEDED(206, false),
     /** The requested transfer was declined, and its id stays declined. The result has the reason. */
-    DECLINED(207, false);
+    DECLINED(207, false),
+    /** The batch has too many legs. Nothing was changed, and the id can be used again; send the command in a smaller batch. */
+    LEGS_EXHAUSTED(208, false),
+    /** The table of fee rules is full. Nothing was changed. */
+    RULES_EXHAUSTED(209, false);
 
     private static final ResultCode[] BY_NUMBER = new ResultCode[256];
 

@@ -11,6 +11,7 @@ import io.suanpan.engine.sbe.TrialBalanceRowDecoder;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Creates values from result frames. */
@@ -27,9 +28,32 @@ final class ResultDecoding {
                 yield of(batch, index, transfer.id(), null, transfer, null, null);
             }
             case ClosingResultDecoder.TEMPLATE_ID -> closing(batch, index);
-            case PageResultDecoder.TEMPLATE_ID -> page(batch, index);
+            case PageResultDecoder.TEMPLATE_ID -> batch.page(index).operation() == Operation.LOOKUP_RULE.number()
+                ? of(batch, index, Id128.ZERO, null, null, null, null) : page(batch, index);
             default -> throw new IllegalArgumentException("templateId: " + batch.templateId(index) + " is not a result");
         };
+    }
+
+    static ResultDetails details(final ResultBatch batch, final int index) {
+        final UnsafeBuffer buffer = batch.frames().buffer();
+        final int offset = batch.frames().offset(index);
+        final int operation = ResultFrame.operation(buffer, offset);
+        final boolean isDry = (ResultFrame.marks(buffer, offset) & ResultFrame.DRY_RUN) != 0;
+        if (operation == Operation.SET_RULE.number()) {
+            return new ResultDetails(0, List.of(), false, "", (int) batch.posting(index).amount(), List.of(), isDry);
+        }
+        if (operation == Operation.LOOKUP_RULE.number() && batch.isPage(index)) {
+            return new ResultDetails(0, List.of(), false, "", batch.page(index).rowLimit(), batch.rows(index).fees(), isDry);
+        }
+        if (ResultFrame.legs(buffer, offset) != 0) {
+            final RowPage rows = batch.rows(index);
+            final String rule = rows.rule();
+            return new ResultDetails(0, IntStream.range(0, rows.count()).mapToObj(leg -> transfer(rows.transfer(leg))).toList(), false,
+                rule, rule.isEmpty() ? 0 : (int) rows.transfer(0).timeoutS(), List.of(), isDry);
+        }
+        final int leg = ResultFrame.leg(buffer, offset);
+        final boolean isOmitted = (ResultFrame.marks(buffer, offset) & ResultFrame.LEGS_OMITTED) != 0;
+        return leg != 0 || isOmitted || isDry ? new ResultDetails(leg, List.of(), isOmitted, "", 0, List.of(), isDry) : ResultDetails.NONE;
     }
 
     private static Result posting(final ResultBatch batch, final int index) {
@@ -98,8 +122,8 @@ final class ResultDecoding {
             decoder.debitAccountId(), decoder.creditAccountId(), decoder.amount(), decoder.remaining(),
             new Id128(decoder.referenceHi(), decoder.referenceLo()),
             new Id128(decoder.userData128Hi(), decoder.userData128Lo()), decoder.userData64(),
-            (int) decoder.userData32(), (int) decoder.timeoutS(), decoder.overcaptureBps(), (int) decoder.ledger(),
-            decoder.code(), decoder.flags(), decoder.bookDate(), decoder.recordTimestamp(), decoder.recordSequence());
+            (int) decoder.userData32(), kind == Operation.HOLD ? (int) decoder.timeoutS() : 0, decoder.overcaptureBps(),
+            (int) decoder.ledger(), decoder.code(), decoder.flags(), decoder.bookDate(), decoder.recordTimestamp(), decoder.recordSequence());
     }
 
     private static Result closing(final ResultBatch batch, final int index) {
@@ -135,7 +159,7 @@ final class ResultDecoding {
     static Command nextPage(final ResultBatch batch, final int index) {
         final PageResultDecoder page = batch.page(index);
         final int limit = page.rowLimit();
-        if (limit == 0 || page.rowCount() < limit) {
+        if (limit == 0 || page.rowCount() < limit || page.operation() == Operation.LOOKUP_RULE.number()) {
             return null;
         }
         final long last = batch.rows(index).transfer(page.rowCount() - 1).recordTimestamp();

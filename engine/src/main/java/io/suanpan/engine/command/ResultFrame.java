@@ -1,7 +1,9 @@
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
+import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.engine.sbe.PostingResultEncoder;
+import io.suanpan.engine.sbe.TransferResultEncoder;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,6 +19,10 @@ public final class ResultFrame {
     public static final int REPLAYED = 1;
     /** Mark: the frame carries the balances of both accounts after the posting. */
     public static final int BALANCES = 2;
+    /** Mark: the command has legs, but the node had no room for their rows. */
+    public static final int LEGS_OMITTED = 4;
+    /** Mark: the command was a dry run. */
+    public static final int DRY_RUN = 8;
     /** Value of an {@code available} that is not there: the account has no guard, or no amount was declined. */
     public static final long NONE = Long.MIN_VALUE;
 
@@ -29,6 +35,12 @@ public final class ResultFrame {
     private static final int TIMESTAMP = HEADER + PostingResultEncoder.timestampEncodingOffset();
     private static final int ID_LO = HEADER + PostingResultEncoder.idLoEncodingOffset();
     private static final int ID_HI = HEADER + PostingResultEncoder.idHiEncodingOffset();
+    private static final int MARKS = HEADER + PostingResultEncoder.marksEncodingOffset();
+    private static final int LEG = HEADER + PostingResultEncoder.legEncodingOffset();
+    private static final int LEGS = HEADER + PostingResultEncoder.legsEncodingOffset();
+    private static final int ROW_OF_POSTING = HEADER + PostingResultEncoder.legPositionEncodingOffset();
+    private static final int ROW_OF_TRANSFER = HEADER + TransferResultEncoder.ruleLimitEncodingOffset();
+    private static final int ROW_OF_PAGE = HEADER + PageResultEncoder.rowPositionEncodingOffset();
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
     private ResultFrame() {}
@@ -74,5 +86,47 @@ public final class ResultFrame {
     /** High half of the id of a command that names no account: 0 below 2^64. */
     public static long idHi(final UnsafeBuffer buffer, final int offset) {
         return buffer.getLong(offset + ID_HI, ORDER);
+    }
+
+    /** Marks of a result, such as {@link #DRY_RUN}. */
+    public static int marks(final UnsafeBuffer buffer, final int offset) {
+        return buffer.getByte(offset + MARKS);
+    }
+
+    /** Adds a mark. */
+    public static void mark(final UnsafeBuffer buffer, final int offset, final int mark) {
+        buffer.putByte(offset + MARKS, (byte) (marks(buffer, offset) | mark));
+    }
+
+    /** Number of the leg that was declined; 0 = none, or the command has only one. */
+    public static int leg(final UnsafeBuffer buffer, final int offset) {
+        return buffer.getByte(offset + LEG) & 0xFF;
+    }
+
+    /** Number of rows with the legs of the command; 0 = it has only one leg and no rule. */
+    public static int legs(final UnsafeBuffer buffer, final int offset) {
+        return buffer.getByte(offset + LEGS) & 0xFF;
+    }
+
+    /** Sets the number of rows with legs. */
+    public static void legs(final UnsafeBuffer buffer, final int offset, final int legs) {
+        buffer.putByte(offset + LEGS, (byte) legs);
+    }
+
+    /** Number of the first row of a page, or the lower 32 bits of that of the first leg. */
+    public static long rowPosition(final UnsafeBuffer buffer, final int offset) {
+        final int template = templateId(buffer, offset);
+        return template == PageResultEncoder.TEMPLATE_ID ? buffer.getLong(offset + ROW_OF_PAGE, ORDER)
+            : buffer.getInt(offset + (template == TransferResultEncoder.TEMPLATE_ID ? ROW_OF_TRANSFER : ROW_OF_POSTING), ORDER);
+    }
+
+    /** Sets the number of the first row of a page, or of the first leg. */
+    public static void rowPosition(final UnsafeBuffer buffer, final int offset, final long position) {
+        final int template = templateId(buffer, offset);
+        if (template == PageResultEncoder.TEMPLATE_ID) {
+            buffer.putLong(offset + ROW_OF_PAGE, position, ORDER);
+        } else {
+            buffer.putInt(offset + (template == TransferResultEncoder.TEMPLATE_ID ? ROW_OF_TRANSFER : ROW_OF_POSTING), (int) position, ORDER);
+        }
     }
 }

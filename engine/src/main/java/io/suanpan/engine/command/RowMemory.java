@@ -1,7 +1,6 @@
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.sbe.BalanceRowEncoder;
-import io.suanpan.engine.sbe.PageResultDecoder;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.agrona.BufferUtil;
@@ -10,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Ring of rows on their way from page reads to their readers. All rows have the same size and are allocated at the
  * start. The ledger's thread adds rows; the thread that answers frees them in the same order. Neither thread allocates
- * or waits. When the ring is full, the ledger refuses page reads and nothing else.
+ * or waits. When the ring is full, the ledger refuses page reads, and leaves the legs out of its answers.
  */
 public final class RowMemory {
     /** Size of every row in bytes: a frame, and behind it, in statements, the balances after the transfer. */
@@ -113,9 +112,8 @@ public final class RowMemory {
      */
     public void free(final ResultBatch results) {
         for (int i = 0; i < results.count(); i++) {
-            if (results.isPage(i)) {
-                final PageResultDecoder page = results.page(i);
-                FREED.setRelease(this, page.rowPosition() + page.rowCount());
+            if (results.hasRows(i)) {
+                FREED.setRelease(this, freed + (results.rows(i).end() - (int) freed));
             }
         }
     }

@@ -4,10 +4,12 @@ import io.suanpan.engine.sbe.BalanceRowDecoder;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.sbe.TrialBalanceRowDecoder;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Rows of one page read, as a flyweight. It is valid as long as the results that it came with. Not thread-safe. */
+/** Rows of one page read, or the legs of one command, as a flyweight. It is valid as long as the results that it came with. Not thread-safe. */
 public final class RowPage {
     private final TransferResultDecoder transfer = new TransferResultDecoder();
     private final BalanceRowDecoder balance = new BalanceRowDecoder();
@@ -31,7 +33,7 @@ public final class RowPage {
     }
 
     /**
-     * Transfer in a row of {@code account_transfers} or {@code account_balances}.
+     * Transfer in a row of {@code account_transfers} or {@code account_balances}, or a leg.
      *
      * @param index index of the row, from 0
      * @return a decoder, valid until the next call
@@ -72,6 +74,25 @@ public final class RowPage {
      */
     public void copy(final int index, final MutableDirectBuffer target, final int start) {
         target.putBytes(start, buffer, offset(index), RowMemory.ROW_BYTES);
+    }
+
+    /** Name of the fee rule of these legs; empty = none. Its version is the {@code timeoutS} of the first leg. Allocates. */
+    public String rule() {
+        return RuleNames.text(buffer, offset(0) + ResultFrame.BYTES);
+    }
+
+    /** Fees in the rows of {@code lookup_rule}. Allocates. */
+    public List<Fee> fees() {
+        final List<Fee> fees = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            DetailFrames.read(buffer, offset(i), fees);
+        }
+        return List.copyOf(fees);
+    }
+
+    /** Lower 32 bits of the number behind the last row. */
+    int end() {
+        return (int) first + count;
     }
 
     private int body(final int index) {

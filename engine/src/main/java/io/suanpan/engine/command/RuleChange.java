@@ -22,7 +22,17 @@ public enum RuleChange {
     /** The digest covers the version, and the operation {@code upgrade} raises it. Builds without versions refuse the history. */
     VERSION_IN_STATE(3, null, Operation.UPGRADE),
     /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */
-    UNDONE_DOES_NOT_EXIST(3, "a chain that uses an id twice answers exists for a payment that it has undone");
+    UNDONE_DOES_NOT_EXIST(3, "a chain that uses an id twice answers exists for a payment that it has undone"),
+    /**
+     * A payment with legs is burnt, reversed and looked up as a whole. Fee rules, dry runs, and the flags {@code whole} and
+     * {@code proportional} exist. A command that can make legs leaves room for their timestamps.
+     */
+    ORDERS(3, "reverse undoes only the first leg of a payment, and a payment that is declined at a later leg can be paid with other legs",
+        Operation.PAY, Operation.SET_RULE, Operation.LOOKUP_RULE),
+    /** The rule for attempts holds for all operations and across the forms of a payment, and a decline has only one next attempt. */
+    ONE_ATTEMPT_SUCCEEDS(3, "another attempt, or another form of a payment, can move the money of one order number twice"),
+    /** What a velocity limit leaves is at least 0, so it accepts an amount of 0. */
+    VELOCITY_LEAVES_ZERO(3, "a velocity limit that was lowered below its use shows a negative available amount");
 
     private final int since;
     private final String fault;

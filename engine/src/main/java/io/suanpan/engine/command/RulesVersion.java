@@ -1,8 +1,10 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Version of the rules and formats that a ledger follows. It is a part of the ledger's state, and only the journaled
@@ -66,6 +68,23 @@ public enum RulesVersion {
     /** Operations that a node accepts under this version: one bit for each, 1 shifted by its number. */
     public int operations() {
         return operations;
+    }
+
+    /**
+     * Whether a node accepts the flags and members of a well-formed frame under this version. Older builds refuse what they do not
+     * know, and all members of a cluster must decide alike. {@link #operations} decides about the operation.
+     */
+    @Internal
+    public boolean accepts(final UnsafeBuffer buffer, final int offset) {
+        if (has(RuleChange.ORDERS)) {
+            return true;
+        }
+        final int operation = CommandFrame.operation(buffer, offset);
+        if (operation == Operation.REFERENCE.number()) {
+            return DetailFrames.kind(buffer, offset) == 0;
+        }
+        return (CommandFrame.flags(buffer, offset) & (TransferFlags.WHOLE | TransferFlags.PROPORTIONAL | TransferFlags.DRY_RUN)) == 0
+            && CommandFrame.ruleKey(buffer, offset) == 0;
     }
 
     /** Known faults of this version that {@link #NEWEST} mends. */

@@ -16,6 +16,14 @@ public final class TransferFlags {
     public static final int NOT_FINAL = 1 << 5;
     /** The command has a reference, see {@link CommandBatch#reference}. */
     public static final int HAS_REFERENCE = 1 << 6;
+    /** The capture or release takes all holds of the payment that it names: {@code "whole":true} in the text format. */
+    public static final int WHOLE = 1 << 7;
+    /** The refund gives back the fees of its payment in proportion: {@code "fees":"proportional"} in the text format. */
+    public static final int PROPORTIONAL = 1 << 8;
+    /** Only of records: the same command has made a further leg. */
+    public static final int MORE_LEGS = 1 << 9;
+    /** The command is answered, and then undone. All operations of users have this flag; no record has it. */
+    public static final int DRY_RUN = 1 << 14;
 
     private TransferFlags() {}
 }

@@ -18,7 +18,7 @@ package io.suanpan.engine.command;
  * @param userData128     opaque
  * @param userData64      opaque
  * @param userData32      opaque
- * @param timeoutS        unsigned seconds
+ * @param timeoutS        of a hold, unsigned seconds; otherwise 0
  * @param overcaptureBps  basis points that captures may take on top of a hold
  * @param ledger          unsigned
  * @param code            kind of transfer

@@ -6,8 +6,10 @@
  */
 @Internal(except = {
     "AccountFlags", "AccountRecord", "BalanceRecord", "Balances", "ClosingBalances", "Command", "CommandBatch", "CommandBuilder", "Entry",
-    "EntryIds", "EntryResult", "Figures", "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Operation", "Page", "PageFlags",
-    "Payment", "PaymentResult", "ReferenceIds", "Result", "ResultBatch", "ResultCode", "Reversed", "RowPage", "RulesVersion", "TableRows",
+    "EntryIds", "EntryResult", "Fee", "FeeBand", "Figures",
+    "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Operation", "Page", "PageFlags",
+    "Payment", "PaymentResult", "ReferenceIds", "Result", "ResultBatch", "ResultCode", "ResultDetails",
+    "Reversed", "Rounding", "RowPage", "RulesVersion", "TableRows",
     "TransferFlags", "TransferRecord", "TrialBalanceRecord"})
 package io.suanpan.engine.command;
 

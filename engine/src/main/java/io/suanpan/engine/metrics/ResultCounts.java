@@ -14,14 +14,16 @@ public final class ResultCounts {
 
     private final AtomicLongArray counts = new AtomicLongArray(OPERATIONS * CODES);
 
-    /** Counts results. */
+    /** Counts results, except those of dry runs. */
     public void add(final FrameWindow results) {
         final UnsafeBuffer buffer = results.buffer();
         final int count = results.count();
         for (int i = 0; i < count; i++) {
             final int offset = results.offset(i);
             final int index = ResultFrame.operation(buffer, offset) * CODES + ResultFrame.resultCode(buffer, offset);
-            counts.setOpaque(index, counts.getPlain(index) + 1);
+            if ((ResultFrame.marks(buffer, offset) & ResultFrame.DRY_RUN) == 0) {
+                counts.setOpaque(index, counts.getPlain(index) + 1);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.suanpan.engine.ring;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Numbering;
+import io.suanpan.engine.command.RulesVersion;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.EpochNanoClock;
 
@@ -18,17 +19,19 @@ final class EntryIntake {
     private final FrameWindow commands = new FrameWindow(CommandFrame.BYTES);
     private long sequence;
     private long timestamp;
+    private RulesVersion rules;
     private long takenNs;
 
     EntryIntake(
         final RingMemory memory, final EpochNanoClock clock, final int entryCommands, final long intervalNs, final long lastSequence,
-        final long lastTimestamp) {
+        final long lastTimestamp, final RulesVersion rules) {
         this.memory = memory;
         this.clock = clock;
         this.entryCommands = entryCommands;
         this.intervalNs = intervalNs;
         this.sequence = lastSequence;
         this.timestamp = lastTimestamp;
+        this.rules = rules;
     }
 
     /**
@@ -45,7 +48,7 @@ final class EntryIntake {
         }
         takenNs = intervalNs > 0 ? System.nanoTime() : 0;
         memory.commands(commands, first, last);
-        Numbering.number(commands, clock.nanoTime(), sequence, timestamp);
+        rules = Numbering.number(commands, clock.nanoTime(), sequence, timestamp, rules);
         final int offset = memory.commandOffset(last);
         sequence = CommandFrame.sequence(memory.commands, offset);
         timestamp = CommandFrame.timestamp(memory.commands, offset);

@@ -87,17 +87,18 @@ final class Ingress {
     private boolean isWellFormed(final CommandBatch batch) {
         final UnsafeBuffer buffer = batch.buffer();
         final int bytes = batch.count() * CommandFrame.BYTES;
+        final RulesVersion active = rules.get();
         int operations = 0;
         for (int offset = 0; offset < bytes; offset += CommandFrame.BYTES) {
-            if (FrameCheck.fault(buffer, offset, bytes - offset) != null) {
+            if (FrameCheck.fault(buffer, offset, bytes - offset) != null || !active.accepts(buffer, offset)) {
                 return false;
             }
             operations |= 1 << CommandFrame.operation(buffer, offset);
         }
         if ((operations & UPGRADE) != 0) { // alone, and never beyond this build: the journal would stop every later start
-            return batch.count() == 1 && RulesVersion.isSupported(CommandFrame.idLo(buffer, 0)) && rules.get() != RulesVersion.V1;
+            return batch.count() == 1 && RulesVersion.isSupported(CommandFrame.idLo(buffer, 0)) && active != RulesVersion.V1;
         }
-        if ((operations & ~RulesVersion.OLDEST.operations()) != 0 && (operations & ~rules.get().operations()) != 0) {
+        if ((operations & ~active.operations()) != 0) {
             return false;
         }
         return bytes > 0 && ReferenceFrames.fit(buffer, 0, bytes, batch.references());

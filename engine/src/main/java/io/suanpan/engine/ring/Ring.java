@@ -58,7 +58,7 @@ public final class Ring implements AutoCloseable {
         this.egress = new Egress(memory, ledger.rows(), recaller);
         progress.publish(ledger, 0);
         final EntryIntake intake = new EntryIntake(
-            memory, settings.clock(), settings.entryCommands(), settings.intervalNs(), ledger.sequence(), ledger.timestamp());
+            memory, settings.clock(), settings.entryCommands(), settings.intervalNs(), ledger.sequence(), ledger.timestamp(), ledger.rules());
         switch (settings.threadingMode()) {
             case SHARED -> shared(intake);
             case DEDICATED -> dedicated(intake);

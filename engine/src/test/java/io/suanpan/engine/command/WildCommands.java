@@ -71,6 +71,10 @@ public final class WildCommands {
             case RECALL -> Command.of(operation).id(word()).build();
             case LOOKUP_TRANSFER -> Command.of(operation).id(id()).flags(random.nextInt(2)).build();
             case GROW -> Command.of(operation).sizes(TableRows.of(table -> random.nextInt(table.most() + 1))).build();
+            case PAY -> transferLike(operation).flags(random.nextInt(8)).amount(word() & Long.MAX_VALUE)
+                .reference(random.nextBoolean() ? Id128.ZERO : id()).rule("#" + Long.toHexString(RuleNames.key(rule()))).build();
+            case SET_RULE -> Command.of(operation).flags(random.nextInt(2)).rule(rule()).build();
+            case LOOKUP_RULE -> Command.of(operation).flags(random.nextInt(2)).rule(rule()).ruleVersion((int) word()).build();
             case RECORD, REFERENCE -> throw new IllegalArgumentException(operation.text() + " is no command of its own");
         };
     }
@@ -87,6 +91,10 @@ public final class WildCommands {
     private CommandBuilder settling(final Operation operation) {
         return Command.of(operation).id(id()).flags(random.nextInt(2)).reference(id()).userData128(id()).userData64(word())
             .userData32((int) word());
+    }
+
+    private String rule() {
+        return "rule " + random.nextInt(100);
     }
 
     private Id128 id() {

@@ -3,11 +3,12 @@ package io.suanpan.engine.ring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.RulesVersion;
 import org.junit.jupiter.api.Test;
 
 class EntryIntakeTest {
     private final RingMemory memory = new RingMemory(16, () -> {});
-    private final EntryIntake intake = new EntryIntake(memory, () -> 1, 4, 0, 0, 0);
+    private final EntryIntake intake = new EntryIntake(memory, () -> 1, 4, 0, 0, 0, RulesVersion.NEWEST);
 
     private void claimed(final int... counts) {
         for (final int count : counts) {

@@ -120,7 +120,7 @@ final class TableValues {
         }
         final Class<?> flags = switch (operation.layout()) {
             case ACCOUNT -> AccountFlags.class;
-            case TRANSFER, LOOKUP, RECORD, SIZES, REFERENCE -> TransferFlags.class;
+            case TRANSFER, LOOKUP, RECORD, SIZES, REFERENCE, RULE -> TransferFlags.class;
             case BOOK -> PageFlags.class;
         };
         return Arrays.stream(text.split("\\|")).mapToInt(name -> flag(name, flags)).sum();

@@ -66,7 +66,7 @@ final class PendingReply implements ResultHandler {
     private boolean isShort() {
         boolean isShort = results.count() <= SHORT_RESULTS;
         for (int i = 0; isShort && i < results.count(); i++) {
-            isShort = results.templateId(i) != TransferResultDecoder.TEMPLATE_ID && !results.isPage(i);
+            isShort = results.templateId(i) != TransferResultDecoder.TEMPLATE_ID && !results.hasRows(i);
         }
         return isShort;
     }

@@ -7,8 +7,6 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ring.ResultHandler;
-import io.suanpan.engine.sbe.MessageHeaderEncoder;
-import io.suanpan.engine.sbe.PageResultEncoder;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
@@ -130,13 +128,12 @@ final class Reply implements ResultHandler, ChannelFutureListener {
 
     private static void writeRows(final ResultBatch results, final UnsafeBuffer target, final int first) {
         final int count = results.count();
-        final PageResultEncoder page = new PageResultEncoder();
         int row = 0;
         for (int i = 0; i < count; i++) {
-            if (results.isPage(i)) {
-                page.wrap(target, first + i * ResultFrame.BYTES + MessageHeaderEncoder.ENCODED_LENGTH).rowPosition(row);
+            if (results.hasRows(i)) {
+                ResultFrame.rowPosition(target, first + i * ResultFrame.BYTES, row);
                 results.copyRows(i, target, first + count * ResultFrame.BYTES + row * RowMemory.ROW_BYTES);
-                row += results.page(i).rowCount();
+                row += results.rows(i).count();
             }
         }
     }

@@ -33,7 +33,7 @@ final class RandomCommands {
             case ACCOUNT -> account(builder.id(number()), operation);
             case TRANSFER -> posting(builder.id(id()), operation);
             case BOOK -> book(builder, operation);
-            case RECORD, SIZES, REFERENCE -> throw new AssertionError(operation);
+            case RECORD, SIZES, REFERENCE, RULE -> throw new AssertionError(operation);
             case LOOKUP -> builder.id(operation == Operation.LOOKUP_ACCOUNT ? Id128.of(number()) : id());
         }
         return builder.build();

@@ -91,7 +91,7 @@ final class MigratedJournal implements AutoCloseable {
 
     private void apply(final CommandBatch batch, final ChronicleCommandLog log, final long logPosition) {
         final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count());
-        Numbering.number(frames, 0, ledger.sequence(), ledger.timestamp());
+        Numbering.number(frames, 0, ledger.sequence(), ledger.timestamp(), ledger.rules());
         log.append(frames, ledger.sequence(), ledger.digest(), ledger.bookDate(), logPosition);
         log.commit();
         ledger.apply(frames, new FrameWindow(ResultFrame.BYTES).wrap(results, batch.count()));

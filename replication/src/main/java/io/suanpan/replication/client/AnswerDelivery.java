@@ -80,15 +80,14 @@ final class AnswerDelivery {
             return Verdict.GAP;
         }
         frames.wrap(buffer, message.framesOffset(), count * ResultFrame.BYTES);
-        if (inFlight.is(correlationId, InFlight.PAGES)) {
-            results.frames().wrap(frames, count);
-            if (!collector.isComplete(message.firstSequence(), results.rowCount())) {
-                return Verdict.GAP;
-            }
-            if (collector.isOverrun()) {
-                giveUp(new DeadlineException("unknown: the answer has more rows than this client has memory for", true, null));
-                return Verdict.TAKEN;
-            }
+        results.frames().wrap(frames, count);
+        final int rows = results.rowCount();
+        if (!collector.isComplete(message.firstSequence(), rows)) {
+            return Verdict.GAP;
+        }
+        if (rows > 0 && collector.isOverrun()) {
+            giveUp(new DeadlineException("unknown: the answer has more rows than this client has memory for", true, null));
+            return Verdict.TAKEN;
         }
         if (inFlight.is(correlationId, InFlight.CONTROL) && inFlight.is(correlationId, InFlight.RESENT) && isAmbiguous(count)) {
             giveUp(new DeadlineException(

@@ -11,8 +11,6 @@ package io.suanpan.replication.client;
 final class InFlight {
     /** The message has a control batch: it is sent alone, and has no id by which a repetition could be recognised. */
     static final int CONTROL = 1;
-    /** The message has page reads, whose rows come before the results. */
-    static final int PAGES = 2;
     /** The message was offered to a session. */
     static final int SENT = 4;
     /** The message was offered to a session more than once. */

@@ -59,7 +59,7 @@ final class Packing {
             return false;
         }
         inFlight.add(first, (int) (next - first),
-            (isAlone ? InFlight.CONTROL : 0) | (messageRowsTaken > 0 ? InFlight.PAGES : 0), nowNs);
+            isAlone ? InFlight.CONTROL : 0, nowNs);
         return true;
     }
 

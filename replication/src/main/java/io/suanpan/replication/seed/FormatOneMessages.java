@@ -109,7 +109,8 @@ final class FormatOneMessages implements FragmentHandler {
     /** Today's check, without the operations and members that format 1 does not have. */
     private boolean isWellFormed(final int offset) {
         final int operation = CommandFrame.operation(commands, offset);
-        if (FrameCheck.fault(commands, offset, CommandFrame.BYTES) != null || (RulesVersion.V1.operations() & 1 << operation) == 0) {
+        if (FrameCheck.fault(commands, offset, CommandFrame.BYTES) != null || !RulesVersion.V1.accepts(commands, offset)
+            || (RulesVersion.V1.operations() & 1 << operation) == 0) {
             return false;
         }
         if (Operation.ofNumber(operation).layout() != Operation.Layout.TRANSFER) {
@@ -130,7 +131,7 @@ final class FormatOneMessages implements FragmentHandler {
         final long digest = ledger.digest();
         final int bookDate = ledger.bookDate();
         final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(commands, message.count());
-        Numbering.number(frames, timestampNs, before, ledger.timestamp());
+        Numbering.number(frames, timestampNs, before, ledger.timestamp(), ledger.rules());
         ledger.apply(frames, new FrameWindow(ResultFrame.BYTES).wrap(results, message.count()));
         ledger.rows().freeAll();
         applied.onApplied(frames, before, digest, bookDate, position);

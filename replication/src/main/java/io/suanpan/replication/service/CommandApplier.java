@@ -166,7 +166,7 @@ public final class CommandApplier {
                 return 0;
             }
             CommandFrame.control(commands, offset, 0);
-            if (FrameCheck.fault(commands, offset, CommandFrame.BYTES) != null) {
+            if (FrameCheck.fault(commands, offset, CommandFrame.BYTES) != null || !ledger.rules().accepts(commands, offset)) {
                 return 0;
             }
             CommandFrame.control(commands, offset, control);
@@ -206,7 +206,7 @@ public final class CommandApplier {
 
     private void answer(final int count, final MessageSender caller) {
         final long firstSequence = ledger.sequence() - count + 1;
-        if ((operations & PAGES) != 0) {
+        if (ledger.rows().isInUse() || (operations & PAGES) != 0) {
             withRows.frames().wrap(results, count);
             if (PastStatements.areNeeded(withRows) && caller.completes(withRows, message.correlationId(), firstSequence)) {
                 return;
@@ -230,7 +230,7 @@ public final class CommandApplier {
         final long before = ledger.sequence();
         final long digest = ledger.digest();
         final int bookDate = ledger.bookDate();
-        Numbering.number(frames, timestamp, before, ledger.timestamp());
+        Numbering.number(frames, timestamp, before, ledger.timestamp(), ledger.rules());
         ledger.apply(frames, target);
         applied.onApplied(frames, before, digest, bookDate, positionAfter);
     }

@@ -1,22 +1,20 @@
 package io.suanpan.replication.service;
 
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowPage;
-import io.suanpan.engine.sbe.MessageHeaderDecoder;
-import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.replication.wire.EgressMessage;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends the rows of a message's page reads before its results. Each page names its first row by its number among these
+ * Sends the rows of a message's pages and legs before its results. Each result names its first row by its number among these
  * rows. The real place of a row in memory depends on earlier requests to this node, and must not be in the answer.
  *
  * <p>Owned by the thread that applies commands. Allocates nothing after construction.
  */
 final class RowAnswers {
     private final UnsafeBuffer answer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(EgressMessage.MAX_BYTES, Long.BYTES));
-    private final PageResultEncoder pageEncoder = new PageResultEncoder();
     private long correlationId;
     private long firstSequence;
     private MessageSender caller;
@@ -28,7 +26,7 @@ final class RowAnswers {
         caller = to;
         long number = 0;
         for (int i = 0; i < results.count(); i++) {
-            if (results.isPage(i)) {
+            if (results.hasRows(i)) {
                 number += add(results, i, number);
             }
         }
@@ -47,8 +45,7 @@ final class RowAnswers {
                 send();
             }
         }
-        pageEncoder.wrap(results.frames().buffer(), results.frames().offset(index) + MessageHeaderDecoder.ENCODED_LENGTH)
-            .rowPosition(number);
+        ResultFrame.rowPosition(results.frames().buffer(), results.frames().offset(index), number);
         return rows.count();
     }
 

@@ -1,0 +1,141 @@
+package io.suanpan.engine.command;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.DigestException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Ids of the other attempts and forms of an order. It finds out whether the id of a command {@linkplain ReferenceIds follows from
+ * its reference}, and with which attempt. So clients need to send nothing but the id and the reference.
+ *
+ * <p>One thread; allocates nothing after construction.
+ */
+public final class AttemptIds {
+    /** The same attempt in the other form: as {@code transfer} for an {@code entry} or {@code pay}, and the other way round. */
+    public static final int OTHER_FORM = 0;
+    /** The next attempt as an {@code entry}. It is the only trace of a decline under rules that burnt just a later leg. */
+    public static final int NEXT = 1;
+    /** The attempt before. A payment names that of its own form itself, so this is the one of the other form. */
+    public static final int PREVIOUS = 2;
+    /** Number of these ids. */
+    public static final int COUNT = 3;
+
+    private static final byte[] ENTRY = ReferenceIds.ENTRY.getBytes(StandardCharsets.UTF_8);
+    private static final byte[][] NAMES = new byte[Operation.REVERSE.number() + 1][];
+    private static final byte[] TRANSFER;
+    private static final int MOST_PREFIX_BYTES = 16;
+    private static final int HASH_BYTES = 32;
+    private static final int DECIMAL = 10;
+
+    static {
+        for (int number = Operation.TRANSFER.number(); number < NAMES.length; number++) {
+            NAMES[number] = Operation.ofNumber(number).text().getBytes(StandardCharsets.UTF_8);
+        }
+        TRANSFER = NAMES[Operation.TRANSFER.number()];
+    }
+
+    private final MessageDigest sha256 = ReferenceIds.sha256();
+    /** The reference, with room for the operation and the attempt before it. */
+    private final byte[] lines = new byte[MOST_PREFIX_BYTES + ReferenceFrames.MAX_BYTES];
+    private final ByteBuffer hash = ByteBuffer.allocate(HASH_BYTES);
+    private final long[] los = new long[COUNT];
+    private final long[] his = new long[COUNT];
+
+    private int end;
+    private long lo;
+    private long hi;
+
+    /** Forgets the ids: all are 0. */
+    public void clear() {
+        Arrays.fill(los, 0);
+        Arrays.fill(his, 0);
+    }
+
+    /**
+     * Calculates the ids for a command.
+     *
+     * @param command   offset of a transfer-like command
+     * @param reference offset of the frame with its reference
+     */
+    public void derive(final UnsafeBuffer buffer, final int command, final int reference) {
+        clear();
+        final long idLo = CommandFrame.idLo(buffer, command);
+        final long idHi = CommandFrame.idHi(buffer, command);
+        if (!ReferenceIds.mayBeDerived(idHi, idLo)) {
+            return;
+        }
+        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, reference + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
+        buffer.getBytes(reference + ReferenceFrames.TEXT, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
+        final int operation = CommandFrame.operation(buffer, command);
+        if (Operation.isPayment(operation)) {
+            derivePayment(idLo, idHi, CommandFrame.namesOther(buffer, command) ? ReferenceIds.FOUND_ATTEMPTS : 1);
+            return;
+        }
+        for (int attempt = 1; attempt <= ReferenceIds.FOUND_ATTEMPTS; attempt++) {
+            if (isId(NAMES[operation], attempt, idLo, idHi)) {
+                keep(PREVIOUS, NAMES[operation], attempt - 1);
+                return;
+            }
+        }
+    }
+
+    /** Low half of one of the ids; both halves 0 = the command has no such id. */
+    public long lo(final int which) {
+        return los[which];
+    }
+
+    /** High half of one of the ids. */
+    public long hi(final int which) {
+        return his[which];
+    }
+
+    private void derivePayment(final long idLo, final long idHi, final int attempts) {
+        for (int attempt = 1; attempt <= attempts; attempt++) {
+            final boolean isEntry = isId(ENTRY, attempt, idLo, idHi);
+            los[OTHER_FORM] = lo;
+            his[OTHER_FORM] = hi;
+            if (isEntry || isId(TRANSFER, attempt, idLo, idHi)) {
+                keep(OTHER_FORM, TRANSFER, isEntry ? attempt : 0);
+                keep(NEXT, ENTRY, attempt + 1);
+                keep(PREVIOUS, isEntry ? TRANSFER : ENTRY, attempt - 1);
+                return;
+            }
+        }
+        clear();
+    }
+
+    private void keep(final int which, final byte[] name, final int attempt) {
+        if (attempt > 0) {
+            calculate(name, attempt);
+            los[which] = lo;
+            his[which] = hi;
+        }
+    }
+
+    private boolean isId(final byte[] name, final int attempt, final long idLo, final long idHi) {
+        calculate(name, attempt);
+        return lo == idLo && hi == idHi;
+    }
+
+    private void calculate(final byte[] name, final int attempt) {
+        int start = MOST_PREFIX_BYTES;
+        lines[--start] = '\n';
+        for (int rest = attempt; rest > 0; rest /= DECIMAL) {
+            lines[--start] = (byte) ('0' + rest % DECIMAL);
+        }
+        lines[--start] = '\n';
+        start -= name.length;
+        System.arraycopy(name, 0, lines, start, name.length);
+        sha256.update(lines, start, end - start);
+        try {
+            sha256.digest(hash.array(), 0, HASH_BYTES);
+        } catch (final DigestException e) {
+            throw new IllegalStateException("a SHA-256 has " + HASH_BYTES + " bytes", e);
+        }
+        hi = ReferenceIds.hi(hash.getLong(0));
+        lo = ReferenceIds.lo(hash.getLong(Long.BYTES));
+    }
+}
