@@ -14,7 +14,6 @@ import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.UpgradeVerb;
-import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
 import io.suanpan.node.cli.books.AuditVerb;
@@ -28,9 +27,10 @@ import io.suanpan.node.cli.keys.KeysVerb;
 import io.suanpan.node.cli.lists.AccountsVerb;
 import io.suanpan.node.cli.lists.HoldsVerb;
 import io.suanpan.node.cluster.NoAnswerException;
+import io.suanpan.node.compose.OpeningException;
+import io.suanpan.node.config.SettingsException;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -40,39 +40,40 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Root of the command line. The node's own subcommands are classes in {@code subcommands}; {@link ServiceLoader} adds
+ * Root of the command line. The node's own subcommands are classes in {@code subcommands}; {@link Tools} adds
  * those of other modules.
  */
 @Command(
     name = "suanpan",
     description = "In-memory ledger for payments. No acknowledged payment is lost.",
-    synopsisSubcommandLabel = "VERB",
     commandListHeading = "%nVerbs:%n",
     footer = {"", "Exit codes: 0 success, 1 failure, 2 wrong usage or bad input."},
     subcommands = {
         ServeVerb.class,
-        StandbyVerb.class,
-        Iso8583Verb.class,
         ExecVerb.class,
+        ClusterVerb.class,
+        KeysVerb.class,
+        BackupVerb.class,
+        VersionVerb.class,
+        HelpCommand.class,
         ExportVerb.class,
         StatementVerb.class,
         ReconcileVerb.class,
+        AuditVerb.class,
         HoldsVerb.class,
         AccountsVerb.class,
         SnapshotVerb.class,
-        BackupVerb.class,
         GrowVerb.class,
         UpgradeVerb.class,
-        KeysVerb.class,
-        ClusterVerb.class,
-        AuditVerb.class,
         JournalVerb.class,
         HistoryVerb.class,
         MigrateVerb.class,
-        VersionVerb.class,
-        HelpCommand.class,
+        StandbyVerb.class,
+        Iso8583Verb.class,
     })
 public final class SuanpanCommand implements Terminal.Owner {
+    static final String HELP = "help";
+
     private final Terminal terminal;
     private final PrintWriter out;
     private final PrintWriter err;
@@ -98,19 +99,19 @@ public final class SuanpanCommand implements Terminal.Owner {
      */
     public int run(final String... args) {
         try {
-            return commandLine().execute(args);
+            return commandLine(args.length == 0 ? HELP : args[0]).execute(args);
         } catch (final Error e) { // picocli handles exceptions. After an Error, remaining threads must not keep the process alive
             return onFault("suanpan", e);
         }
     }
 
-    /** Parser with all subcommands. */
-    CommandLine commandLine() {
+    /** Parser for a command line that begins with a word. It has the tools, unless that word names a verb of the node. */
+    CommandLine commandLine(final String first) {
         final CommandLine line = new CommandLine(this);
-        for (final Verb verb : ServiceLoader.load(Verb.class)) {
-            line.addSubcommand(verb);
+        if (HELP.equals(first) || !line.getSubcommands().containsKey(first)) {
+            Tools.load().forEach(line::addSubcommand);
         }
-        addHelp(line);
+        HelpPages.add(line);
         line.getCommandSpec().addOption(OptionSpec.builder("--version").versionHelp(true).description("Shows the version.").build())
             .versionProvider(() -> new String[] {"suanpan " + BuildInfo.load().text()});
         return line.registerConverter(URI.class, NodeUrl::parse)
@@ -127,13 +128,6 @@ public final class SuanpanCommand implements Terminal.Owner {
         return terminal;
     }
 
-    private static void addHelp(final CommandLine line) {
-        if (!(line.getCommand() instanceof HelpCommand)) {
-            line.getCommandSpec().addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("Shows this help.").build());
-        }
-        line.getSubcommands().values().forEach(SuanpanCommand::addHelp);
-    }
-
     private int onUsageError(final ParameterException error, final String[] args) {
         final CommandLine line = error.getCommandLine();
         err.println(nameOf(line) + ": " + error.getMessage());
@@ -148,9 +142,10 @@ public final class SuanpanCommand implements Terminal.Owner {
             err.println(nameOf(line) + ": " + end.getMessage());
             return end.exitCode();
         }
-        if (failure instanceof NoAnswerException || failure instanceof UnknownRulesException) {
+        if (failure instanceof SettingsException || failure instanceof OpeningException || failure instanceof NoAnswerException
+            || failure instanceof UnknownRulesException) {
             err.println(nameOf(line) + ": " + failure.getMessage());
-            return ExitCode.FAILED;
+            return failure instanceof SettingsException ? ExitCode.USAGE : ExitCode.FAILED;
         }
         return onFault(nameOf(line), failure);
     }
