@@ -4,6 +4,9 @@ import io.suanpan.engine.JvmFlags;
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.ledger.LedgerRecovery;
+import io.suanpan.engine.ledger.RecoveryGuide;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
@@ -24,19 +27,22 @@ import io.suanpan.journal.recovery.RecoveryReport;
  * <p>Allocates nothing and takes no lock in steady state. {@code append} and {@code commit} wait only if the disk is
  * too slow. The first failure is final: every later call throws an exception.
  */
-public final class ChronicleCommandLog implements CommandLog {
-    private final JournalContext context;
-    private final DirectoryLock lock;
-    private final EntryOrder order;
+public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
+    private JournalContext context;
+    private DirectoryLock lock;
+    private EntryOrder order = new EntryOrder();
     private EntryStore store;
     private RecoveryReport recovery;
     private Throwable failure;
     private boolean closed;
 
-    private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock) {
+    /** Whether the journal's ledger has a history that the caller has not named. Then nothing may be appended. */
+    private boolean lacksHistory;
+
+    private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock, final boolean lacksHistory) {
+        this.lacksHistory = lacksHistory;
         this.context = context;
         this.lock = lock;
-        this.order = new EntryOrder();
     }
 
     /**
@@ -55,9 +61,9 @@ public final class ChronicleCommandLog implements CommandLog {
         FormatOneJournal.admit(context);
         final DirectoryLock lock = DirectoryLock.take(context.directory());
         try {
-            ParametersCheck.check(context);
+            final boolean lacksHistory = ParametersCheck.check(context);
             WritingCheck.check(context);
-            return new ChronicleCommandLog(context, lock);
+            return new ChronicleCommandLog(context, lock, lacksHistory);
         } catch (final RuntimeException e) {
             lock.close();
             throw e;
@@ -81,6 +87,38 @@ public final class ChronicleCommandLog implements CommandLog {
         final Recovery run = new Recovery(context, lock, order, after);
         store = run.run(handler);
         recovery = run.report();
+    }
+
+    @Override
+    @Internal
+    public Ledger recover(final LedgerRecovery steps) {
+        return new JournalHistory(this, context, steps).recover();
+    }
+
+    /** Refuses parameters without a history for a journal that has one. The opening accepts them, because an engine adds it. */
+    @Internal
+    public void requireSameParameters() {
+        if (lacksHistory) {
+            throw new ParametersMismatchException("remembers_all", "true", "false");
+        }
+    }
+
+    /** Changes the settings for a ledger that has a history, before the {@link #replay}. */
+    void withHistory(final JournalContext value) {
+        context = value;
+        lacksHistory = false;
+    }
+
+    /** Closes a journal of format 1 and opens it again, so that the next entry begins a file with today's parameters. */
+    void leaveFormatOne() {
+        final long last = lastSequence();
+        close();
+        context = context.conclude().parameters(FormatOneParameters.migrated(context.parameters())).migrating();
+        lock = DirectoryLock.take(context.directory());
+        closed = false;
+        store = null;
+        order = new EntryOrder();
+        store = new Recovery(context, lock, order, last).run((frames, digestSequence, digest, bookDate) -> {});
     }
 
     /** Last sequence in the log; 0 = none. */
@@ -120,6 +158,7 @@ public final class ChronicleCommandLog implements CommandLog {
     public void append(
         final FrameWindow frames, final long digestSequence, final long digest, final int bookDate, final long logPosition) {
         requireWritable();
+        requireSameParameters();
         final long first = CommandFrame.sequence(frames.buffer(), frames.offset(0));
         if (first != order.nextSequence() || digestSequence >= first || frames.count() > context.entryCommands()) {
             throw failed(new IllegalArgumentException("entry of " + frames.count() + " commands begins at sequence " + first
