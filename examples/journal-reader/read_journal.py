@@ -15,7 +15,8 @@ OPERATIONS = {
     9: "set_limit", 10: "freeze", 11: "unfreeze", 12: "set_velocity", 13: "day_cut", 14: "checkpoint",
     15: "recall", 16: "record", 18: "reference",
     20: "lookup_account", 21: "lookup_transfer", 22: "account_transfers", 23: "account_balances", 24: "balances_at",
-    25: "trial_balance"}
+    25: "trial_balance", 17: "grow", 19: "act", 26: "upgrade", 27: "pay", 28: "set_rule", 29: "set_name",
+    30: "lookup_rule", 31: "lookup_name"}
 FRAME = struct.Struct("<HHHH BBHHH 16sQQQ 16s16sQ IIIiqq")
 FIELDS = ("block_length", "template", "schema", "version", "op", "control", "flags", "code", "overcapture_bps", "id",
           "debit_account_id", "credit_account_id", "amount", "reference_id", "user_data_128", "user_data_64",

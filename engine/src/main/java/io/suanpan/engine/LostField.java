@@ -2,6 +2,7 @@ package io.suanpan.engine;
 
 import io.suanpan.engine.command.Command;
 import java.lang.reflect.RecordComponent;
+import java.util.Objects;
 
 /**
  * Finds fields of a command that its frame cannot carry: fields that the operation does not have, and numbers that are
@@ -17,7 +18,7 @@ final class LostField {
         }
         for (final RecordComponent field : Command.class.getRecordComponents()) {
             final Object value = value(field, asked);
-            if (!value.equals(value(field, carried))) {
+            if (!Objects.equals(value, value(field, carried))) {
                 return field.getName() + ": " + asked.operation().text() + " has no such field, or " + value + " does not fit";
             }
         }

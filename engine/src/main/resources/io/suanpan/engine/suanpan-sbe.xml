@@ -23,6 +23,7 @@
         </composite>
         <type name="referenceText" primitiveType="uint8" length="100" description="UTF-8, and zeros behind it"/>
         <type name="ruleName" primitiveType="uint8" length="32" description="UTF-8, and zeros behind it"/>
+        <type name="nameText" primitiveType="uint8" length="64" description="UTF-8, and zeros behind it"/>
     </types>
 
     <!-- Commands -->
@@ -83,7 +84,8 @@
     <sbe:message name="BookCommand" id="4" blockLength="120" description="The day-cut, and reads of books and statements">
         <field name="operation" id="1" type="uint8" offset="0"/>
         <field name="control" id="2" type="uint8" offset="1"/>
-        <field name="flags" id="3" type="uint16" offset="2" description="Bit 0: linked; of statements bit 1: newest first; bit 2: debits; bit 3: credits"/>
+        <field name="flags" id="3" type="uint16" offset="2" description="Bit 0: linked; of statements bit 1: newest first; bit 2: debits; bit 3: credits; of day_cut bit 1: far_ahead"/>
+        <field name="maxDaysAhead" id="12" type="uint16" offset="4" description="Bound of a day_cut, set by the node; 0: none"/>
         <field name="key" id="11" type="uint16" offset="6" description="Number of the key that asked, set by the node; only of day_cut"/>
         <field name="accountId" id="4" type="int64" offset="8"/>
         <field name="fromTimestamp" id="5" type="int64" offset="24" description="Nanoseconds since 1970, inclusive; 0: open"/>
@@ -136,6 +138,20 @@
         <field name="ruleVersion" id="6" type="uint32" offset="92" description="lookup_rule; 0: the newest"/>
         <field name="timestamp" id="7" type="int64" offset="104"/>
         <field name="sequence" id="8" type="int64" offset="112"/>
+    </sbe:message>
+
+    <sbe:message name="NameCommand" id="20" blockLength="120" description="Sets or reads the names of one subject; the other three subjects are 0">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="control" id="2" type="uint8" offset="1"/>
+        <field name="flags" id="3" type="uint16" offset="2"/>
+        <field name="accountCode" id="4" type="uint16" offset="4"/>
+        <field name="transferCode" id="5" type="uint16" offset="6"/>
+        <field name="accountId" id="6" type="int64" offset="8"/>
+        <field name="text" id="7" type="nameText" offset="24" description="set_name; only zeros: remove the text"/>
+        <field name="sets" id="8" type="uint8" offset="88" description="set_name; 1: the name; 2: the owner of an account"/>
+        <field name="ledger" id="9" type="uint32" offset="96"/>
+        <field name="timestamp" id="10" type="int64" offset="104"/>
+        <field name="sequence" id="11" type="int64" offset="112"/>
     </sbe:message>
 
     <!-- Results -->
@@ -277,6 +293,20 @@
         <field name="amount" id="9" type="int64" offset="40" description="Amount that was judged; -1: all there is"/>
         <field name="available" id="10" type="int64" offset="48" description="Most that would have been accepted; of exists_with_different_amount the first amount"/>
         <field name="ruleLimit" id="11" type="int64" offset="56" description="Limit behind it; 0: none"/>
+    </sbe:message>
+
+    <sbe:message name="NameResult" id="120" blockLength="168" description="Answer of set_name and lookup_name, if it is ok">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="marks" id="2" type="uint8" offset="1"/>
+        <field name="resultCode" id="3" type="uint16" offset="2"/>
+        <field name="sequence" id="4" type="int64" offset="8"/>
+        <field name="timestamp" id="5" type="int64" offset="16"/>
+        <field name="accountId" id="6" type="int64" offset="24"/>
+        <field name="name" id="7" type="nameText" offset="32" description="Only zeros: there is none"/>
+        <field name="owner" id="8" type="nameText" offset="96"/>
+        <field name="ledger" id="9" type="uint32" offset="160"/>
+        <field name="accountCode" id="10" type="uint16" offset="164"/>
+        <field name="transferCode" id="11" type="uint16" offset="166"/>
     </sbe:message>
 
     <!-- Rows of pages. A row of a statement is a TransferResult frame, and behind it a BalanceRow without a header -->

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param userData32      opaque
  * @param timeoutS        unsigned seconds
  * @param ledger          unsigned
- * @param code            0 to 65,535
+ * @param code            0 to 65,535; of a day-cut, the bound in days that its node has set
  * @param creditLimit     minor units
  * @param overcaptureBps  basis points that captures may take on top of a hold, 0 to 65,535
  * @param maxDebitAmount  minor units a book date, 0 = no limit
@@ -38,6 +38,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param rule            name of a fee rule; empty = none
  * @param ruleVersion     version that {@code lookup_rule} reads; 0 = the newest
  * @param fees            fees of {@code set_rule}
+ * @param names           subject and text of {@code set_name} and {@code lookup_name}; null for other operations
  */
 public record Command(
     Operation operation,
@@ -66,7 +67,8 @@ public record Command(
     Id128 previousId,
     String rule,
     int ruleVersion,
-    List<Fee> fees) {
+    List<Fee> fees,
+    Names names) {
     /** Copies the fees. */
     public Command {
         fees = List.copyOf(fees);
@@ -86,7 +88,7 @@ public record Command(
         final int bookDate, final TableRows sizes, final String merchantReference) {
         this(operation, id, flags, debitAccountId, creditAccountId, amount, reference, userData128, userData64, userData32, timeoutS,
             ledger, code, creditLimit, overcaptureBps, maxDebitAmount, maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate,
-            sizes, merchantReference, Id128.ZERO, "", 0, List.of());
+            sizes, merchantReference, Id128.ZERO, "", 0, List.of(), null);
     }
 
     /**
@@ -126,18 +128,22 @@ public record Command(
      */
     public static Command decode(final UnsafeBuffer buffer, final int offset) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, offset));
+        if (operation.layout() == Operation.Layout.NAME) {
+            return of(operation).flags(CommandFrame.flags(buffer, offset)).names(NameFrames.decode(buffer, offset)).build();
+        }
         final ToLongFunction<Field> lo = field -> operation.fields().has(field) ? field.lo(buffer, offset) : 0;
+        final long code = operation == Operation.DAY_CUT ? DayCuts.DAYS.lo(buffer, offset) : lo.applyAsLong(Field.CODE);
         return new Command(operation, id(Field.ID, buffer, offset), CommandFrame.flags(buffer, offset),
             lo.applyAsLong(Field.DEBIT_ACCOUNT_ID), lo.applyAsLong(Field.CREDIT_ACCOUNT_ID), lo.applyAsLong(Field.AMOUNT),
             operation.layout() == Operation.Layout.TRANSFER ? id(Field.ORIGINAL_ID, buffer, offset) : Id128.ZERO,
             operation.fields().has(Field.USER_DATA_128) ? id(Field.USER_DATA_128, buffer, offset) : Id128.ZERO,
             lo.applyAsLong(Field.USER_DATA_64), (int) lo.applyAsLong(Field.USER_DATA_32), (int) lo.applyAsLong(Field.TIMEOUT_S),
-            (int) lo.applyAsLong(Field.LEDGER), (int) lo.applyAsLong(Field.CODE), lo.applyAsLong(Field.CREDIT_LIMIT),
+            (int) lo.applyAsLong(Field.LEDGER), (int) code, lo.applyAsLong(Field.CREDIT_LIMIT),
             (int) lo.applyAsLong(Field.OVERCAPTURE_BPS), lo.applyAsLong(Field.MAX_DEBIT_AMOUNT),
             (int) lo.applyAsLong(Field.MAX_DEBIT_COUNT), lo.applyAsLong(Field.FROM), lo.applyAsLong(Field.TO),
             (int) lo.applyAsLong(Field.LIMIT), (int) lo.applyAsLong(Field.BOOK_DATE),
             operation == Operation.GROW ? TableRows.decode(buffer, offset) : TableRows.NONE, "",
-            Id128.ZERO, RuleNames.read(buffer, offset), (int) lo.applyAsLong(Field.VERSION), List.of());
+            Id128.ZERO, RuleNames.read(buffer, offset), (int) lo.applyAsLong(Field.VERSION), List.of(), null);
     }
 
     private static Id128 id(final Field field, final UnsafeBuffer buffer, final int offset) {
@@ -157,6 +163,7 @@ public record Command(
             case LOOKUP -> batch.lookup(operation).flags(flags).idLo(id.lo()).idHi(id.hi());
             case BOOK -> encode(batch.book(operation));
             case RECORD, REFERENCE -> throw new IllegalArgumentException("operation: " + operation.text() + " is no command of its own");
+            case NAME -> NameFrames.encode(names, batch.buffer(), batch.append(operation, flags));
             case SIZES -> sizes.encode(batch.buffer(), batch.append(operation, 0));
             case RULE -> Field.VERSION.put(batch.buffer(), batch.append(operation, flags), 0, ruleVersion);
         }
@@ -172,7 +179,7 @@ public record Command(
 
     private void encode(final BookCommandEncoder encoder) {
         encoder.flags(flags).accountId(id.lo()).fromTimestamp(fromTimestamp).toTimestamp(toTimestamp)
-            .rowLimit(Integer.toUnsignedLong(rowLimit)).bookDate(bookDate);
+            .rowLimit(Integer.toUnsignedLong(rowLimit)).bookDate(bookDate).maxDaysAhead(operation == Operation.DAY_CUT ? code : 0);
     }
 
     private void encode(final AccountCommandEncoder encoder) {
@@ -212,6 +219,6 @@ public record Command(
             .userData32(userData32).timeoutS(timeoutS).ledger(ledger).code(code).creditLimit(creditLimit)
             .overcaptureBps(overcaptureBps).maxDebitAmount(maxDebitAmount).maxDebitCount(maxDebitCount)
             .fromTimestamp(fromTimestamp).toTimestamp(toTimestamp).rowLimit(rowLimit).bookDate(bookDate).sizes(sizes)
-            .merchantReference(merchantReference).previousId(previousId).rule(rule).ruleVersion(ruleVersion).fees(fees);
+            .merchantReference(merchantReference).previousId(previousId).rule(rule).ruleVersion(ruleVersion).fees(fees).names(names);
     }
 }

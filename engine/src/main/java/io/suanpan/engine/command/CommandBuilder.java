@@ -32,6 +32,7 @@ public final class CommandBuilder {
     private String rule = "";
     private int ruleVersion;
     private List<Fee> fees = List.of();
+    private Names names;
 
     CommandBuilder(final Operation operation) {
         this.operation = operation;
@@ -318,6 +319,12 @@ public final class CommandBuilder {
         return this;
     }
 
+    /** Sets the subject and the text of {@code set_name}, or the subject of {@code lookup_name}. */
+    public CommandBuilder names(final Names value) {
+        names = value;
+        return this;
+    }
+
     /**
      * Ends the building.
      *
@@ -341,7 +348,7 @@ public final class CommandBuilder {
             isPayment && !previous.equals(Id128.ZERO) ? previous : reference, userData128,
             userData64, userData32, timeoutS, ledger, code, creditLimit, overcaptureBps, maxDebitAmount,
             maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate, sizes, merchantReference,
-            isPayment ? Id128.ZERO : previous, rule, ruleVersion, fees);
+            isPayment ? Id128.ZERO : previous, rule, ruleVersion, fees, names);
     }
 
     private void requireReference() {

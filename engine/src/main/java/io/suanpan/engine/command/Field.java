@@ -89,6 +89,14 @@ public enum Field {
     WHOLE(FieldType.IF_TRUE, TransferFlags.WHOLE),
     /** The command changes nothing. */
     DRY_RUN(FieldType.IF_TRUE, TransferFlags.DRY_RUN),
+    /** Code of accounts, as the subject of a name. */
+    ACCOUNT_CODE(FieldType.U16, CommandFrame.CODE),
+    /** Code of transfers, as the subject of a name. */
+    TRANSFER_CODE(FieldType.U16, CommandFrame.OVERCAPTURE_BPS),
+    /** Name of an account, a ledger or a code. */
+    NAME(FieldType.NAME, CommandFrame.DEBIT_ACCOUNT_ID),
+    /** Owner of an account. */
+    OWNER(FieldType.NAME, CommandFrame.DEBIT_ACCOUNT_ID),
     /** Time of a script's clock. */
     AT_NS(FieldType.CLOCK),
     /** Last record up to which the history was read. */

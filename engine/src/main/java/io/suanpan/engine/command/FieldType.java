@@ -48,6 +48,8 @@ public enum FieldType {
     FEES(0, 0, "must be an array of at most " + Fee.MAX_FEES + " objects"),
     /** Treatment of the fees in a refund; {@code proportional} sets its flag. */
     FEE_REFUND(0, 0, "must be proportional or none"),
+    /** Name or owner, see {@link NameFrames}. */
+    NAME(NameFrames.FIELD_BYTES, 0, NameFrames.RULE),
     /** Number of an {@link Act}. */
     ACT(8, 0, ""),
     /** See {@link TableRows}. */

@@ -17,6 +17,7 @@ public final class Fields {
     public static final Fields ORDER = of(Field.ID, Field.REFERENCE, Field.ATTEMPT);
 
     static final Fields ACCOUNTS = of(Field.DEBIT_ACCOUNT_ID, Field.CREDIT_ACCOUNT_ID);
+    static final Fields SUBJECTS = of(Field.ACCOUNT_ID, Field.LEDGER, Field.ACCOUNT_CODE, Field.TRANSFER_CODE);
     static final Fields PAGE = of(Field.ACCOUNT_ID, Field.FROM, Field.TO, Field.LIMIT, Field.REVERSED, Field.DEBITS, Field.CREDITS,
         Field.NEXT);
 

@@ -26,7 +26,9 @@ public enum Flag {
     /** Closes the debit account. */
     CLOSING_DEBIT(TransferFlags.CLOSING_DEBIT, Operation.TRANSFER, Operation.HOLD),
     /** Closes the credit account. */
-    CLOSING_CREDIT(TransferFlags.CLOSING_CREDIT, Operation.TRANSFER, Operation.HOLD);
+    CLOSING_CREDIT(TransferFlags.CLOSING_CREDIT, Operation.TRANSFER, Operation.HOLD),
+    /** The date is meant, however far ahead it is. */
+    FAR_AHEAD(PageFlags.FAR_AHEAD, Operation.DAY_CUT);
 
     private final int bit;
     private final int operations;

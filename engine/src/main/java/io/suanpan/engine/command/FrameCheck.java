@@ -45,6 +45,9 @@ public final class FrameCheck {
             foreign.andNot(bits(Field.TIMEOUT_S));
             foreign.andNot(bits(Field.BOOK_DATE));
         }
+        if (operation == Operation.DAY_CUT) {
+            foreign.andNot(bits(DayCuts.DAYS));
+        }
         final List<Zeros> all = new ArrayList<>();
         for (final FrameFault fault : FrameFault.values()) {
             for (final Field field : fault.fields(operation.layout())) {
@@ -118,7 +121,7 @@ public final class FrameCheck {
                 return zero.fault;
             }
         }
-        return orderFault(buffer, offset, operation);
+        return operation.layout() == Operation.Layout.NAME ? NameFrames.fault(buffer, offset) : orderFault(buffer, offset, operation);
     }
 
     private static FrameFault orderFault(final UnsafeBuffer buffer, final int offset, final Operation operation) {

@@ -32,6 +32,10 @@ public enum FrameFault {
     WHOLE_WITH_PART("whole: cannot stand beside an amount, a rule or final:false"),
     /** A line of a rule has the ranges of a {@link Fee}, and a previous attempt has an id. */
     DETAIL_OUT_OF_RANGE("detail: a fee, a band or a previous id is out of range"),
+    /** A name belongs to one thing. */
+    NAME_SUBJECT("accountId, ledger, accountCode, transferCode: exactly one must not be 0"),
+    /** {@code set_name} sets one text. */
+    NAME_TEXT("text: must be a name, or the owner of an account, and " + NameFrames.RULE),
     /** Arrays limit the sizes of tables. */
     SIZE_OUT_OF_RANGE("sizes: must be 0 to 60,000,000, those of groups 0 to 8,190"),
     /** Amounts are 0 to 2^63-1. Some operations also accept the value for everything that remains. */

@@ -1,5 +1,7 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
+
 /**
  * Ids of the legs of a payment, derived from the payment's id. A retry derives the same ids, so a client needs to
  * remember only one.
@@ -68,6 +70,12 @@ public final class LegIds {
             return paymentLo;
         }
         return VARIANT | mix(mix(paymentHi + leg * GAMMA) + paymentLo) >>> 2;
+    }
+
+    /** Whether the high half of an id has the top bits that every later leg of a payment has. */
+    @Internal
+    public static boolean mayBeLaterLeg(final long paymentHi, final long hi) {
+        return hi >>> 12 == ((paymentHi & TOP_48_BITS) | VERSION_8) >>> 12;
     }
 
     private static long mix(final long bits) {

@@ -83,7 +83,11 @@ public enum Operation {
     /** Sets the next version of a fee rule. */
     SET_RULE(28, OperationKind.CONTROL, Layout.RULE, Fields.of().needs(Field.RULE).needs(Field.FEES)),
     /** Reads a version of a fee rule. */
-    LOOKUP_RULE(30, OperationKind.READ, Layout.RULE, Fields.of().needs(Field.RULE).and(Field.VERSION).rows("fees"));
+    LOOKUP_RULE(30, OperationKind.READ, Layout.RULE, Fields.of().needs(Field.RULE).and(Field.VERSION).rows("fees")),
+    /** Sets or removes one of the {@link Names} of an account, a ledger or a code. */
+    SET_NAME(29, OperationKind.BOOKING, Layout.NAME, Fields.SUBJECTS.and(Field.NAME, Field.OWNER)),
+    /** Reads the {@link Names} of an account, a ledger or a code. */
+    LOOKUP_NAME(31, OperationKind.READ, Layout.NAME, Fields.SUBJECTS);
 
     /** SBE message that carries an operation. */
     public enum Layout {
@@ -102,7 +106,9 @@ public enum Operation {
         /** {@code SizesCommand}. */
         SIZES(7),
         /** {@code RuleCommand}. */
-        RULE(8);
+        RULE(8),
+        /** {@code NameCommand}. */
+        NAME(20);
 
         private final int templateId;
 

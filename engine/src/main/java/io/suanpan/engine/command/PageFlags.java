@@ -10,6 +10,8 @@ public final class PageFlags {
     public static final int DEBITS = 1 << 2;
     /** The page includes credits of the account. */
     public static final int CREDITS = 1 << 3;
+    /** Only of {@code day_cut}: its date is meant, however far it is ahead of the node's clock. */
+    public static final int FAR_AHEAD = 1 << 1;
 
     private PageFlags() {}
 }

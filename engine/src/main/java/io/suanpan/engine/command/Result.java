@@ -24,6 +24,7 @@ import io.suanpan.engine.api.Internal;
  * @param debitAvailable see {@link AccountRecord#available()}, of the debited account after the posting
  * @param creditAvailable the same of the credited account
  * @param figures   why the amount was declined, now or by the first command; null if it was not
+ * @param names     answer of {@code set_name} and {@code lookup_name}, null otherwise
  * @param details   legs, fee rule and dry run; never null
  */
 public record Result(
@@ -45,6 +46,7 @@ public record Result(
     Long debitAvailable,
     Long creditAvailable,
     Figures figures,
+    Names names,
     ResultDetails details) {
     /** Creates a result without details. */
     public Result(
@@ -53,7 +55,7 @@ public record Result(
         final TransferRecord transfer, final Reversed reversed, final ClosingBalances closing, final Page page, final ResultCode reason,
         final Long debitAvailable, final Long creditAvailable, final Figures figures) {
         this(operation, code, sequence, timestamp, replayed, id, amount, debit, credit, account, transfer, reversed, closing, page,
-            reason, debitAvailable, creditAvailable, figures, ResultDetails.NONE);
+            reason, debitAvailable, creditAvailable, figures, null, ResultDetails.NONE);
     }
 
     /**
@@ -74,6 +76,6 @@ public record Result(
     @Internal
     public Result with(final ResultDetails value) {
         return value.equals(details) ? this : new Result(operation, code, sequence, timestamp, replayed, id, amount, debit, credit,
-            account, transfer, reversed, closing, page, reason, debitAvailable, creditAvailable, figures, value);
+            account, transfer, reversed, closing, page, reason, debitAvailable, creditAvailable, figures, names, value);
     }
 }

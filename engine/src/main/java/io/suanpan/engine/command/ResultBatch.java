@@ -4,6 +4,7 @@ import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
+import io.suanpan.engine.sbe.NameResultDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
@@ -24,6 +25,7 @@ public final class ResultBatch {
     private final AccountResultDecoder account = new AccountResultDecoder();
     private final TransferResultDecoder transfer = new TransferResultDecoder();
     private final ClosingResultDecoder closing = new ClosingResultDecoder();
+    private final NameResultDecoder names = new NameResultDecoder();
     private final PageResultDecoder page = new PageResultDecoder();
     private final RowPage rowPage = new RowPage();
     private final UnsafeBuffer rows;
@@ -132,6 +134,11 @@ public final class ResultBatch {
     public ClosingResultDecoder closing(final int index) {
         return closing.wrap(frames.buffer(), body(index),
             ClosingResultDecoder.BLOCK_LENGTH, ClosingResultDecoder.SCHEMA_VERSION);
+    }
+
+    /** Result of a successful {@code set_name} or {@code lookup_name}, valid until the next call. */
+    public NameResultDecoder names(final int index) {
+        return names.wrap(frames.buffer(), body(index), NameResultDecoder.BLOCK_LENGTH, NameResultDecoder.SCHEMA_VERSION);
     }
 
     /**

@@ -163,6 +163,8 @@ public enum ResultCode {
     BOOK_DATE_NOT_CLOSED(112, false),
     /** The node no longer remembers the close of that book date; the journal has it. */
     BOOK_DATE_FORGOTTEN(113, false),
+    /** The new book date is too far ahead of the node's clock, and the command does not say that it is meant. */
+    BOOK_DATE_TOO_FAR(114, false),
     /** The requested record does not exist. */
     NOT_FOUND(200, false),
     /** The table of accounts is full. Nothing was changed, and the id can be used again. */
@@ -185,7 +187,9 @@ public enum ResultCode {
     /** The batch has too many legs. Nothing was changed, and the id can be used again; send the command in a smaller batch. */
     LEGS_EXHAUSTED(208, false),
     /** The table of fee rules is full. Nothing was changed. */
-    RULES_EXHAUSTED(209, false);
+    RULES_EXHAUSTED(209, false),
+    /** There is no room for another name or owner. Nothing was changed. */
+    NAMES_EXHAUSTED(210, false);
 
     private static final ResultCode[] BY_NUMBER = new ResultCode[256];
 

@@ -4,6 +4,7 @@ import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.BalanceRowDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
+import io.suanpan.engine.sbe.NameResultDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
@@ -27,6 +28,7 @@ final class ResultDecoding {
                 final TransferRecord transfer = transfer(batch.transfer(index));
                 yield of(batch, index, transfer.id(), null, transfer, null, null);
             }
+            case NameResultDecoder.TEMPLATE_ID -> names(batch.names(index));
             case ClosingResultDecoder.TEMPLATE_ID -> closing(batch, index);
             case PageResultDecoder.TEMPLATE_ID -> batch.page(index).operation() == Operation.LOOKUP_RULE.number()
                 ? of(batch, index, Id128.ZERO, null, null, null, null) : page(batch, index);
@@ -54,6 +56,12 @@ final class ResultDecoding {
         final int leg = ResultFrame.leg(buffer, offset);
         final boolean isOmitted = (ResultFrame.marks(buffer, offset) & ResultFrame.LEGS_OMITTED) != 0;
         return leg != 0 || isOmitted || isDry ? new ResultDetails(leg, List.of(), isOmitted, "", 0, List.of(), isDry) : ResultDetails.NONE;
+    }
+
+    private static Result names(final NameResultDecoder decoder) {
+        return new Result(Operation.ofNumber(decoder.operation()), ResultCode.OK, decoder.sequence(), decoder.timestamp(), false,
+            Id128.of(decoder.accountId()), 0, null, null, null, null, null, null, null, null, null, null, null, NameFrames.of(decoder),
+            ResultDetails.NONE);
     }
 
     private static Result posting(final ResultBatch batch, final int index) {

@@ -34,7 +34,11 @@ public enum RuleChange {
     /** The rule for attempts holds for all operations and across the forms of a payment, and a decline has only one next attempt. */
     ONE_ATTEMPT_SUCCEEDS(3, "another attempt, or another form of a payment, can move the money of one order number twice"),
     /** What a velocity limit leaves is at least 0, so it accepts an amount of 0. */
-    VELOCITY_LEAVES_ZERO(3, "a velocity limit that was lowered below its use shows a negative available amount");
+    VELOCITY_LEAVES_ZERO(3, "a velocity limit that was lowered below its use shows a negative available amount"),
+    /** Accounts, ledgers and codes have names, which the digest covers. */
+    NAMES(3, null, Operation.SET_NAME, Operation.LOOKUP_NAME),
+    /** A day-cut has the bound of its node and the flag {@code far_ahead}, see {@link DayCuts}. */
+    DAY_CUT_HAS_BOUND(3, "a day-cut to a mistyped year is accepted, and cannot be taken back");
 
     private final int since;
     private final String fault;

@@ -76,6 +76,9 @@ public enum RulesVersion {
      */
     @Internal
     public boolean accepts(final UnsafeBuffer buffer, final int offset) {
+        if (!DayCuts.isAccepted(buffer, offset, this)) {
+            return false;
+        }
         if (has(RuleChange.ORDERS)) {
             return true;
         }

@@ -7,7 +7,7 @@
 @Internal(except = {
     "AccountFlags", "AccountRecord", "BalanceRecord", "Balances", "ClosingBalances", "Command", "CommandBatch", "CommandBuilder", "Entry",
     "EntryIds", "EntryResult", "Fee", "FeeBand", "Figures",
-    "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Operation", "Page", "PageFlags",
+    "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Names", "Operation", "Page", "PageFlags",
     "Payment", "PaymentResult", "ReferenceIds", "Result", "ResultBatch", "ResultCode", "ResultDetails",
     "Reversed", "Rounding", "RowPage", "RulesVersion", "TableRows",
     "TransferFlags", "TransferRecord", "TrialBalanceRecord"})

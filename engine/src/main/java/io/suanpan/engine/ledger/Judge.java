@@ -20,6 +20,7 @@ import io.suanpan.engine.ledger.rules.HoldRules;
 import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.IncrementRules;
 import io.suanpan.engine.ledger.rules.Lookahead;
+import io.suanpan.engine.ledger.rules.NameRules;
 import io.suanpan.engine.ledger.rules.PostingChecks;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.ledger.rules.RecordWriter;
@@ -43,6 +44,7 @@ final class Judge {
     private static final int REFUND = Operation.REFUND.number();
     private static final int REVERSE = Operation.REVERSE.number();
     private static final int OPEN_ACCOUNT = Operation.OPEN_ACCOUNT.number();
+    private static final int SET_NAME = Operation.SET_NAME.number();
     private static final int CHECKPOINT = Operation.CHECKPOINT.number();
     private static final int RECALL = Operation.RECALL.number();
     private static final int RECORD = Operation.RECORD.number();
@@ -60,6 +62,7 @@ final class Judge {
     private final RefundRules refundRules;
     private final ReverseRules reverseRules;
     private final ControlRules controlRules;
+    private final NameRules nameRules;
     private final Recalls recalls;
     private final References references = new References();
     private final Releases releases;
@@ -90,6 +93,7 @@ final class Judge {
         refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
         reverseRules = new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling);
         controlRules = new ControlRules(books, velocityRules);
+        nameRules = new NameRules(books);
         writer = new ResultWriter(books, ruling);
         reads = new Reads(books, idempotency, writer);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
@@ -158,6 +162,10 @@ final class Judge {
         }
         if (Operation.isOfOperators(operation)) {
             return answer(commands, command, results, result, controlRules.apply(commands, command));
+        }
+        if (operation == SET_NAME) {
+            final ResultCode code = nameRules.apply(commands, command, results, result);
+            return code == ResultCode.OK ? code : decline(commands, command, results, result, code);
         }
         if (operation == CHECKPOINT) {
             return checkpoints.apply(commands, command, results, result);

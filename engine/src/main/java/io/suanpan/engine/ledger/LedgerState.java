@@ -57,12 +57,14 @@ final class LedgerState {
         tables.add(books.accounts.limitsState);
         tables.add(books.closings.state);
         tables.add(books.accounts.indexState);
+        books.names.addTo(tables);
         return tables;
     }
 
     /** Gives empty books the rules and the sizes of a state. */
     void size(final StateScalars scalars) {
         books.rules(rules(scalars));
+        books.names.size(scalars);
         if (scalars.getOrZero(LATE_HISTORY) != 0) {
             books.beginHistory();
         }
@@ -81,6 +83,7 @@ final class LedgerState {
         books.dates.note(scalars);
         books.retention.note(scalars);
         books.recordBooks.note(scalars);
+        books.names.note(scalars);
         checkpoints.note(scalars);
         if (beganWithoutHistory && books.retention.remembersAll()) {
             scalars.put(LATE_HISTORY, 1);
@@ -110,7 +113,7 @@ final class LedgerState {
         final BitSet live = books.holds.slots.used();
         books.expiries.restore(live);
         requireSums();
-        books.restoreDigest(
+        books.restoreDigest(books.names.restore() +
             accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes() + books.closings.hashes());
     }
 

@@ -51,13 +51,13 @@ class FrameCheckTest {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
     @ParameterizedTest
-    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "REFERENCE"})
+    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldPassAFrameOfZerosOfEachOperation(final Operation operation) {
         assertNull(FrameCheck.fault(frame(operation), 0, CommandFrame.BYTES));
     }
 
     @ParameterizedTest
-    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "REFERENCE"})
+    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldNameTheFaultOfTheHeader(final Operation operation) {
         assertFault(FrameFault.WRONG_BLOCK_LENGTH, operation, frame -> frame.putShort(0, (short) 119, ORDER));
         assertFault(FrameFault.WRONG_BLOCK_LENGTH, operation, frame -> frame.putShort(0, (short) 0x8078, ORDER));
@@ -77,7 +77,7 @@ class FrameCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "REFERENCE"})
+    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldRefuseEveryFlagThatTheOperationDoesNotHave(final Operation operation) {
         final int allowed = switch (operation) {
             case OPEN_ACCOUNT -> 0b111_1111;
@@ -86,6 +86,7 @@ class FrameCheckTest {
             case RELEASE, INCREMENT, REFUND, REVERSE -> 0b100_0001;
             case FREEZE, UNFREEZE -> 0b110_0001;
             case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> 0b1111;
+            case DAY_CUT -> 0b11;
             case CHECKPOINT, RECALL, GROW, ACT, UPGRADE -> 0;
             default -> 0b1;
         };
@@ -150,7 +151,7 @@ class FrameCheckTest {
      * has it.
      */
     @ParameterizedTest
-    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "GROW", "REFERENCE"})
+    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "GROW", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldRefuseEveryFieldThatTheOperationDoesNotHave(final Operation operation) {
         for (int at = CommandFrame.FLAGS + Short.BYTES; at < CommandFrame.BYTES; at++) {
             final int place = at;
@@ -194,6 +195,7 @@ class FrameCheckTest {
         OVERCAPTURE_BPS(CommandFrame.OVERCAPTURE_BPS, Short.BYTES, OVERCAPTURE_NOT_OF_OPERATION, HOLD),
         KEY(CommandFrame.KEY, Short.BYTES, FrameFault.RESERVED_NOT_ZERO, SET_LIMIT, Operation.FREEZE, Operation.UNFREEZE, SET_VELOCITY,
             DAY_CUT),
+        DAYS_AHEAD(CommandFrame.CODE, Short.BYTES, FrameFault.RESERVED_NOT_ZERO, DAY_CUT),
         ID_LO(CommandFrame.ID_LO, Long.BYTES, ACCOUNT_ID_NOT_OF_OPERATION, allBut(DAY_CUT, TRIAL_BALANCE)),
         ID_HI(CommandFrame.ID_HI, Long.BYTES, ID_HI_NOT_OF_OPERATION,
             TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, LOOKUP_TRANSFER, Operation.CHECKPOINT, Operation.ACT),

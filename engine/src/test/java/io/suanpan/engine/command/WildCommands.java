@@ -70,6 +70,7 @@ public final class WildCommands {
             case UPGRADE -> Command.of(operation).id(word()).build();
             case RECALL -> Command.of(operation).id(word()).build();
             case LOOKUP_TRANSFER -> Command.of(operation).id(id()).flags(random.nextInt(2)).build();
+            case SET_NAME, LOOKUP_NAME -> Command.of(operation).flags(random.nextInt(2)).names(names(operation)).build();
             case GROW -> Command.of(operation).sizes(TableRows.of(table -> random.nextInt(table.most() + 1))).build();
             case PAY -> transferLike(operation).flags(random.nextInt(8)).amount(word() & Long.MAX_VALUE)
                 .reference(random.nextBoolean() ? Id128.ZERO : id()).rule("#" + Long.toHexString(RuleNames.key(rule()))).build();
@@ -77,6 +78,13 @@ public final class WildCommands {
             case LOOKUP_RULE -> Command.of(operation).flags(random.nextInt(2)).rule(rule()).ruleVersion((int) word()).build();
             case RECORD, REFERENCE -> throw new IllegalArgumentException(operation.text() + " is no command of its own");
         };
+    }
+
+    private Names names(final Operation operation) {
+        final Names names = new Names(Names.Subject.values()[random.nextInt(4)], random.nextInt(1, 1 << 16), null, null);
+        final String text = "名".repeat(random.nextInt(22));
+        return operation == Operation.LOOKUP_NAME ? names
+            : names.subject() == Names.Subject.ACCOUNT && random.nextBoolean() ? names.withOwner(text) : names.withName(text);
     }
 
     private CommandBuilder common(final Operation operation) {

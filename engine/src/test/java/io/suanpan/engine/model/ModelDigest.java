@@ -19,6 +19,7 @@ final class ModelDigest {
     private static final int ACCOUNT_DETAILS = 4;
     private static final int CLOSING = 5;
     private static final int VELOCITY = 6;
+    private static final int NAME = 20;
     private static final int SEQUENCE = 40;
     private static final int TIMESTAMP = 41;
     private static final int BOOK_DATE = 42;
@@ -40,7 +41,7 @@ final class ModelDigest {
     }
 
     private long rows() {
-        long sum = 0;
+        long sum = state.names().rows().stream().mapToLong(words -> hash(NAME, words)).sum();
         for (final ModelAccount account : state.books().accounts()) {
             sum += row(account) + details(account);
         }

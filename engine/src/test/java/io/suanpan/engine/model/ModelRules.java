@@ -5,8 +5,12 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 
 /** Judges one command in the current state, and applies it if it passes. Other classes handle expiries and chains. */
 final class ModelRules {
@@ -32,6 +36,7 @@ final class ModelRules {
         return switch (stamped.command().operation()) {
             case OPEN_ACCOUNT -> openAccount(stamped);
             case SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY -> control(stamped);
+            case SET_NAME, LOOKUP_NAME -> state.names().judge(stamped, state);
             case DAY_CUT -> dayCut(stamped);
             case CHECKPOINT -> checkpoint(stamped);
             case RECALL, ACT -> stamped.done();
@@ -148,6 +153,11 @@ final class ModelRules {
         final int bookDate = stamped.command().bookDate();
         if (bookDate <= 0 || bookDate <= state.bookDate()) {
             return stamped.decline(ResultCode.BOOK_DATE_MUST_ADVANCE);
+        }
+        final int bound = stamped.command().code();
+        final LocalDate today = LocalDate.ofInstant(Instant.ofEpochSecond(0, stamped.timestamp()), ZoneOffset.UTC);
+        if (bound > 0 && (stamped.command().flags() & PageFlags.FAR_AHEAD) == 0 && bookDate > today.plusDays(bound).toEpochDay()) {
+            return stamped.decline(ResultCode.BOOK_DATE_TOO_FAR);
         }
         state.books().cut(bookDate);
         return stamped.done();

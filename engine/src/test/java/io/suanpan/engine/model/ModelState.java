@@ -18,11 +18,13 @@ final class ModelState {
     private final ModelBooks books;
     private final ModelRecords records;
     private final ModelVelocities velocities;
+    private final ModelNames names;
     private long rules = RulesVersion.NEWEST.number();
 
     ModelState(final LedgerContext context) {
         books = new ModelBooks(context, undo);
         records = new ModelRecords(context, undo);
+        names = new ModelNames(context.accounts(), undo);
         velocities = new ModelVelocities(context, undo);
     }
 
@@ -30,6 +32,7 @@ final class ModelState {
     void enlarge(final TableRows wanted) {
         books.enlarge(wanted);
         records.enlarge(wanted);
+        names.enlarge(wanted);
         velocities.enlarge(wanted);
     }
 
@@ -52,6 +55,10 @@ final class ModelState {
 
     ModelVelocities velocities() {
         return velocities;
+    }
+
+    ModelNames names() {
+        return names;
     }
 
     ModelAccount account(final long id) {

@@ -3,6 +3,8 @@ package io.suanpan.engine.model;
 import io.suanpan.engine.command.ClosingBalances;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Figures;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
@@ -35,13 +37,19 @@ public record Stamped(Command command, long timestamp, long sequence) {
         return command.operation().isRead();
     }
 
+    /** Id in the result. That of a command about names is its account. */
+    public Id128 id() {
+        final Names names = command.names();
+        return names != null && names.subject() == Names.Subject.ACCOUNT ? Id128.of(names.number()) : command.id();
+    }
+
     Result decline(final ResultCode code) {
         return decline(code, 0, null);
     }
 
     /** Declined because of its amount. */
     Result decline(final ResultCode code, final long amount, final Figures figures) {
-        return new Result(command.operation(), code, sequence, timestamp, false, command.id(), amount, null, null, null, null,
+        return new Result(command.operation(), code, sequence, timestamp, false, id(), amount, null, null, null, null,
             null, null, null, null, null, null, figures);
     }
 

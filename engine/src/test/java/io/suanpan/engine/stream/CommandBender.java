@@ -4,6 +4,7 @@ import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.TransferFlags;
@@ -34,7 +35,7 @@ final class CommandBender {
             case CAPTURE, RELEASE, INCREMENT -> bendSettlement(command);
             case REFUND, REVERSE -> bendReturn(command);
             case SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY -> command.toBuilder().id(anyAccount()).build();
-            case DAY_CUT -> command.toBuilder().bookDate(random.nextInt(30) == 0 ? Integer.MAX_VALUE : command.bookDate() - 1).build();
+            case DAY_CUT -> command.toBuilder().bookDate(random.nextInt(30) == 0 ? DayCuts.LAST_DATE : command.bookDate() - 1).build();
             default -> command;
         };
     }

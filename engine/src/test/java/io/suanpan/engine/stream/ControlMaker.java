@@ -8,6 +8,7 @@ import static io.suanpan.engine.command.Operation.UNFREEZE;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.DayCuts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -36,7 +37,7 @@ final class ControlMaker {
     }
 
     Command dayCut() {
-        return Command.of(DAY_CUT).bookDate(nextDate()).build();
+        return Command.of(DAY_CUT).bookDate(Math.min(nextDate(), DayCuts.LAST_DATE)).build();
     }
 
     /** Rarely one of the first five, so that every world has some life in it. */

@@ -132,6 +132,9 @@ final class ReachableOutcomes {
         if (operation == Operation.UPGRADE) {
             return EnumSet.noneOf(ResultCode.class); // no client can send it, so no stream has it
         }
+        if (operation.layout() == Operation.Layout.NAME) {
+            return EnumSet.noneOf(ResultCode.class); // names decide nothing; NamesTest and LedgerFrameTest draw them
+        }
         final Set<ResultCode> outcomes = EnumSet.copyOf(OF_ALL);
         if (operation.layout() == Operation.Layout.TRANSFER) {
             outcomes.addAll(OF_TRANSFER_LIKES);

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.AccountRecord;
 import io.suanpan.engine.command.BalanceRecord;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.Result;
@@ -136,7 +137,7 @@ public final class TableRun {
     private static Result plain(
         final Stamped stamped, final ResultCode code, final Reversed reversed, final ResultCode reason, final Result declined) {
         return new Result(stamped.command().operation(), code, stamped.sequence(), stamped.timestamp(), false,
-            stamped.command().id(), declined == null ? 0 : declined.amount(), null, null, null, null, reversed, null, null, reason,
+            stamped.id(), declined == null ? 0 : declined.amount(), null, null, null, null, reversed, null, null, reason,
             null, null, declined == null ? null : declined.figures());
     }
 
@@ -144,6 +145,12 @@ public final class TableRun {
         final Operation operation = stamped.command().operation();
         if (operation == Operation.OPEN_ACCOUNT) {
             firstAccounts.put(result.id(), result);
+        }
+        if (operation == Operation.SET_NAME) {
+            final Names asked = stamped.command().names();
+            expect(row.place(), row.text(), "text", Objects.toString(asked.name(), asked.owner()),
+                Objects.toString(asked.name() == null ? result.names().owner() : result.names().name(), ""));
+            return;
         }
         if (operation.layout() != Operation.Layout.TRANSFER) {
             expect(row.place(), row.text(), "done", plain(stamped, ResultCode.OK, null, null, null), result);

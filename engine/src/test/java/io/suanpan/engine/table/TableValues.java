@@ -4,6 +4,7 @@ import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.ResultCode;
@@ -60,6 +61,9 @@ final class TableValues {
         if (type == String.class) {
             return isLeftOut(text) ? "" : text;
         }
+        if (type == Names.class) {
+            return isLeftOut(text) ? null : names(text.split(":", -1));
+        }
         if (type == TableRows.class) {
             return TableRows.NONE; // only operators enlarge tables
         }
@@ -67,6 +71,12 @@ final class TableValues {
             return named(type, text);
         }
         throw new IllegalArgumentException("no column can be a " + type + ": " + component.getName());
+    }
+
+    /** Subject and number, then {@code name} or {@code owner} and the text: {@code account:1:owner:Li}. */
+    private static Names names(final String[] parts) {
+        final Names subject = new Names(Names.Subject.valueOf(parts[0].toUpperCase(Locale.ROOT)), number(parts[1]), null, null);
+        return parts.length == 2 ? subject : parts[2].equals("name") ? subject.withName(parts[3]) : subject.withOwner(parts[3]);
     }
 
     private static Object named(final Class<?> type, final String text) {
@@ -120,7 +130,7 @@ final class TableValues {
         }
         final Class<?> flags = switch (operation.layout()) {
             case ACCOUNT -> AccountFlags.class;
-            case TRANSFER, LOOKUP, RECORD, SIZES, REFERENCE, RULE -> TransferFlags.class;
+            case TRANSFER, LOOKUP, RECORD, SIZES, REFERENCE, RULE, NAME -> TransferFlags.class;
             case BOOK -> PageFlags.class;
         };
         return Arrays.stream(text.split("\\|")).mapToInt(name -> flag(name, flags)).sum();

@@ -3,7 +3,9 @@ package io.suanpan.text;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Fields;
+import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
 
@@ -26,7 +28,9 @@ final class CommandEncoding {
         final long wanted = members.given() | NOT_ZERO_IF_LEFT_OUT;
         for (int i = 0; i < fields.count(); i++) {
             final Field field = fields.at(i);
-            if ((wanted & field.bit()) != 0) {
+            if (field.type() == FieldType.NAME && members.has(field)) {
+                NameFrames.put(field, members.label(), batch.buffer(), offset);
+            } else if ((wanted & field.bit()) != 0) {
                 field.put(batch.buffer(), offset, members.hi(field), value(members, field));
             }
         }

@@ -8,6 +8,7 @@ import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceFrames;
@@ -69,6 +70,7 @@ final class CommandMembers {
     private String op;
     private String next;
     private String reference;
+    private String label;
 
     /** Forgets the members before. */
     void start(final int commandIndex) {
@@ -134,6 +136,11 @@ final class CommandMembers {
         return reference;
     }
 
+    /** Value of {@code name} or {@code owner}, if the command has it. */
+    String label() {
+        return label;
+    }
+
     /** The legs of a payment. */
     PaymentLegs legs() {
         return legs;
@@ -174,6 +181,9 @@ final class CommandMembers {
             throw judged(Field.OP, "there is no operation " + shown(op));
         }
         require(Fields.of(operation), Field.OP.bit() | Field.FLAGS.bit(), operation.text());
+        if (operation.layout() == Operation.Layout.NAME) {
+            NameMembers.require(this, operation);
+        }
         deriveId();
         return operation;
     }
@@ -280,6 +290,7 @@ final class CommandMembers {
             case SIDE -> readSide(string(json, token, member));
             case DATE -> readDate(string(json, token, member));
             case LEGS -> readLegs(json, token);
+            case NAME -> readLabel(string(json, token, member));
             case REFERENCE -> readReference(string(json, token, member));
             default -> readNumber(json, token, member);
         }
@@ -305,6 +316,13 @@ final class CommandMembers {
             throw fault(FieldType.REFERENCE.rule());
         }
         reference = text;
+    }
+
+    private void readLabel(final String text) throws TextFault {
+        if (!NameFrames.isValid(text)) {
+            throw fault(FieldType.NAME.rule());
+        }
+        label = text;
     }
 
     private void readDate(final String text) throws TextFault {

@@ -8,6 +8,7 @@ import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TableRows;
@@ -46,7 +47,10 @@ public final class CommandWriter {
             final Field field = fields.at(i);
             if (field.type() == FieldType.SIZES) {
                 writeSizes(TableRows.decode(buffer, offset), out);
-            } else if (fields.requires(field) || (i == 0 && field.type().isId()) || isGiven(field, buffer, offset)) {
+            } else if (field.type() == FieldType.NAME && NameFrames.sets(field, buffer, offset)) {
+                out.name(field.text()).escaped(NameFrames.text(buffer, offset));
+            } else if (fields.requires(field) || (i == 0 && field.type().isId() && operation.layout() != Operation.Layout.NAME)
+                || isGiven(field, buffer, offset)) {
                 writeValue(field.type(), field.hi(buffer, offset), field.lo(buffer, offset), out.name(field.text()));
             }
         }
@@ -73,7 +77,7 @@ public final class CommandWriter {
     /** Whether a field differs from one that is left out. */
     private static boolean isGiven(final Field field, final UnsafeBuffer buffer, final int offset) {
         return switch (field.type()) {
-            case REFERENCE, WORDS, HALF -> false;
+            case REFERENCE, NAME, WORDS, HALF -> false;
             case ROWS -> true;
             case AMOUNT -> field.lo(buffer, offset) != CommandFrame.ALL;
             case PAGE_SIDE -> Field.DEBITS.lo(buffer, offset) == 0 || Field.CREDITS.lo(buffer, offset) == 0;

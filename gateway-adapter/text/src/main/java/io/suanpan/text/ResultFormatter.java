@@ -13,6 +13,7 @@ import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
+import io.suanpan.engine.sbe.NameResultDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
@@ -114,6 +115,7 @@ public final class ResultFormatter {
         switch (results.templateId(index)) {
             case AccountResultDecoder.TEMPLATE_ID -> writeAccount(results.account(index), out);
             case TransferResultDecoder.TEMPLATE_ID -> writeTransfer(results.transfer(index), references, out);
+            case NameResultDecoder.TEMPLATE_ID -> NameMembers.write(results.names(index), out);
             case ClosingResultDecoder.TEMPLATE_ID -> writeClosing(results.closing(index), out);
             case PageResultDecoder.TEMPLATE_ID -> writePage(operation, results, references, index, out);
             default -> writePosting(results.posting(index), operation, out);
@@ -164,7 +166,11 @@ public final class ResultFormatter {
     private static void writeKey(final TextLine line, final ResultBatch results, final int index, final JsonBytes out) {
         final UnsafeBuffer buffer = results.frames().buffer();
         final int offset = results.frames().offset(index);
-        final Field subject = Fields.of(Operation.ofNumber(ResultFrame.operation(buffer, offset))).at(0);
+        final Operation operation = Operation.ofNumber(ResultFrame.operation(buffer, offset));
+        if (operation.layout() == Operation.Layout.NAME && ResultFrame.idLo(buffer, offset) == 0) {
+            return; // of a ledger or a code
+        }
+        final Field subject = Fields.of(operation).at(0);
         final String echo = line.echoes().get(index);
         if (echo != null) {
             out.name(subject.text()).literal(echo);

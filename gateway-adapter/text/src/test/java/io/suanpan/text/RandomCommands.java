@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.command.WildCommands;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Random;
@@ -32,6 +33,7 @@ final class RandomCommands {
         switch (operation.layout()) {
             case ACCOUNT -> account(builder.id(number()), operation);
             case TRANSFER -> posting(builder.id(id()), operation);
+            case NAME -> builder.names(new WildCommands(random.nextLong()).next(operation).names());
             case BOOK -> book(builder, operation);
             case RECORD, SIZES, REFERENCE, RULE -> throw new AssertionError(operation);
             case LOOKUP -> builder.id(operation == Operation.LOOKUP_ACCOUNT ? Id128.of(number()) : id());

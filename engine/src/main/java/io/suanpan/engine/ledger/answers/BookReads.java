@@ -13,15 +13,18 @@ import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.PageSelection;
 import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.rules.NameRules;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads of the books, as of now and as of earlier dates. Changes only the memory of the rows that it returns. */
 public final class BookReads {
     private static final int ACCOUNT_TRANSFERS = Operation.ACCOUNT_TRANSFERS.number();
     private static final int ACCOUNT_BALANCES = Operation.ACCOUNT_BALANCES.number();
+    private static final int LOOKUP_NAME = Operation.LOOKUP_NAME.number();
     private static final int BALANCES_AT = Operation.BALANCES_AT.number();
 
     private final Books books;
+    private final NameRules nameRules;
     private final ResultWriter writer;
     private final BookWriter bookWriter;
     private final PageSelection selection;
@@ -30,6 +33,7 @@ public final class BookReads {
 
     public BookReads(final Books books, final ResultWriter writer) {
         this.books = books;
+        this.nameRules = new NameRules(books);
         this.writer = writer;
         this.bookWriter = new BookWriter(books);
         this.selection = new PageSelection(books.records);
@@ -42,6 +46,8 @@ public final class BookReads {
         final ResultCode code;
         if (operation == ACCOUNT_TRANSFERS || operation == ACCOUNT_BALANCES) {
             code = statement(commands, command, results, result, rows);
+        } else if (operation == LOOKUP_NAME) {
+            code = nameRules.apply(commands, command, results, result);
         } else if (operation == BALANCES_AT) {
             code = balancesAt(commands, command, results, result);
         } else {

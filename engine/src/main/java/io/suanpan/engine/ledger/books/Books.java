@@ -26,6 +26,7 @@ public final class Books {
     public final RecordBooks recordBooks;
     public final HoldBooks holdBooks;
     public final VelocityBooks velocityBooks;
+    public final NameBooks names;
     public final PostingFeed feed;
     public final BookDates dates;
     public final ClosingTable closings;
@@ -60,6 +61,7 @@ public final class Books {
         recordBooks = new RecordBooks(sizes, records, holds, ids, retention, digest, undo);
         holdBooks = new HoldBooks(holds, expiries, records, recordBooks, digest, undo);
         velocityBooks = new VelocityBooks(velocities, digest, undo);
+        names = new NameBooks(digest, undo);
         feed = new PostingFeed(accounts, records, listener);
         formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
@@ -351,6 +353,7 @@ public final class Books {
             case UndoLog.CLOSING_ROW -> closings.takeBack(record);
             case UndoLog.GROUP_DAYS -> groups.takeBackDays(record);
             case UndoLog.GROUP_CLOSING -> groups.takeBackClosing(record);
+            case UndoLog.NAME -> names.takeBack();
             case UndoLog.CUT -> dates.takeBack(record);
             case UndoLog.RECORD_BALANCES ->
                 undo.popInto(records.balances, records.balancesAt(record), RecordTable.BALANCES);

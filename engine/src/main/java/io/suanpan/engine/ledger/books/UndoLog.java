@@ -54,6 +54,8 @@ public final class UndoLog {
     public static final int CUT = 24;
     /** A new record, with the balances that stood in its place before. */
     public static final int RECORD_BALANCES = 25;
+    /** A name or owner before the change, with its key. */
+    public static final int NAME = 40;
 
     private static final int INITIAL_WORDS = 1 << 16;
 
@@ -125,6 +127,16 @@ public final class UndoLog {
             table.copy(at, words, size, count);
             size += count;
             words[size++] = (long) kind << 32 | record;
+        }
+    }
+
+    /** Records a change by words that stand in no table. The caller keeps what a capture needs. */
+    void pushWords(final int kind, final long[] before) {
+        if (inChain) {
+            reserve(before.length + 1);
+            System.arraycopy(before, 0, words, size, before.length);
+            size += before.length;
+            words[size++] = (long) kind << 32;
         }
     }
 

@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.books.AccountTable;
@@ -51,6 +52,9 @@ public final class ControlRules {
         final int bookDate = CommandFrame.bookDate(commands, command);
         if (bookDate <= books.bookDate()) {
             return ResultCode.BOOK_DATE_MUST_ADVANCE;
+        }
+        if (DayCuts.isTooFar(commands, command)) {
+            return ResultCode.BOOK_DATE_TOO_FAR;
         }
         books.dates.cut(bookDate, CommandFrame.sequence(commands, command));
         return ResultCode.OK;

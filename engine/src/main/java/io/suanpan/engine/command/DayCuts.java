@@ -1,0 +1,60 @@
+package io.suanpan.engine.command;
+
+import java.time.LocalDate;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Bound of {@code day_cut}, against a mistyped date that could never be taken back. A node writes its bound into the command
+ * before the log has it. The ledger compares only what the command says, so nodes with different settings decide alike.
+ * Allocates nothing.
+ */
+public final class DayCuts {
+    /** Widest bound, and the default: a year, in days. */
+    public static final int MOST_DAYS_AHEAD = 366;
+    /** Last book date, 9999-12-31, as an epoch day. */
+    public static final int LAST_DATE = (int) LocalDate.of(9999, 12, 31).toEpochDay();
+    /** Rule for the last book date. */
+    public static final String RULE = "bookDate: must be 9999-12-31 or earlier, in days since 1970-01-01";
+    /** Bit of the operation in a set of operations. */
+    public static final int BIT = 1 << Operation.DAY_CUT.number();
+
+    /** A day-cut has its bound where other commands have a code; 0 = none. */
+    static final Field DAYS = Field.CODE;
+
+    private DayCuts() {}
+
+    /**
+     * Gives a well-formed command a bound, if it is a day-cut, and if the rules know bounds. A closer bound stays.
+     *
+     * @param days most days that the date may be ahead; 0 = no bound
+     */
+    public static void bound(final UnsafeBuffer buffer, final int offset, final int days, final RulesVersion rules) {
+        if (days > 0 && isDayCut(buffer, offset) && rules.has(RuleChange.DAY_CUT_HAS_BOUND)) {
+            final long given = DAYS.lo(buffer, offset);
+            DAYS.put(buffer, offset, 0, given == 0 ? days : Math.min(given, days));
+        }
+    }
+
+    /** Whether the date of a stamped day-cut is beyond its bound. Days count from the date of its timestamp in UTC. */
+    public static boolean isTooFar(final UnsafeBuffer buffer, final int offset) {
+        final long days = DAYS.lo(buffer, offset);
+        return days != 0 && (CommandFrame.flags(buffer, offset) & PageFlags.FAR_AHEAD) == 0
+            && CommandFrame.bookDate(buffer, offset) > TimeUnit.NANOSECONDS.toDays(CommandFrame.timestamp(buffer, offset)) + days;
+    }
+
+    /** Whether a command is a day-cut to a date after the last. No node takes one from a client, whatever its rules are. */
+    public static boolean isBeyondLastDate(final UnsafeBuffer buffer, final int offset) {
+        return isDayCut(buffer, offset) && CommandFrame.bookDate(buffer, offset) > LAST_DATE;
+    }
+
+    /** Whether a version of the rules accepts a command, as far as day-cuts are concerned. */
+    static boolean isAccepted(final UnsafeBuffer buffer, final int offset, final RulesVersion rules) {
+        return !isDayCut(buffer, offset) || (rules.has(RuleChange.DAY_CUT_HAS_BOUND) ? !isBeyondLastDate(buffer, offset)
+            : (CommandFrame.flags(buffer, offset) & PageFlags.FAR_AHEAD) == 0 && DAYS.lo(buffer, offset) == 0);
+    }
+
+    private static boolean isDayCut(final UnsafeBuffer buffer, final int offset) {
+        return CommandFrame.operation(buffer, offset) == Operation.DAY_CUT.number();
+    }
+}

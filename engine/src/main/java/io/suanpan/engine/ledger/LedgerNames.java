@@ -1,0 +1,33 @@
+package io.suanpan.engine.ledger;
+
+import io.suanpan.engine.command.CodeNames;
+import io.suanpan.engine.command.Names;
+import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.NameBooks;
+
+/** Reads the names of a ledger without a command. On the ledger's thread. */
+public final class LedgerNames {
+    private LedgerNames() {}
+
+    /** Names of ledgers and codes. It is the same object until one of them changes. */
+    public static CodeNames ofCodes(final Ledger ledger) {
+        return ledger.books.names.codes();
+    }
+
+    /** Number of names and owners of accounts. */
+    public static int accountTexts(final Ledger ledger) {
+        return ledger.books.names.accountTexts();
+    }
+
+    /** Name and owner of an account; null = there is no such account. */
+    public static Names ofAccount(final Ledger ledger, final long accountId) {
+        final int row = ledger.books.accounts.find(accountId);
+        if (row == AccountTable.NONE) {
+            return null;
+        }
+        final NameBooks names = ledger.books.names;
+        final int ordinal = AccountTable.ordinal(row);
+        return new Names(Names.Subject.ACCOUNT, accountId, names.text(NameBooks.nameKey(Names.Subject.ACCOUNT, ordinal)),
+            names.text(NameBooks.ownerKey(ordinal)));
+    }
+}
