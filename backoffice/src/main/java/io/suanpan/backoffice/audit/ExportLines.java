@@ -99,12 +99,21 @@ final class ExportLines {
     }
 
     private boolean parseCsv(final String line) {
-        final String[] parts = line.split(",", values.length); // only the last value, the reference, can contain a comma
-        if (parts.length != csvColumns) {
-            return false;
+        int column = 0;
+        int start = 0;
+        boolean isQuoted = false;
+        for (int i = 0; i <= line.length(); i++) {
+            if (i < line.length() && line.charAt(i) == '"') {
+                isQuoted = !isQuoted;
+            } else if (i == line.length() || (line.charAt(i) == ',' && !isQuoted)) {
+                if (column == values.length) {
+                    return false;
+                }
+                values[column++] = line.substring(start, i);
+                start = i + 1;
+            }
         }
-        System.arraycopy(parts, 0, values, 0, parts.length);
-        return true;
+        return column == csvColumns && !isQuoted;
     }
 
     private boolean parseJson(final String line) {

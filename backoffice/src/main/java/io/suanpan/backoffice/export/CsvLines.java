@@ -8,12 +8,16 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * CSV output (RFC 4180) with a header. Lines after the postings begin with {@code #}, which most CSV readers treat as
  * comments.
  */
 final class CsvLines implements LineWriter {
+    /** Start of a cell that a spreadsheet would run as a formula, also in full width or behind spaces; or the mark itself. */
+    private static final Pattern FORMULA = Pattern.compile("'|\\h*[-+=@\uFF0D\uFF0B\uFF1D\uFF20]");
+
     private final CsvWriter csv;
     private final List<String> values = new ArrayList<>(PostingLine.COLUMNS.size());
     private StringBuilder trailer;
@@ -46,6 +50,12 @@ final class CsvLines implements LineWriter {
     @Override
     public void escaped(final String name, final String value) {
         text(name, value);
+    }
+
+    /** Puts an apostrophe before a text that would be a formula. A reader gets the text by removing one leading apostrophe. */
+    @Override
+    public void label(final String name, final String value) {
+        text(name, value != null && FORMULA.matcher(value).lookingAt() ? "'" + value : value);
     }
 
     @Override

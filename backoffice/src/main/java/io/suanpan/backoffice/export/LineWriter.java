@@ -17,6 +17,11 @@ interface LineWriter {
     /** Writes any text; null = no value. */
     void escaped(String name, String value) throws IOException;
 
+    /** Writes a user's text that is meant for people, such as a name; null = none. */
+    default void label(final String name, final String value) throws IOException {
+        escaped(name, value);
+    }
+
     /** Writes a signed number. */
     void plain(String name, long value) throws IOException;
 

@@ -54,6 +54,7 @@ public final class PostingExport {
     private final Set<Long> unopened;
     private final SortedMap<Integer, LedgerTotal> totals = new TreeMap<>(Integer::compareUnsigned);
     private final HoldReferences references = new HoldReferences();
+    private Ledger replayed;
     private BalanceChain balances;
     private LineWriter lines;
     private long postings;
@@ -111,6 +112,7 @@ public final class PostingExport {
                 + ". Add the earlier files with --archive", null);
         }
         final Ledger ledger = new Ledger(LedgerContext.of(JournaledParameters.read(files)), this::onPosting);
+        replayed = ledger;
         final AccountWalk accountsOf = new AccountWalk(ledger);
         balances = new BalanceChain(id -> accountsOf.find(id) ? accountsOf.ordinal() : 0);
         final LedgerReplay replay = new LedgerReplay(ledger);
@@ -169,7 +171,7 @@ public final class PostingExport {
 
     private void write(final Posting posting, final String reference, final boolean debit, final long accountId) throws IOException {
         if (accounts.isEmpty() || accounts.contains(accountId)) {
-            PostingLine.write(posting, reference, debit, lines);
+            PostingLine.write(posting, reference, PostingNames.of(posting, replayed), debit, lines);
             totals.computeIfAbsent(posting.ledger(), ledger -> new LedgerTotal())
                 .add(debit, posting.amount(), balances.pending(), balances.posted());
             lineCount++;

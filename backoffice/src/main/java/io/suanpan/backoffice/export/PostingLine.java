@@ -2,6 +2,7 @@ package io.suanpan.backoffice.export;
 
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Names;
 import io.suanpan.engine.ledger.books.Posting;
 import java.io.IOException;
 import java.time.Instant;
@@ -15,7 +16,8 @@ public final class PostingLine {
     /** Names of the members of every line, in order. */
     public static final List<String> COLUMNS = List.of("sequence", "book_date", "timestamp", "time", "transfer_id", "reference_id", "kind",
         "user_data_128", "user_data_64", "user_data_32", "ledger", "code", "account_id", "counter_account_id", "side", "amount",
-        "debits_pending", "debits_posted", "credits_pending", "credits_posted", "version", "reference");
+        "debits_pending", "debits_posted", "credits_pending", "credits_posted", "version", "reference", "ledger_name", "code_name",
+        "account_name", "account_owner", "counter_account_name", "counter_account_owner");
 
     /** Number of {@link #COLUMNS} that the exports of every released build have. New columns stand behind them. */
     public static final int LEAST_COLUMNS = COLUMNS.indexOf("version") + 1;
@@ -42,7 +44,8 @@ public final class PostingLine {
         return COLUMNS.subList(0, Math.min(Math.max(count, LEAST_COLUMNS), COLUMNS.size()));
     }
 
-    static void write(final Posting posting, final String reference, final boolean debit, final LineWriter out) throws IOException {
+    static void write(final Posting posting, final String reference, final PostingNames names, final boolean debit, final LineWriter out)
+        throws IOException {
         final Balances own = debit ? posting.debit() : posting.credit();
         final Balances other = debit ? posting.credit() : posting.debit();
         out.startLine();
@@ -68,7 +71,19 @@ public final class PostingLine {
         out.unsigned("credits_posted", own.creditsPosted());
         out.unsigned("version", own.version());
         out.escaped("reference", reference);
+        writeNames(names, debit, out);
         out.endLine();
+    }
+
+    private static void writeNames(final PostingNames names, final boolean debit, final LineWriter out) throws IOException {
+        final Names own = debit ? names.debit() : names.credit();
+        final Names other = debit ? names.credit() : names.debit();
+        out.label("ledger_name", names.ledger());
+        out.label("code_name", names.code());
+        out.label("account_name", own.name());
+        out.label("account_owner", own.owner());
+        out.label("counter_account_name", other.name());
+        out.label("counter_account_owner", other.owner());
     }
 
     /** Formats a book date as YYYY-MM-DD; null before the first day-cut. */

@@ -35,7 +35,8 @@ final class WrittenExport {
         text.append(lines).append(',').append(DATE).append(",179544960000000000").append(lines % 10).append(",t,")
             .append(kind.equals("expiry") ? "," + (700 + lines) : 700 + lines + ",").append(',').append(kind).append(',').append(data128)
             .append(',').append(data64).append(",0,156,").append(code).append(',').append(account).append(",2,").append(side).append(',')
-            .append(amount).append(",0,0,0,0,").append(lines).append(',').append(reference).append("\r\n");
+            .append(amount).append(",0,0,0,0,").append(lines).append(',').append(reference)
+            .append(",".repeat(PostingExport.COLUMNS.size() - 1 - PostingExport.COLUMNS.indexOf("reference"))).append("\r\n");
         return this;
     }
 

@@ -22,6 +22,7 @@ final class Orders {
     static final long ACCOUNT = 10_010_001;
     static final String DATE = "2026-11-11";
 
+    private static final String EMPTY_COLUMNS = ",".repeat(PostingExport.COLUMNS.size() - 1 - PostingExport.COLUMNS.indexOf("reference"));
     private static final int BUFFER_BYTES = 1 << 20;
     private static final int DIFFERENT = 1_000;
     private static final int MOST_AMOUNT = 100_000;
@@ -84,7 +85,7 @@ final class Orders {
         return sequence + "," + DATE + ",1794326400" + (1_000_000_000L + order) + ",2026-11-10T16:00:00.000000000Z,"
             + (5_000_000_000L + order) + "," + (refund ? "4711" : "") + "," + (refund ? "refund" : "transfer")
             + ",0,0,0,156,1," + ACCOUNT + ",20010001," + (refund ? "credit" : "debit") + ","
-            + amount(order) + ",0,123456789,0,123456789," + sequence + ",\"" + number(order) + "\"\r\n";
+            + amount(order) + ",0,123456789,0,123456789," + sequence + ",\"" + number(order) + '"' + EMPTY_COLUMNS + "\r\n";
     }
 
     void writeBill(final Path file) throws IOException {
