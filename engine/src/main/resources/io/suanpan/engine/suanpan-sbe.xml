@@ -22,6 +22,8 @@
             <type name="version" primitiveType="uint16"/>
         </composite>
         <type name="referenceText" primitiveType="uint8" length="100" description="UTF-8, and zeros behind it"/>
+        <type name="ruleName" primitiveType="uint8" length="32" description="UTF-8, and zeros behind it"/>
+        <type name="nameText" primitiveType="uint8" length="64" description="UTF-8, and zeros behind it"/>
     </types>
 
     <!-- Commands -->
@@ -62,8 +64,9 @@
         <field name="userData128Hi" id="14" type="uint64" offset="72"/>
         <field name="userData64" id="15" type="uint64" offset="80"/>
         <field name="userData32" id="16" type="uint32" offset="88"/>
-        <field name="timeoutS" id="17" type="uint32" offset="92"/>
+        <field name="timeoutS" id="17" type="uint32" offset="92" description="pay, capture: lower half of the key of the fee rule"/>
         <field name="ledger" id="18" type="uint32" offset="96"/>
+        <field name="ruleKeyHi" id="21" type="uint32" offset="100" description="pay, capture: upper half of the key of the fee rule"/>
         <field name="timestamp" id="19" type="int64" offset="104"/>
         <field name="sequence" id="20" type="int64" offset="112"/>
     </sbe:message>
@@ -81,7 +84,8 @@
     <sbe:message name="BookCommand" id="4" blockLength="120" description="The day-cut, and reads of books and statements">
         <field name="operation" id="1" type="uint8" offset="0"/>
         <field name="control" id="2" type="uint8" offset="1"/>
-        <field name="flags" id="3" type="uint16" offset="2" description="Bit 0: linked; of statements bit 1: newest first; bit 2: debits; bit 3: credits"/>
+        <field name="flags" id="3" type="uint16" offset="2" description="Bit 0: linked; of statements bit 1: newest first; bit 2: debits; bit 3: credits; of day_cut bit 1: far_ahead"/>
+        <field name="maxDaysAhead" id="12" type="uint16" offset="4" description="Bound of a day_cut, set by the node; 0: none"/>
         <field name="key" id="11" type="uint16" offset="6" description="Number of the key that asked, set by the node; only of day_cut"/>
         <field name="accountId" id="4" type="int64" offset="8"/>
         <field name="fromTimestamp" id="5" type="int64" offset="24" description="Nanoseconds since 1970, inclusive; 0: open"/>
@@ -125,13 +129,40 @@
         <field name="sequence" id="11" type="int64" offset="112"/>
     </sbe:message>
 
+    <sbe:message name="RuleCommand" id="8" blockLength="120" description="Sets or reads a fee rule; the fees are details behind all commands">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="control" id="2" type="uint8" offset="1"/>
+        <field name="flags" id="3" type="uint16" offset="2"/>
+        <field name="key" id="4" type="uint16" offset="6" description="Number of the key that asked, set by the node; only of set_rule"/>
+        <field name="rule" id="5" type="ruleName" offset="24"/>
+        <field name="ruleVersion" id="6" type="uint32" offset="92" description="lookup_rule; 0: the newest"/>
+        <field name="timestamp" id="7" type="int64" offset="104"/>
+        <field name="sequence" id="8" type="int64" offset="112"/>
+    </sbe:message>
+
+    <sbe:message name="NameCommand" id="20" blockLength="120" description="Sets or reads the names of one subject; the other three subjects are 0">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="control" id="2" type="uint8" offset="1"/>
+        <field name="flags" id="3" type="uint16" offset="2"/>
+        <field name="accountCode" id="4" type="uint16" offset="4"/>
+        <field name="transferCode" id="5" type="uint16" offset="6"/>
+        <field name="accountId" id="6" type="int64" offset="8"/>
+        <field name="text" id="7" type="nameText" offset="24" description="set_name; only zeros: remove the text"/>
+        <field name="sets" id="8" type="uint8" offset="88" description="set_name; 1: the name; 2: the owner of an account"/>
+        <field name="ledger" id="9" type="uint32" offset="96"/>
+        <field name="timestamp" id="10" type="int64" offset="104"/>
+        <field name="sequence" id="11" type="int64" offset="112"/>
+    </sbe:message>
+
     <!-- Results -->
 
     <sbe:message name="PostingResult" id="101" blockLength="168" description="Outcome of a command, with the balances after it">
         <field name="operation" id="1" type="uint8" offset="0"/>
-        <field name="marks" id="2" type="uint8" offset="1" description="Bit 0: replayed; bit 1: balances present"/>
+        <field name="marks" id="2" type="uint8" offset="1" description="Bit 0: replayed; bit 1: balances present; bit 2: legs omitted; bit 3: dry run"/>
         <field name="resultCode" id="3" type="uint16" offset="2"/>
         <field name="reason" id="22" type="uint16" offset="4" description="Of id_already_failed: why the first command was declined"/>
+        <field name="leg" id="40" type="uint8" offset="6" description="Number of the leg that was declined; 0: none, or there is only one"/>
+        <field name="legs" id="41" type="uint8" offset="7" description="Number of rows with the legs; 0: one leg and no rule"/>
         <field name="sequence" id="4" type="int64" offset="8"/>
         <field name="timestamp" id="5" type="int64" offset="16"/>
         <field name="idLo" id="6" type="uint64" offset="24"/>
@@ -150,6 +181,7 @@
         <field name="creditCreditsPending" id="19" type="int64" offset="128"/>
         <field name="creditCreditsPosted" id="20" type="int64" offset="136"/>
         <field name="reversed" id="21" type="uint8" offset="144" description="Reversed: what a reverse undid; 0 for all else"/>
+        <field name="legPosition" id="42" type="int32" offset="148" description="Number of the first row with legs"/>
         <field name="debitAvailable" id="23" type="int64" offset="152" description="What the guard of the debited account still allows; -2^63: it has none"/>
         <field name="creditAvailable" id="24" type="int64" offset="160"/>
     </sbe:message>
@@ -184,6 +216,8 @@
         <field name="marks" id="2" type="uint8" offset="1"/>
         <field name="resultCode" id="3" type="uint16" offset="2"/>
         <field name="reason" id="28" type="uint16" offset="4" description="Why the command was declined; 0: it was done"/>
+        <field name="leg" id="40" type="uint8" offset="6" description="Number of the leg that was declined; 0: none, or there is only one"/>
+        <field name="legs" id="41" type="uint8" offset="7" description="Number of rows with the legs; 0: one leg and no rule"/>
         <field name="sequence" id="4" type="int64" offset="8" description="Of the read"/>
         <field name="timestamp" id="5" type="int64" offset="16" description="Of the read"/>
         <field name="idLo" id="6" type="uint64" offset="24"/>
@@ -197,7 +231,7 @@
         <field name="userData128Hi" id="14" type="uint64" offset="88"/>
         <field name="userData64" id="15" type="uint64" offset="96"/>
         <field name="userData32" id="16" type="uint32" offset="104"/>
-        <field name="timeoutS" id="17" type="uint32" offset="108"/>
+        <field name="timeoutS" id="17" type="uint32" offset="108" description="Of a transfer or capture: the version of its fee rule"/>
         <field name="ledger" id="18" type="uint32" offset="112"/>
         <field name="code" id="19" type="uint16" offset="116"/>
         <field name="flags" id="20" type="uint16" offset="118"/>
@@ -209,7 +243,7 @@
         <field name="remaining" id="26" type="int64" offset="136" description="What a live hold still holds; what was refunded of a posting"/>
         <field name="recordSequence" id="27" type="int64" offset="144"/>
         <field name="available" id="29" type="int64" offset="152" description="With a reason: as in DeclineResult; -2^63: the amount was not the reason"/>
-        <field name="ruleLimit" id="30" type="int64" offset="160"/>
+        <field name="ruleLimit" id="30" type="int64" offset="160" description="With legs, its lower half is the number of their first row"/>
     </sbe:message>
 
     <sbe:message name="PageResult" id="104" blockLength="168" description="Answer of a read with rows; the rows stand in the node's row memory">
@@ -251,6 +285,7 @@
         <field name="marks" id="2" type="uint8" offset="1"/>
         <field name="resultCode" id="3" type="uint16" offset="2"/>
         <field name="reason" id="4" type="uint16" offset="4"/>
+        <field name="leg" id="40" type="uint8" offset="6" description="Number of the leg that was declined; 0: none, or there is only one"/>
         <field name="sequence" id="5" type="int64" offset="8"/>
         <field name="timestamp" id="6" type="int64" offset="16"/>
         <field name="idLo" id="7" type="uint64" offset="24"/>
@@ -258,6 +293,20 @@
         <field name="amount" id="9" type="int64" offset="40" description="Amount that was judged; -1: all there is"/>
         <field name="available" id="10" type="int64" offset="48" description="Most that would have been accepted; of exists_with_different_amount the first amount"/>
         <field name="ruleLimit" id="11" type="int64" offset="56" description="Limit behind it; 0: none"/>
+    </sbe:message>
+
+    <sbe:message name="NameResult" id="120" blockLength="168" description="Answer of set_name and lookup_name, if it is ok">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="marks" id="2" type="uint8" offset="1"/>
+        <field name="resultCode" id="3" type="uint16" offset="2"/>
+        <field name="sequence" id="4" type="int64" offset="8"/>
+        <field name="timestamp" id="5" type="int64" offset="16"/>
+        <field name="accountId" id="6" type="int64" offset="24"/>
+        <field name="name" id="7" type="nameText" offset="32" description="Only zeros: there is none"/>
+        <field name="owner" id="8" type="nameText" offset="96"/>
+        <field name="ledger" id="9" type="uint32" offset="160"/>
+        <field name="accountCode" id="10" type="uint16" offset="164"/>
+        <field name="transferCode" id="11" type="uint16" offset="166"/>
     </sbe:message>
 
     <!-- Rows of pages. A row of a statement is a TransferResult frame, and behind it a BalanceRow without a header -->

@@ -24,7 +24,21 @@ public enum RuleChange {
     /** An {@code upgrade} with a mark gives a history to a ledger that began without one. */
     LATE_HISTORY(3, null),
     /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */
-    UNDONE_DOES_NOT_EXIST(3, "a chain that uses an id twice answers exists for a payment that it has undone");
+    UNDONE_DOES_NOT_EXIST(3, "a chain that uses an id twice answers exists for a payment that it has undone"),
+    /**
+     * A payment with legs is burnt, reversed and looked up as a whole. Fee rules, dry runs, and the flags {@code whole} and
+     * {@code proportional} exist. A command that can make legs leaves room for their timestamps.
+     */
+    ORDERS(3, "reverse undoes only the first leg of a payment, and a payment that is declined at a later leg can be paid with other legs",
+        Operation.PAY, Operation.SET_RULE, Operation.LOOKUP_RULE),
+    /** The rule for attempts holds for all operations and across the forms of a payment, and a decline has only one next attempt. */
+    ONE_ATTEMPT_SUCCEEDS(3, "another attempt, or another form of a payment, can move the money of one order number twice"),
+    /** What a velocity limit leaves is at least 0, so it accepts an amount of 0. */
+    VELOCITY_LEAVES_ZERO(3, "a velocity limit that was lowered below its use shows a negative available amount"),
+    /** Accounts, ledgers and codes have names, which the digest covers. */
+    NAMES(3, null, Operation.SET_NAME, Operation.LOOKUP_NAME),
+    /** A day-cut has the bound of its node and the flag {@code far_ahead}, see {@link DayCuts}. */
+    DAY_CUT_HAS_BOUND(3, "a day-cut to a mistyped year is accepted, and cannot be taken back");
 
     private final int since;
     private final String fault;
