@@ -21,6 +21,7 @@ FRAME = struct.Struct("<HHHH BBHHH 16sQQQ 16s16sQ IIIiqq")
 FIELDS = ("block_length", "template", "schema", "version", "op", "control", "flags", "code", "overcapture_bps", "id",
           "debit_account_id", "credit_account_id", "amount", "reference_id", "user_data_128", "user_data_64",
           "user_data_32", "timeout_s", "ledger", "book_date", "timestamp", "sequence")
+FEE_FIELDS = ("rounding", "code", "credit_account_id", "from", "fixed", "min", "max", "rate_ppm", "of")
 # Names of the fields that commands of these templates use for something else.
 ACCOUNT, BOOK, REFERENCE = 1, 4, 6
 OTHER_NAMES = {
@@ -95,8 +96,13 @@ def command(frame):
     names = OTHER_NAMES.get(fields["template"], {})
     line = {"sequence": fields.pop("sequence"), "timestamp": fields.pop("timestamp"), "op": OPERATIONS[fields.pop("op")]}
     if fields["template"] == REFERENCE:
-        text = frame[12:112].rstrip(b"\0").decode()
-        return {**line, "of_sequence": line["sequence"] - fields["flags"] // 2, "reference": text}
+        line["of_sequence"] = line["sequence"] - fields["flags"] // 2
+        if frame[12] == 1:
+            return {**line, "previous_id": number(fields["id"])}
+        if frame[12] == 2:
+            fee = zip(FEE_FIELDS, struct.unpack_from("<BH5qIB", frame, 13))
+            return {**line, **{name: str(value) if value > 1 << 53 else value for name, value in fee if value}}
+        return {**line, "reference": frame[12:112].rstrip(b"\0").decode()}
     for name in FIELDS[5:-2]:
         value = number(fields[name]) if isinstance(fields[name], bytes) else fields[name]
         if value not in (0, "0"):

@@ -124,6 +124,17 @@ class OpenApiTest {
             {"op":"reverse","id":109,"original_id":110}
             {"op":"entry","id":111,"ledger":156,"code":1,"legs":[{"debit_account_id":2,"credit_account_id":3,"amount":9},{"op":"hold","debit_account_id":2,"credit_account_id":3,"amount":9,"timeout_s":60}]}
             {"op":"entry","id":112,"ledger":156,"code":1,"legs":[{"debit_account_id":2,"credit_account_id":3,"amount":"9007199254740999"}]}
+            {"op":"set_rule","rule":"r","fees":[{"credit_account_id":1,"code":2,"rate_ppm":6000,"min":1,"bands":[{"from":900,"fixed":3}]}]}
+            {"op":"lookup_rule","rule":"r"}
+            {"op":"lookup_rule","rule":"r","version":9}
+            {"op":"pay","id":120,"rule":"r","debit_account_id":2,"credit_account_id":3,"amount":500,"ledger":156,"code":1,"dry_run":true}
+            {"op":"pay","id":120,"rule":"r","debit_account_id":2,"credit_account_id":3,"amount":500,"ledger":156,"code":1}
+            {"op":"refund","id":121,"original_id":120,"amount":250,"fees":"proportional"}
+            {"op":"lookup_transfer","id":120}
+            {"op":"lookup_transfer","id":112}
+            {"op":"capture","id":122,"hold_id":111,"whole":true}
+            {"op":"set_name","account_id":3,"owner":"Tea House"}
+            {"op":"lookup_name","ledger":156}
             {"op":"set_limit","account_id":2,"credit_limit":0}
             {"op":"freeze","account_id":9,"side":"debit"}
             {"op":"set_velocity","account_id":2,"max_debit_count":100}
@@ -251,8 +262,12 @@ class OpenApiTest {
         members.keySet().removeAll(Set.of("op", NEXT)); // the examples have all operations, and only the node can make a next
         final Set<String> tried = new HashSet<>();
         for (final Object command : commands) {
+            final boolean isOfNames = api.properties(command).containsKey("account_code"); // these exclude each other: NameMembersTest
             for (final Object example : array(api.resolved(command).get("examples"))) {
                 for (final String member : members.keySet()) {
+                    if (isOfNames && api.properties(command).containsKey(member) && !Set.of("flags", "dry_run").contains(member)) {
+                        continue;
+                    }
                     final Object schema = api.properties(command).getOrDefault(member, members.get(member));
                     final boolean isNew = tried.add(member + api.resolved(schema));
                     for (final String value : isNew ? MEMBER_VALUES : List.of(allowed(schema))) {

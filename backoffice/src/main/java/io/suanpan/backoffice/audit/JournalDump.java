@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.audit;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
@@ -13,11 +14,14 @@ import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Writes the commands of a journal as JSON, one per line, with the names of the text format. A reference is a member of its
- * command, so its own sequence is missing. For one run.
+ * Writes the commands of a journal as JSON, one per line, with the names of the text format. References and fees are members
+ * of their commands, so their own sequences are missing. For one run.
  */
 public final class JournalDump {
     private static final int FLUSH_BYTES = 64 * 1024;
@@ -84,6 +88,7 @@ public final class JournalDump {
 
     private void write(final FrameWindow frames) throws IOException {
         final Map<Long, String> references = ReferenceFrames.bySequence(frames);
+        final Map<Integer, List<Integer>> details = details(frames);
         long batch = 0;
         for (int i = 0; i < frames.count(); i++) {
             final int offset = frames.offset(i);
@@ -95,6 +100,7 @@ public final class JournalDump {
                     .name("timestamp").plain(CommandFrame.timestamp(frames.buffer(), offset))
                     .name("batch").plain(batch);
                 CommandWriter.writeMembers(frames.buffer(), offset, text);
+                CommandWriter.writeDetails(frames.buffer(), offset, details.getOrDefault(i, List.of()), text);
                 final int key = CommandFrame.key(frames.buffer(), offset);
                 if (key != 0) {
                     text.name("key").plain(key);
@@ -111,6 +117,18 @@ public final class JournalDump {
                 flush();
             }
         }
+    }
+
+    /** Offsets of previous ids and lines of fees, by the indexes of their commands. */
+    private static Map<Integer, List<Integer>> details(final FrameWindow frames) {
+        final Map<Integer, List<Integer>> details = new HashMap<>();
+        for (int i = 0; i < frames.count(); i++) {
+            final int offset = frames.offset(i);
+            if (CommandFrame.operation(frames.buffer(), offset) == REFERENCE && DetailFrames.kind(frames.buffer(), offset) != 0) {
+                details.computeIfAbsent(i - ReferenceFrames.distance(frames.buffer(), offset), command -> new ArrayList<>()).add(offset);
+            }
+        }
+        return details;
     }
 
     private void flush() throws IOException {

@@ -29,6 +29,8 @@ public enum Field {
     ORIGINAL_ID(FieldType.ID, CommandFrame.REFERENCE_LO),
     /** Declined attempt before this one. */
     PREVIOUS_ID(FieldType.ID, CommandFrame.REFERENCE_LO),
+    /** Declined attempt before a command whose frame names its hold or its original. */
+    PREVIOUS_DETAIL(PREVIOUS_ID, FieldType.DETAIL_ID, 0),
     /** The capture releases the rest of the hold. */
     FINAL(FieldType.IF_FALSE, TransferFlags.NOT_FINAL),
     /** Opaque. */

@@ -8,6 +8,8 @@ public enum FieldType {
     ACCOUNT(8, -1L, ID.rule),
     /** Id without an upper half. */
     SHORT_ID(8, -1L, ID.rule),
+    /** Id in a frame of its own, see {@link DetailFrames}. */
+    DETAIL_ID(0, -1L, ID.rule),
     /** Number that is not negative. */
     U63(8, Long.MAX_VALUE),
     /** Unsigned number of 64 bits. */

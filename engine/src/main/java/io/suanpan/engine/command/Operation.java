@@ -22,18 +22,18 @@ public enum Operation {
             .and(Fields.CONTENT)),
     /** Posts all or part of a hold. */
     CAPTURE(4, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL, Field.WHOLE, Field.RULE).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL, Field.WHOLE, Field.RULE).and(Fields.CONTENT)),
     /** Releases a whole hold. */
     RELEASE(5, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.WHOLE).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.WHOLE).and(Fields.CONTENT)),
     /** Raises a live hold. */
     INCREMENT(6, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Fields.CONTENT)),
     /** Gives back all or part of a transfer or capture. */
     REFUND(7, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.ORIGINAL_ID, Field.AMOUNT, Field.REFUNDED_FEES).and(Fields.USER_DATA)),
+        Fields.ORDER.and(Field.ORIGINAL_ID, Field.PREVIOUS_DETAIL, Field.AMOUNT, Field.REFUNDED_FEES).and(Fields.USER_DATA)),
     /** Undoes a hold, a posting, or all legs of a payment. If its id is unknown, blocks that id. */
-    REVERSE(8, OperationKind.BOOKING, Layout.TRANSFER, Fields.ORDER.and(Field.ORIGINAL_ID).and(Fields.USER_DATA)),
+    REVERSE(8, OperationKind.BOOKING, Layout.TRANSFER, Fields.ORDER.and(Field.ORIGINAL_ID, Field.PREVIOUS_DETAIL).and(Fields.USER_DATA)),
     /** Sets an account's credit limit. */
     SET_LIMIT(9, OperationKind.CONTROL, Layout.ACCOUNT, Fields.of(Field.ACCOUNT_ID).needs(Field.CREDIT_LIMIT)),
     /** Stops an account's debits, credits or both. */

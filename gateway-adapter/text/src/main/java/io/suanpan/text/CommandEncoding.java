@@ -3,11 +3,11 @@ package io.suanpan.text;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
-import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RuleNames;
 
 /** Encodes the members of a command into a frame. Stateless. */
 final class CommandEncoding {
@@ -28,10 +28,13 @@ final class CommandEncoding {
         final long wanted = members.given() | NOT_ZERO_IF_LEFT_OUT;
         for (int i = 0; i < fields.count(); i++) {
             final Field field = fields.at(i);
-            if (field.type() == FieldType.NAME && members.has(field)) {
-                NameFrames.put(field, members.label(), batch.buffer(), offset);
-            } else if ((wanted & field.bit()) != 0) {
-                field.put(batch.buffer(), offset, members.hi(field), value(members, field));
+            if ((wanted & field.bit()) == 0) {
+                continue;
+            }
+            switch (field.type()) {
+                case NAME -> NameFrames.put(field, members.text(field), batch.buffer(), offset);
+                case RULE -> RuleNames.write(batch.buffer(), offset, members.text(field));
+                default -> field.put(batch.buffer(), offset, members.hi(field), value(members, field));
             }
         }
     }

@@ -3,14 +3,12 @@ package io.suanpan.text;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FieldType;
-import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Flag;
-import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ReferenceIds;
 import java.io.IOException;
@@ -29,13 +27,11 @@ final class CommandMembers {
     static final String CLOCK = "clock";
     /** Not an operation of the engine either: a chain of transfers and holds with one id. */
     static final String ENTRY = ReferenceIds.ENTRY;
+    /** Value of {@code fees} with which a refund gives back fees too. */
+    static final String PROPORTIONAL = "proportional";
 
-    private static final Fields OF_CLOCK = Fields.of(Field.OP).needs(Field.AT_NS);
-    private static final Fields OF_ENTRY = Fields.ORDER.and(Fields.CONTENT).and(Field.OP, Field.PREVIOUS_ID).needs(Field.LEGS);
-    private static final Field[] ALL_FIELDS = Field.values();
+    private static final int SLOTS = Field.values().length;
     private static final Flag[] ALL_FLAGS = Flag.values();
-    private static final Map<String, Operation> OPERATIONS = new HashMap<>();
-    private static final Map<String, Field> FIELDS = new HashMap<>();
     private static final Map<String, Flag> FLAGS = new HashMap<>();
     private static final Map<String, Integer> SIDES = Map.of(
         "debit", AccountFlags.DEBIT_FROZEN,
@@ -45,20 +41,13 @@ final class CommandMembers {
     private static final int SHOWN = 40;
 
     static {
-        Fields known = OF_CLOCK.and(OF_ENTRY).and(Field.FLAGS);
-        for (final Operation operation : Operation.values()) {
-            if (!operation.isOfNodes()) {
-                OPERATIONS.put(operation.text(), operation);
-                known = known.and(Fields.of(operation));
-            }
-        }
-        known.list().forEach(field -> FIELDS.put(field.text(), ALL_FIELDS[field.slot()]));
         List.of(ALL_FLAGS).forEach(flag -> FLAGS.put(flag.text(), flag));
     }
 
     private final UnsignedText number = new UnsignedText();
-    private final long[] hi = new long[ALL_FIELDS.length];
-    private final long[] lo = new long[ALL_FIELDS.length];
+    private final long[] hi = new long[SLOTS];
+    private final long[] lo = new long[SLOTS];
+    private final String[] texts = new String[SLOTS];
     private final SentId sentId = new SentId();
     private final PaymentLegs legs = new PaymentLegs();
     private CommandMembers defaults;
@@ -68,9 +57,7 @@ final class CommandMembers {
     private int flags;
     private String current = "";
     private String op;
-    private String next;
-    private String reference;
-    private String label;
+    private List<Fee> fees;
 
     /** Forgets the members before. */
     void start(final int commandIndex) {
@@ -87,7 +74,7 @@ final class CommandMembers {
         current = "";
         op = null;
         sentId.clear();
-        reference = null;
+        fees = null;
         legs.clear();
     }
 
@@ -105,6 +92,15 @@ final class CommandMembers {
         return (seen & member.bit()) != 0;
     }
 
+    boolean isLeg() {
+        return leg > 0;
+    }
+
+    /** Members of the object itself, as bits. */
+    long own() {
+        return seen;
+    }
+
     /** Members that have a value, as bits; of a leg also those of its payment. */
     long given() {
         return defaults == null ? seen : seen | defaults.seen;
@@ -120,25 +116,20 @@ final class CommandMembers {
         return has(member) ? lo[member.slot()] : defaults != null ? defaults.lo(member) : 0;
     }
 
-    /** Value of {@code next}, if the command has it. */
-    String next() {
-        return next;
+    /** Value of a member that is a text; null if left out. */
+    String text(final Field member) {
+        return has(member) ? texts[member.slot()] : null;
+    }
+
+    /** Value of {@code fees}, if it is an array; otherwise null. */
+    List<Fee> fees() {
+        return fees;
     }
 
     /** The id as JSON, as it was sent, if the answer would show it in another form; otherwise null. */
     String unusualId(final boolean isAccount) {
         final Field member = has(Field.ACCOUNT_ID) ? Field.ACCOUNT_ID : Field.ID;
         return sentId.unusual(isAccount, hi(member), lo(member));
-    }
-
-    /** Reference of the command; null = it has none. */
-    String reference() {
-        return reference;
-    }
-
-    /** Value of {@code name} or {@code owner}, if the command has it. */
-    String label() {
-        return label;
     }
 
     /** The legs of a payment. */
@@ -150,7 +141,7 @@ final class CommandMembers {
     void read(final JsonParser json) throws IOException, TextFault {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             final String name = json.currentName();
-            final Field member = FIELDS.get(name);
+            final Field member = MemberRules.member(name);
             current = member == null ? shown(name) : name;
             if (member == null) {
                 throw fault("unknown member");
@@ -170,61 +161,6 @@ final class CommandMembers {
             throw judged(Field.OP, "is missing");
         }
         return has(Field.OP) ? op : Operation.TRANSFER.text();
-    }
-
-    /** Finds the operation and checks that the members fit it. */
-    Operation operation() throws TextFault {
-        final Operation operation = OPERATIONS.get(op());
-        if (leg > 0) {
-            requireLeg(operation);
-        } else if (operation == null) {
-            throw judged(Field.OP, "there is no operation " + shown(op));
-        }
-        require(Fields.of(operation), Field.OP.bit() | Field.FLAGS.bit(), operation.text());
-        if (operation.layout() == Operation.Layout.NAME) {
-            NameMembers.require(this, operation);
-        }
-        deriveId();
-        return operation;
-    }
-
-    /** The time of a clock line. */
-    long clockNs() throws TextFault {
-        require(OF_CLOCK, 0, CLOCK);
-        return lo(Field.AT_NS);
-    }
-
-    /** Checks that the members fit a payment with legs. */
-    void requireEntry() throws TextFault {
-        require(OF_ENTRY, 0, ENTRY);
-        deriveId();
-    }
-
-    /**
-     * A command with a reference and without an id gets the id that follows from the reference, and from the second attempt on
-     * also that of the attempt before.
-     */
-    private void deriveId() throws TextFault {
-        final boolean isDerived = has(Field.REFERENCE) && !has(Field.ID);
-        if (has(Field.ATTEMPT) && (!isDerived || lo(Field.ATTEMPT) == 0)) {
-            throw judged(Field.ATTEMPT, isDerived ? "must be an integer from 1 to 4294967295"
-                : has(Field.ID) ? "cannot stand beside an id; leave the id out, or use a new one" : "needs a reference");
-        }
-        if (isDerived) {
-            final int attempt = has(Field.ATTEMPT) ? (int) lo(Field.ATTEMPT) : 1;
-            derive(Field.ID, attempt);
-            if (attempt != 1) {
-                if (has(Field.PREVIOUS_ID)) {
-                    throw judged(Field.PREVIOUS_ID, "cannot stand beside an attempt; it follows from the reference");
-                }
-                derive(Field.PREVIOUS_ID, attempt - 1);
-            }
-        }
-    }
-
-    private void derive(final Field member, final int attempt) {
-        final Id128 id = ReferenceIds.id(op, reference, attempt);
-        set(member, id.hi(), id.lo());
     }
 
     /** Gives a member a value, as if it had been read. */
@@ -251,32 +187,6 @@ final class CommandMembers {
         return bits;
     }
 
-    private void requireLeg(final Operation operation) throws TextFault {
-        if (operation == null || !Payment.isLeg(operation)) {
-            throw judged(Field.OP, "a leg must be a transfer or a hold");
-        }
-        if (has(Field.ID)) {
-            throw judged(Field.ID, "a leg must have none; the node derives it from the id of the entry");
-        }
-        if (has(Field.REFERENCE)) {
-            throw judged(Field.REFERENCE, "a leg must have none; the reference of the entry is that of all legs");
-        }
-        if (has(Field.PREVIOUS_ID)) {
-            throw judged(Field.PREVIOUS_ID, "a leg must have none; that of the entry is that of all legs");
-        }
-    }
-
-    private void require(final Fields fields, final long alsoAllowed, final String operation) throws TextFault {
-        final long foreign = seen & ~(fields.allowed() | alsoAllowed);
-        if (foreign != 0) {
-            throw judged(ALL_FIELDS[Long.numberOfTrailingZeros(foreign)], "is not a member of " + operation);
-        }
-        final long missing = fields.required() & ~seen;
-        if (missing != 0) {
-            throw judged(ALL_FIELDS[Long.numberOfTrailingZeros(missing)], "is missing; " + operation + " needs it");
-        }
-    }
-
     private void readValue(final JsonParser json, final Field member) throws IOException, TextFault {
         final JsonToken token = json.nextToken();
         if (token == JsonToken.VALUE_NULL) {
@@ -284,14 +194,13 @@ final class CommandMembers {
         }
         switch (member.type()) {
             case OP -> op = string(json, token, member);
-            case TEXT -> next = string(json, token, member);
+            case TEXT, NAME, REFERENCE, RULE -> readText(member, string(json, token, member));
+            case FEES -> readFees(json, token);
             case FLAGS -> readFlags(json, token);
             case IF_TRUE, IF_FALSE, PAGE_SIDE -> readBoolean(token, member);
             case SIDE -> readSide(string(json, token, member));
             case DATE -> readDate(string(json, token, member));
             case LEGS -> readLegs(json, token);
-            case NAME -> readLabel(string(json, token, member));
-            case REFERENCE -> readReference(string(json, token, member));
             default -> readNumber(json, token, member);
         }
     }
@@ -311,18 +220,26 @@ final class CommandMembers {
         lo[Field.SIDE.slot()] = bits;
     }
 
-    private void readReference(final String text) throws TextFault {
-        if (!ReferenceFrames.isValid(text)) {
-            throw fault(FieldType.REFERENCE.rule());
+    private void readText(final Field member, final String text) throws TextFault {
+        if (member.type() == FieldType.REFERENCE ? !ReferenceFrames.isValid(text)
+            : member.type() == FieldType.NAME && !NameFrames.isValid(text)) {
+            throw fault(member.type().rule());
         }
-        reference = text;
+        texts[member.slot()] = text;
     }
 
-    private void readLabel(final String text) throws TextFault {
-        if (!NameFrames.isValid(text)) {
-            throw fault(FieldType.NAME.rule());
+    /** Reads the fees of a rule, or what a refund does with fees. */
+    private void readFees(final JsonParser json, final JsonToken token) throws IOException, TextFault {
+        lo[Field.FEES.slot()] = json.getText().equals(PROPORTIONAL) ? Field.REFUNDED_FEES.flags() : 0;
+        if (token == JsonToken.START_ARRAY) {
+            try {
+                fees = FeeMembers.read(json);
+            } catch (final IllegalArgumentException e) {
+                throw fault(e.getMessage());
+            }
+        } else if (lo[Field.FEES.slot()] == 0 && !json.getText().equals("none")) {
+            throw fault(FieldType.FEES.rule() + "; of a refund, it " + FieldType.FEE_REFUND.rule());
         }
-        label = text;
     }
 
     private void readDate(final String text) throws TextFault {
@@ -400,7 +317,7 @@ final class CommandMembers {
     }
 
     /** A fault that showed once the object had ended. */
-    private TextFault judged(final Field member, final String rule) {
+    TextFault judged(final Field member, final String rule) {
         return new TextFault(index, leg, member.text(), rule);
     }
 

@@ -10,15 +10,20 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Fields;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RuleNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -52,6 +57,9 @@ public final class CommandParser {
     private Map<Integer, Integer> payments = Map.of();
     /** References by the indexes of their commands, in that order. */
     private final Map<Integer, String> references = new LinkedHashMap<>();
+    /** Steps that attach previous ids and fees behind all commands, and the number of their frames. */
+    private final List<Runnable> details = new ArrayList<>();
+    private int detailFrames;
 
     /**
      * Creates a parser.
@@ -78,6 +86,8 @@ public final class CommandParser {
         echoes = Map.of();
         payments = Map.of();
         references.clear();
+        details.clear();
+        detailFrames = 0;
         members.start(-1);
         boolean understood = false;
         // The JSON parser sees only the valid UTF-8 text, so it can report an earlier mistake first.
@@ -95,8 +105,9 @@ public final class CommandParser {
             if (line == null) {
                 throw new TextFault(-1, "", "is empty");
             }
-            requireRoom(batch, references.size());
+            requireRoom(batch, references.size() + detailFrames);
             references.forEach(batch::reference);
+            details.forEach(Runnable::run);
             understood = true;
             return line;
         } catch (final JsonProcessingException e) {
@@ -135,7 +146,7 @@ public final class CommandParser {
         if (!clockAllowed) {
             throw new TextFault(-1, Field.OP.text(), "clock is allowed only in scripts");
         }
-        return TextLine.clock(members.clockNs());
+        return TextLine.clock(MemberRules.clockNs(members));
     }
 
     private TextLine readArray(final JsonParser json, final CommandBatch batch) throws IOException, TextFault {
@@ -160,17 +171,36 @@ public final class CommandParser {
             appendEntry(batch);
             return;
         }
-        final Operation operation = members.operation();
+        final Operation operation = MemberRules.operation(members);
         requireRoom(batch, 1);
-        echo(batch.count(), operation == Operation.DAY_CUT
-            ? '"' + LocalDate.ofEpochDay(members.lo(Field.BOOK_DATE)).toString() + '"'
-            : members.unusualId(Fields.of(operation).at(0).type() == FieldType.ACCOUNT));
+        final Field subject = Fields.of(operation).at(0);
+        echo(batch.count(), switch (subject.type()) {
+            case DATE -> operation == Operation.DAY_CUT ? '"' + LocalDate.ofEpochDay(members.lo(subject)).toString() + '"' : null;
+            case RULE -> new JsonBytes(RuleNames.MAX_BYTES).escaped(members.text(subject)).toString();
+            default -> members.unusualId(subject.type() == FieldType.ACCOUNT);
+        });
         refer(batch.count());
+        if (members.fees() != null || members.has(Field.PREVIOUS_ID)) {
+            detail(operation, batch, batch.count());
+        }
         CommandEncoding.append(members, operation, batch);
     }
 
+    /** Remembers the members that have no room in the command's own frame. */
+    private void detail(final Operation operation, final CommandBatch batch, final int index) {
+        final List<Fee> fees = members.fees();
+        final Id128 previous = new Id128(members.hi(Field.PREVIOUS_ID), members.lo(Field.PREVIOUS_ID));
+        if (fees != null) {
+            detailFrames += Fee.lines(fees);
+            details.add(() -> batch.fees(index, fees));
+        } else if (!previous.equals(Id128.ZERO) && Fields.of(operation).list().contains(Field.PREVIOUS_DETAIL)) {
+            detailFrames++;
+            details.add(() -> batch.previous(index, previous));
+        }
+    }
+
     private void appendEntry(final CommandBatch batch) throws TextFault {
-        members.requireEntry();
+        MemberRules.requireEntry(members);
         final PaymentLegs legs = members.legs();
         final int first = batch.count();
         if (first > 0 && batch.isLinked(first - 1)) {
@@ -181,7 +211,7 @@ public final class CommandParser {
         refer(first);
         for (int i = 0; i < legs.count(); i++) {
             final CommandMembers leg = legs.leg(i);
-            CommandEncoding.append(leg, leg.operation(), batch);
+            CommandEncoding.append(leg, MemberRules.operation(leg), batch);
         }
         batch.payment(first, members.hi(Field.ID), members.lo(Field.ID));
         if (payments.isEmpty()) {
@@ -194,13 +224,14 @@ public final class CommandParser {
     private void requireRoom(final CommandBatch batch, final int more) throws TextFault {
         if (batch.capacity() - batch.count() < more) {
             throw new TextFault(-1, "", "an array can have at most " + batch.capacity() + " commands"
-                + (references.isEmpty() ? "" : "; a reference counts as one"));
+                + (references.isEmpty() ? "" : "; a reference counts as one")
+                + (detailFrames == 0 ? "" : "; each fee, band and previous_id counts as one"));
         }
     }
 
     private void refer(final int position) {
-        if (members.reference() != null) {
-            references.put(position, members.reference());
+        if (members.has(Field.REFERENCE)) {
+            references.put(position, members.text(Field.REFERENCE));
         }
     }
 

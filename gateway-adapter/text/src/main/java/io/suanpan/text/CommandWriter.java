@@ -3,6 +3,8 @@ package io.suanpan.text;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Fields;
@@ -11,14 +13,18 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RuleNames;
 import io.suanpan.engine.command.TableRows;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Writes commands in the text format, so that the parser reads the same command again. The only exception are book
  * dates that the text format cannot express: those before 1970-01-02 all become one date, and those after 9999-12-31
- * are not readable. The reference of a command is in another frame, so the caller must write it. Stateless.
+ * are not readable. The reference and the details of a command are in other frames, so the caller must write them. A payment
+ * has only the key of its rule. Stateless.
  */
 public final class CommandWriter {
     private static final Flag[] FLAGS = Flag.values();
@@ -35,6 +41,7 @@ public final class CommandWriter {
     public static void write(final UnsafeBuffer buffer, final int offset, final JsonBytes out) {
         out.startObject();
         writeMembers(buffer, offset, out);
+        writeDetails(buffer, offset, List.of(), out);
         out.endObject();
     }
 
@@ -47,6 +54,8 @@ public final class CommandWriter {
             final Field field = fields.at(i);
             if (field.type() == FieldType.SIZES) {
                 writeSizes(TableRows.decode(buffer, offset), out);
+            } else if (field.type() == FieldType.RULE || field.type() == FieldType.FEES) {
+                writeRule(field, buffer, offset, out);
             } else if (field.type() == FieldType.NAME && NameFrames.sets(field, buffer, offset)) {
                 out.name(field.text()).escaped(NameFrames.text(buffer, offset));
             } else if (fields.requires(field) || (i == 0 && field.type().isId() && operation.layout() != Operation.Layout.NAME)
@@ -60,6 +69,21 @@ public final class CommandWriter {
                 writeFlags(operation, flags, out);
                 break;
             }
+        }
+    }
+
+    /**
+     * Writes the members that a command has in {@link DetailFrames}, behind {@link #writeMembers}.
+     *
+     * @param details offsets of its details in the same buffer
+     */
+    public static void writeDetails(final UnsafeBuffer buffer, final int offset, final List<Integer> details, final JsonBytes out) {
+        if (CommandFrame.operation(buffer, offset) == Operation.SET_RULE.number()) {
+            final List<Fee> fees = new ArrayList<>();
+            details.forEach(line -> DetailFrames.read(buffer, line, fees));
+            FeeMembers.write(fees, out);
+        } else {
+            details.forEach(id -> out.name(Field.PREVIOUS_ID.text()).id(CommandFrame.idHi(buffer, id), CommandFrame.idLo(buffer, id)));
         }
     }
 
@@ -93,8 +117,16 @@ public final class CommandWriter {
             case IF_TRUE, PAGE_SIDE -> out.bool(lo != 0);
             case IF_FALSE -> out.bool(lo == 0);
             case SIDE -> out.text(lo == AccountFlags.DEBIT_FROZEN ? "debit" : lo == AccountFlags.CREDIT_FROZEN ? "credit" : "both");
+            case FEE_REFUND -> out.text(CommandMembers.PROPORTIONAL);
             case ACT -> out.text(Act.text(lo));
             default -> out.unsigned(lo);
+        }
+    }
+
+    private static void writeRule(final Field field, final UnsafeBuffer buffer, final int offset, final JsonBytes out) {
+        final String rule = field == Field.RULE ? RuleNames.read(buffer, offset) : "";
+        if (!rule.isEmpty()) {
+            out.name(field.text()).escaped(rule);
         }
     }
 

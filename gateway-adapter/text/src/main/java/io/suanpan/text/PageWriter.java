@@ -35,6 +35,20 @@ final class PageWriter {
         out.endArray();
     }
 
+    /** Writes the legs that the ledger has made of one command, and their rule. */
+    static void writeLegs(final RowPage legs, final JsonBytes out) {
+        final String rule = legs.rule();
+        if (!rule.isEmpty()) {
+            out.name("rule").escaped(rule).name("rule_version").plain(legs.transfer(0).timeoutS());
+        }
+        out.name("legs").startArray();
+        for (int i = 0; i < legs.count(); i++) {
+            writeTransfer(legs.transfer(i), timestamp -> null, out.startObject());
+            out.endObject();
+        }
+        out.endArray();
+    }
+
     private static void writeTransfer(
         final TransferResultDecoder row, final BalanceRowDecoder after, final LongFunction<String> references, final JsonBytes out) {
         writeTransfer(row, references, out);

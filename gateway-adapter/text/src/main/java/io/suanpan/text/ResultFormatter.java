@@ -91,13 +91,15 @@ public final class ResultFormatter {
             .name("sequence").plain(firstLeg.sequence())
             .name("timestamp").plain(firstLeg.timestamp());
         if (brokenLeg > 0) {
-            out.name("leg").plain(brokenLeg);
+            final int ofLedger = ResultFrame.leg(results.frames().buffer(), results.frames().offset(first + brokenLeg - 1));
+            out.name("leg").plain(ofLedger == 0 ? brokenLeg : ofLedger);
             writeReason(results.posting(first + brokenLeg - 1).reason(), out);
             writeFigures(results, first + brokenLeg - 1, out);
         }
         if (code == ResultCode.EXISTS) {
             out.name("replayed").bool(true);
         }
+        writeMark(results, first, ResultFrame.DRY_RUN, Field.DRY_RUN.text(), out);
         out.name("legs").startArray();
         for (int leg = 0; leg < legs; leg++) {
             writeResult(line, results, timestamp -> null, first + leg, out);
@@ -121,7 +123,21 @@ public final class ResultFormatter {
             default -> writePosting(results.posting(index), operation, out);
         }
         writeFigures(results, index, out);
+        if (ResultFrame.leg(buffer, offset) != 0) {
+            out.name("leg").plain(ResultFrame.leg(buffer, offset));
+        }
+        if (ResultFrame.legs(buffer, offset) != 0) {
+            PageWriter.writeLegs(results.rows(index), out);
+        }
+        writeMark(results, index, ResultFrame.LEGS_OMITTED, "legs_omitted", out);
+        writeMark(results, index, ResultFrame.DRY_RUN, Field.DRY_RUN.text(), out);
         out.endObject();
+    }
+
+    private static void writeMark(final ResultBatch results, final int index, final int mark, final String name, final JsonBytes out) {
+        if ((ResultFrame.marks(results.frames().buffer(), results.frames().offset(index)) & mark) != 0) {
+            out.name(name).bool(true);
+        }
     }
 
     private static void writePosting(final PostingResultDecoder result, final Operation operation, final JsonBytes out) {
@@ -137,6 +153,8 @@ public final class ResultFormatter {
                 out.name("reversed").text(reversed.text());
             }
             out.name("amount").unsigned(result.amount());
+        } else if (done && operation == Operation.SET_RULE) {
+            out.name(Field.VERSION.text()).plain(result.amount());
         }
         if ((result.marks() & ResultFrame.BALANCES) != 0) {
             writeBalances(result, out);
@@ -162,7 +180,7 @@ public final class ResultFormatter {
         }
     }
 
-    /** Writes the subject of a command as it was sent: an id, an account, a date, or nothing for all books. */
+    /** Writes the subject of a command as it was sent: an id, an account, a date, a rule, or nothing for all books. */
     private static void writeKey(final TextLine line, final ResultBatch results, final int index, final JsonBytes out) {
         final UnsafeBuffer buffer = results.frames().buffer();
         final int offset = results.frames().offset(index);
@@ -176,7 +194,7 @@ public final class ResultFormatter {
             out.name(subject.text()).literal(echo);
         } else if (subject.type() == FieldType.ACCOUNT) {
             out.name(subject.text()).unsigned(ResultFrame.idLo(buffer, offset));
-        } else if (subject.type() != FieldType.DATE) {
+        } else if (subject.type() != FieldType.DATE && subject.type() != FieldType.RULE) {
             out.name(Field.ID.text()).id(ResultFrame.idHi(buffer, offset), ResultFrame.idLo(buffer, offset));
         }
     }
@@ -234,6 +252,10 @@ public final class ResultFormatter {
         final PageResultDecoder page = results.page(index);
         writeOk(page.sequence(), out);
         out.name("timestamp").plain(page.timestamp());
+        if (operation == Operation.LOOKUP_RULE) {
+            FeeMembers.write(results.rows(index).fees(), out.name(Field.VERSION.text()).plain(page.rowLimit()));
+            return;
+        }
         StatementCursor.write(results, index, out);
         PageWriter.write(operation, page, results.rows(index), references, out);
     }

@@ -29,7 +29,7 @@ final class StatementCursor {
                 throw new TextFault(members.index(), member.text(), "must be left out, because next contains it");
             }
         }
-        final long[] place = Cursor.place(list(operation, accountId), NUMBERS, members.next());
+        final long[] place = Cursor.place(list(operation, accountId), NUMBERS, members.text(Field.NEXT));
         if (place == null) {
             throw new TextFault(members.index(), Field.NEXT.text(),
                 "must be the unchanged next of an answer to " + operation.text() + " for the same account");

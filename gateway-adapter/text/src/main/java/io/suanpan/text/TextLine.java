@@ -8,7 +8,8 @@ import java.util.Map;
  *
  * @param kind    content of the line
  * @param atNs    time of a clock line, nanoseconds since 1970; otherwise 0
- * @param echoes  by index, as JSON: ids that were sent in another form than answers usually have, and the dates of day-cuts
+ * @param echoes  by index, as JSON: ids that were sent in another form than answers usually have, the dates of day-cuts, and
+ *                the names of rules
  * @param payments number of legs of each payment with legs, by index of the first leg
  */
 public record TextLine(Kind kind, long atNs, Map<Integer, String> echoes, Map<Integer, Integer> payments) {

@@ -29,12 +29,14 @@ class CommandsPageTest {
     private static List<String> names(final String cell) {
         final String spelt = cell.replace("*reference*", "`reference`, `attempt`")
             .replace("accounts", "`debit_account_id`, `credit_account_id`")
+            .replace("one [subject](names.md)", "`account_id`, `ledger`, `account_code`, `transfer_code`")
             .replace("user data", "`user_data_128`, `user_data_64`, `user_data_32`");
         return Pattern.compile("`(\\w+)`").matcher(spelt).results().map(match -> match.group(1)).sorted().toList();
     }
 
     private static List<String> names(final Fields fields, final boolean isRequired) {
-        return fields.list().stream().filter(field -> fields.requires(field) == isRequired).map(Field::text).sorted().toList();
+        return fields.list().stream().filter(field -> field != Field.DRY_RUN && fields.requires(field) == isRequired)
+            .map(Field::text).sorted().toList();
     }
 
     @Test

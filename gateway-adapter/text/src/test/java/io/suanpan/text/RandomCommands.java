@@ -29,13 +29,14 @@ final class RandomCommands {
 
     Command next() {
         final Operation operation = OPERATIONS.get(random.nextInt(OPERATIONS.size()));
-        final CommandBuilder builder = Command.of(operation).flags(flags(operation));
+        final CommandBuilder builder = Command.of(operation).flags(flags(operation) | (random.nextInt() & TransferFlags.DRY_RUN));
         switch (operation.layout()) {
             case ACCOUNT -> account(builder.id(number()), operation);
             case TRANSFER -> posting(builder.id(id()), operation);
             case NAME -> builder.names(new WildCommands(random.nextLong()).next(operation).names());
             case BOOK -> book(builder, operation);
-            case RECORD, SIZES, REFERENCE, RULE -> throw new AssertionError(operation);
+            case RULE -> builder.rule("规则 " + number()).ruleVersion(operation == Operation.LOOKUP_RULE ? (int) number() : 0);
+            case RECORD, SIZES, REFERENCE -> throw new AssertionError(operation);
             case LOOKUP -> builder.id(operation == Operation.LOOKUP_ACCOUNT ? Id128.of(number()) : id());
         }
         return builder.build();
@@ -52,7 +53,10 @@ final class RandomCommands {
 
     private void posting(final CommandBuilder builder, final Operation operation) {
         final boolean fresh = operation == Operation.TRANSFER || operation == Operation.HOLD;
-        final boolean mayTakeAll = !fresh && operation != Operation.INCREMENT;
+        final boolean mayTakeAll = !fresh && operation != Operation.INCREMENT && operation != Operation.PAY;
+        if (operation == Operation.PAY || (operation == Operation.CAPTURE && random.nextBoolean())) {
+            builder.rule("#" + Long.toHexString(number() | 1));
+        }
         userData(builder).amount(mayTakeAll && random.nextBoolean() ? CommandFrame.ALL : amount())
             .timeoutS(fresh ? (int) number() : 0)
             .overcaptureBps(operation == Operation.HOLD ? (int) number() & 0xFFFF : 0)
@@ -88,6 +92,7 @@ final class RandomCommands {
             case OPEN_ACCOUNT -> bits & AccountFlags.CREDIT_FROZEN * 2 - 1;
             case TRANSFER, HOLD -> bits & TransferFlags.CLOSING_CREDIT * 2 - 1;
             case CAPTURE -> bits & (TransferFlags.LINKED | TransferFlags.NOT_FINAL);
+            case REFUND -> bits & (TransferFlags.LINKED | TransferFlags.PROPORTIONAL);
             case FREEZE, UNFREEZE -> (bits & AccountFlags.LINKED) | AccountFlags.DEBIT_FROZEN * (1 + random.nextInt(3));
             case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> bits & PageFlags.CREDITS * 2 - 1;
             default -> bits & TransferFlags.LINKED;

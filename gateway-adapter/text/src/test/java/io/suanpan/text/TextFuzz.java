@@ -3,7 +3,10 @@ package io.suanpan.text;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.FrameCheck;
+import io.suanpan.engine.command.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,7 +51,11 @@ public final class TextFuzz {
                 throw new AssertionError(
                     "a frame that the engine refuses: " + FrameCheck.fault(BATCH.buffer(), offset, CommandFrame.BYTES));
             }
-            commands.add(Command.decode(BATCH.buffer(), offset));
+            final Command command = Command.decode(BATCH.buffer(), offset);
+            if (command.operation() != Operation.REFERENCE) { // the writer sees only a command's own frame
+                final int ofReference = Fields.of(command.operation()).has(Field.REFERENCE) ? Field.REFERENCE.flags() : 0;
+                commands.add(command.toBuilder().flags(command.flags() & ~ofReference).build());
+            }
         }
         return commands;
     }
