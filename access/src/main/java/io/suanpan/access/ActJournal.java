@@ -32,7 +32,7 @@ public final class ActJournal {
 
     /** As {@link #add(Act, AccessKey, Consumer)}, with the number of a key; 0 = the node itself. */
     public void add(final Act act, final int key, final Consumer<Boolean> whenDone) {
-        final CommandBatch batch = new CommandBatch(1);
+        final CommandBatch batch = CommandBatch.onHeap(1);
         act.encode(key, batch);
         final Submission submission = engine.submit(batch, new ResultHandler() {
             @Override

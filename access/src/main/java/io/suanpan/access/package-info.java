@@ -1,6 +1,6 @@
 /**
- * Protection of a node: keys with roles, their file, counters of refusals, and the certificate of the ports. The ports
- * ask on any thread. Uses only the names of the engine's operations.
+ * Access to a node, for all its ports: keys with roles, their file, counters of refusals, the certificate, the common settings, and
+ * the entrance for event loops. The ports ask on any thread.
  */
 @Internal
 package io.suanpan.access;

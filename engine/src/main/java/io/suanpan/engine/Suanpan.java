@@ -20,6 +20,7 @@ import io.suanpan.engine.ledger.LedgerRecovery;
 import io.suanpan.engine.ledger.books.BookSizes;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.NoLog;
+import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Ring;
@@ -53,12 +54,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Suanpan implements AutoCloseable {
     private final Ring ring;
+    private final LedgerHost host;
     private final SuanpanStatus status;
     private final BookSizes sizes;
 
-    private Suanpan(final Ring ring, final SuanpanStatus status, final BookSizes sizes) {
+    private Suanpan(final Ring ring, final BookSizes sizes) {
         this.ring = ring;
-        this.status = status;
+        this.host = ring.host();
+        this.status = new HostStatus(host);
         this.sizes = sizes;
     }
 
@@ -103,14 +106,12 @@ public final class Suanpan implements AutoCloseable {
         if (warning != null) {
             context.warnings.accept(warning);
         }
-        final long sequence = ledger.sequence();
-        final long declined = ledger.declined();
         final EpochNanoClock clock = context.clock() == null ? SteadyClock.ofMachine(ledger.timestamp()) : context.clock();
         final Ring ring = new Ring(ledger, log, new RingSettings(
             context.ringCommands(), context.entryCommands(), context.entryIntervalNs(), context.claimTimeoutNs(), context.threadingMode(),
             context.idleStrategy(), clock, IntStream.of(context.cores()).boxed().toList(),
             context.pinning(), context.faultHandler(), context.onDrained(), recovery.history()));
-        return new Suanpan(ring, new RingStatus(ring, clock, sequence, declined), context.ledger().sizes());
+        return new Suanpan(ring, context.ledger().sizes());
     }
 
     /**
@@ -123,7 +124,7 @@ public final class Suanpan implements AutoCloseable {
      * @return whether the batch was accepted
      */
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return ring.submit(batch, handler);
+        return host.submit(batch, handler);
     }
 
     /**
@@ -140,7 +141,7 @@ public final class Suanpan implements AutoCloseable {
             return CompletableFuture.completedFuture(List.of());
         }
         final FutureAnswer answer = new FutureAnswer();
-        final Submission submission = ring.submit(encode(commands), answer);
+        final Submission submission = host.submit(encode(commands), answer);
         if (submission != Submission.ACCEPTED) {
             answer.refused(refusal(submission));
         }
@@ -172,7 +173,7 @@ public final class Suanpan implements AutoCloseable {
             return List.of();
         }
         final AwaitedAnswer answer = new AwaitedAnswer();
-        final Submission submission = ring.submit(encode(commands), answer);
+        final Submission submission = host.submit(encode(commands), answer);
         if (submission != Submission.ACCEPTED) {
             throw refusal(submission);
         }
@@ -249,7 +250,7 @@ public final class Suanpan implements AutoCloseable {
      * @throws IllegalStateException if the engine is closed or stopped by a fault, also during the search
      */
     public void lists(final Consumer<OperatorLists> reader) {
-        ring.lists(reader);
+        host.lists(reader);
     }
 
     /** Counters and state of the engine. Any thread may read them. */
@@ -259,13 +260,17 @@ public final class Suanpan implements AutoCloseable {
 
     /** Bytes of memory that each table of the ledger uses. */
     public LedgerMemory memory() {
-        return ring.memory();
+        return host.progress().memory();
     }
 
     /** Closes the engine: it accepts no more commands, answers the accepted ones, and closes the log. */
     @Override
     public void close() {
         ring.close();
+    }
+
+    LedgerHost host() {
+        return host;
     }
 
     private static CommandBatch encode(final List<Command> commands) {

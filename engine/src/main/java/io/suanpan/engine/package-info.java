@@ -3,4 +3,8 @@
  *
  * <p>The packages below this one are parts of the core and never import it.
  */
+@Internal(except = {"JvmFlags", "OverloadedException", "StoppedException", "Suanpan", "SuanpanContext", "SuanpanStatus",
+    "UnknownOutcomeException"})
 package io.suanpan.engine;
+
+import io.suanpan.engine.api.Internal;

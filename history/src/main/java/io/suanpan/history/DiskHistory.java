@@ -68,7 +68,7 @@ public final class DiskHistory implements RecordHistory {
         writeListener = context.writeListener();
         store = open(context);
         rebuilt = new RebuiltHistory(context);
-        references = new DiskReferences(store, rebuilt);
+        references = new DiskReferences(store, rebuilt, writeListener, this::stopWith);
         appended = store.last();
         filling.after = appended;
         writer.setDaemon(true);
@@ -174,6 +174,11 @@ public final class DiskHistory implements RecordHistory {
     @Override
     public long touch(final long idLo, final long idHi) {
         return store.touch(idHi, idLo);
+    }
+
+    @Override
+    public boolean mayHave(final long idLo, final long idHi) {
+        return store.mayHave(idHi, idLo);
     }
 
     @Override

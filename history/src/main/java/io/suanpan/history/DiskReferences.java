@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rocksdb.RocksDBException;
 
@@ -21,6 +22,8 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
 
     private final RowStore store;
     private final RebuiltHistory rebuilt;
+    private final Runnable onWrite;
+    private final Consumer<Throwable> onFault;
     private final ReferenceRing ring = new ReferenceRing();
     private Thread writer;
     /** Last record that was made before this history began. */
@@ -28,7 +31,9 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     private volatile boolean closing;
     private volatile HistoryException fault;
 
-    DiskReferences(final RowStore store, final RebuiltHistory rebuilt) {
+    DiskReferences(final RowStore store, final RebuiltHistory rebuilt, final Runnable onWrite, final Consumer<Throwable> onFault) {
+        this.onWrite = onWrite;
+        this.onFault = onFault;
         this.store = store;
         this.rebuilt = rebuilt;
     }
@@ -88,11 +93,13 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
                 if (ring.removed() == ring.added()) {
                     LockSupport.parkNanos(LOOK_NS);
                 } else {
+                    onWrite.run();
                     ring.remove(store.files().writeReferences(ring));
                 }
             }
-        } catch (final RocksDBException | RuntimeException e) {
+        } catch (final Throwable e) { // also an Error: without this thread, searches would miss references
             fault = store.unwritable(e);
+            onFault.accept(e);
         }
     }
 

@@ -150,32 +150,46 @@ final class RowStore implements AutoCloseable {
     long find(final long hi, final long lo, final long[] row) {
         final Catalog now = catalog;
         final long hashed = hash.of(hi, lo);
+        for (int i = candidate(now, now.runs().size(), hi, lo, hashed); i >= 0; i = candidate(now, i, hi, lo, hashed)) {
+            final Run run = now.runs().get(i);
+            try {
+                final long ordinal = find(now, run, hi, lo, row);
+                if (ordinal > 0) {
+                    return ordinal;
+                }
+            } catch (final DamagedHistoryException e) {
+                if (!now.equals(catalog)) { // a merge has replaced the run meanwhile
+                    return find(hi, lo, row);
+                }
+                damaged.accumulateAndGet(run.last(), Math::max);
+                damageListener.accept(e.getMessage());
+                return RecordHistory.LOST;
+            }
+        }
+        return now.lost() > 0 ? RecordHistory.LOST : 0;
+    }
+
+    /** Whether a search for an id may read the disk. */
+    boolean mayHave(final long hi, final long lo) {
+        final Catalog now = catalog;
+        return now.lost() > 0 || candidate(now, now.runs().size(), hi, lo, hash.of(hi, lo)) >= 0;
+    }
+
+    /** Index of the newest run below another one whose filters let an id pass; -1 = there is none. */
+    private static int candidate(final Catalog now, final int below, final long hi, final long lo, final long hashed) {
         CommonFilter asked = null;
         boolean isAbsent = false;
-        for (int i = now.runs().size() - 1; i >= 0; i--) {
+        for (int i = below - 1; i >= 0; i--) {
             final Run run = now.runs().get(i);
             if (run.common() != asked) {
                 asked = run.common();
                 isAbsent = asked != null && !asked.mayHave(hashed);
             }
             if (!isAbsent && run.mayHave(hi, lo, hashed)) {
-                final long ordinal;
-                try {
-                    ordinal = find(now, run, hi, lo, row);
-                } catch (final DamagedHistoryException e) {
-                    if (!now.equals(catalog)) { // a merge has replaced the run meanwhile
-                        return find(hi, lo, row);
-                    }
-                    damaged.accumulateAndGet(run.last(), Math::max);
-                    damageListener.accept(e.getMessage());
-                    return RecordHistory.LOST;
-                }
-                if (ordinal > 0) {
-                    return ordinal;
-                }
+                return i;
             }
         }
-        return now.lost() > 0 ? RecordHistory.LOST : 0;
+        return -1;
     }
 
     private long find(final Catalog now, final Run run, final long hi, final long lo, final long[] row) {

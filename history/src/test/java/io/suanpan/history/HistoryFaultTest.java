@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.ledger.LedgerContext;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,5 +33,17 @@ class HistoryFaultTest {
         final Throwable cause = fault.get(30, TimeUnit.SECONDS).getCause();
         assertTrue(cause.getMessage().contains("cannot be written: no space left"), cause::toString);
         assertThrows(HistoryException.class, suanpan::close);
+    }
+
+    @Test
+    void shouldReportAFailedWriterOfReferences() throws Exception {
+        final CompletableFuture<RuntimeException> fault = new CompletableFuture<>();
+        final DiskHistory history = new DiskHistory(new HistoryContext().directory(directory).writeListener(() -> {
+            throw new OutOfMemoryError("no memory for references");
+        }));
+        history.onFault(fault::complete);
+        history.references().append(5, 50, 0, new UnsafeBuffer(new byte[ReferenceFrames.MAX_BYTES]), 0);
+        assertTrue(fault.get(30, TimeUnit.SECONDS).getMessage().contains("no memory for references"));
+        assertThrows(HistoryException.class, history::close);
     }
 }

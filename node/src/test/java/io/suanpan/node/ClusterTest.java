@@ -156,7 +156,7 @@ class ClusterTest {
         assertTrue(start.waitFor(Await.DEADLINE_S, TimeUnit.SECONDS), this::said);
         assertEquals(0, start.exitValue(), this::said);
         members.forEach(member -> assertFalse(member.isAlive(), this::said));
-        assertEquals(2, said().split("MemberServer - closed", -1).length - 1, this::said);
+        assertEquals(2, said().split("Server - closed", -1).length - 1, this::said);
         for (int member = 0; member < MEMBERS; member++) { // the one that was killed, too
             audit(home.resolve("data/member-" + member).toString());
         }

@@ -73,6 +73,22 @@ public final class CommandBatch {
         return batch;
     }
 
+    /** Creates an empty batch on the heap, where it is cheap to create. */
+    @Internal
+    public static CommandBatch onHeap(final int capacity) {
+        return new CommandBatch(new byte[capacity << CommandFrame.SHIFT]);
+    }
+
+    /** Copies the commands into a batch of their size, on the heap. */
+    @Internal
+    public CommandBatch copy() {
+        final CommandBatch copy = onHeap(count);
+        copy.buffer.putBytes(0, buffer, 0, count << CommandFrame.SHIFT);
+        copy.count = count;
+        copy.references = references;
+        return copy;
+    }
+
     /** Removes all commands. */
     public CommandBatch clear() {
         count = 0;

@@ -16,13 +16,16 @@ final class Egress {
     private final RingMemory memory;
     private final RowMemory rows;
     private final Recaller recaller;
+    private final HistoryReader reader;
     private final ResultBatch results;
     private final Sequence answered = new Sequence();
-    private final ResultCounts counts = new ResultCounts();
+    private final ResultCounts counts;
     private long next;
 
     /** Creates the egress; {@code recaller} is null without a history. */
-    Egress(final RingMemory memory, final RowMemory rows, final Recaller recaller) {
+    Egress(final RingMemory memory, final RowMemory rows, final Recaller recaller, final LedgerHost host) {
+        this.reader = host.reader();
+        this.counts = host.results();
         this.recaller = recaller;
         this.memory = memory;
         this.rows = rows;
@@ -38,13 +41,13 @@ final class Egress {
                 recaller.repeat(memory, first, (int) (next - first), handler);
                 continue;
             }
-            counts.add(results.frames());
+            counts.add(results.frames()); // a batch that was repeated with old records counts once
             if (!rows.isInUse()) {
                 handler.onResults(results);
                 continue;
             }
-            if (recaller != null && PastStatements.areNeeded(results)) {
-                recaller.complete(results, handler);
+            if (reader.lacksRows(results)) {
+                reader.complete(results, handler);
             } else {
                 handler.onResults(results);
             }
@@ -71,11 +74,6 @@ final class Egress {
     /** Ring sequence of the last command whose answer was passed on, or is being passed on now. */
     long answered() {
         return answered.get();
-    }
-
-    /** Results of all answers. A batch that was repeated with old records counts once. Any thread. */
-    ResultCounts counts() {
-        return counts;
     }
 
     /** Takes the next batch. Its results are those of its commands without the references. */

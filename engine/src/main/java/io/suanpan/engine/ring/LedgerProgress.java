@@ -1,5 +1,6 @@
 package io.suanpan.engine.ring;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
@@ -154,6 +155,11 @@ public final class LedgerProgress {
         }
     }
 
+    /** Publishes the progress at the same position. The ledger's thread only. */
+    void publishAgain(final Ledger ledger) {
+        publish(ledger, values[LOG_POSITION]);
+    }
+
     /**
      * Copies values that were published together. Any thread; allocates nothing.
      *
@@ -183,7 +189,8 @@ public final class LedgerProgress {
     }
 
     /** Memory of the ledger's tables. Any thread. */
-    LedgerMemory memory() {
+    @Internal
+    public LedgerMemory memory() {
         return memory;
     }
 

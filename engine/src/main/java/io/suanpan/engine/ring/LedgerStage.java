@@ -15,20 +15,20 @@ final class LedgerStage implements Stage {
     private final Runnable onDone;
     private final Ledger ledger;
     private final LedgerProgress progress;
-    private final LedgerTasks tasks;
+    private final LedgerHost host;
     private final FrameWindow commands = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
 
     LedgerStage(
         final RingMemory memory, final SequenceBarrier durable, final Sequence done, final Runnable onDone,
-        final Ledger ledger, final LedgerProgress progress, final LedgerTasks tasks) {
+        final Ledger ledger, final LedgerHost host) {
         this.memory = memory;
         this.durable = durable;
         this.done = done;
         this.onDone = onDone;
         this.ledger = ledger;
-        this.progress = progress;
-        this.tasks = tasks;
+        this.progress = host.progress();
+        this.host = host;
     }
 
     @Override
@@ -46,12 +46,12 @@ final class LedgerStage implements Stage {
         final long first = done.get() + 1;
         final long last = Barriers.available(durable, first);
         if (last < first) {
-            return tasks.run(ledger);
+            return host.poll();
         }
         ledger.apply(memory.commands(commands, first, last), memory.results(results, first, last));
         progress.publish(ledger, 0);
         done.set(last);
         onDone.run();
-        return commands.count() + tasks.run(ledger);
+        return commands.count() + host.poll();
     }
 }

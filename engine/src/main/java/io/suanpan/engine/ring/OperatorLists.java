@@ -236,19 +236,10 @@ public final class OperatorLists {
             row[at + AccountTable.DEBITS_POSTED], row[at + AccountTable.CREDITS_PENDING], row[at + AccountTable.CREDITS_POSTED]);
     }
 
-    /** Runs a read on the ledger's thread. An exception must not reach that thread, because it would stop the node. */
     private void run(final Consumer<Ledger> read) {
-        final RuntimeException[] fault = new RuntimeException[1];
         onLedger.accept(ledger -> {
-            try {
-                read.accept(ledger);
-                sequence = ledger.sequence();
-            } catch (final RuntimeException e) {
-                fault[0] = e;
-            }
+            read.accept(ledger);
+            sequence = ledger.sequence();
         });
-        if (fault[0] != null) {
-            throw fault[0];
-        }
     }
 }

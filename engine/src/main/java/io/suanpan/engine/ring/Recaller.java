@@ -5,31 +5,25 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads the history for batches that may need records which have left memory. Usually the submitting thread does it, so
- * that batches keep their order. If the ledger nevertheless refuses a batch, a thread of the recaller reads the history
- * and submits the batch again. The client gets only the last answer. The same threads complete statements with rows
- * from the history.
+ * that batches keep their order. If the ledger nevertheless refuses a batch, a thread of the host reads the history
+ * and submits the batch again. The client gets only the last answer.
  *
  * <p>If the history has lost records, it cannot tell whether an old id is new. The ledger then decides with the records
  * that were found, and may refuse the batch: {@link ResultCode#RECALL_NEEDED}.
  */
 final class Recaller {
-    private static final int THREADS = 4;
     private static final int NEEDED = ResultCode.RECALL_NEEDED.number();
     private static final int RECALL = Operation.RECALL.number();
     private static final int RECORD = Operation.RECORD.number();
@@ -39,18 +33,13 @@ final class Recaller {
     private final RecordHistory history;
     private final LedgerProgress progress;
     private final Ingress ring;
-    private final PastStatements statements;
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
-        final Thread thread = new Thread(task, "suanpan-recall");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final HistoryReader reader;
 
-    Recaller(final RecordHistory history, final LedgerProgress progress, final Ingress ring, final Consumer<Consumer<Ledger>> onLedger) {
+    Recaller(final RecordHistory history, final LedgerProgress progress, final Ingress ring, final HistoryReader reader) {
         this.history = history;
         this.progress = progress;
         this.ring = ring;
-        this.statements = new PastStatements(history, onLedger);
+        this.reader = reader;
     }
 
     /** Handler of a batch that was submitted with records before it. It passes on only the results of the batch. */
@@ -139,22 +128,9 @@ final class Recaller {
             }
         }
         final ResultHandler client = handler instanceof Behind behind ? behind.handler : handler;
-        threads.execute(() -> repeat(commands, client));
-    }
-
-    /** Answers a batch whose pages need rows that have left memory. Copies the results. Egress thread. */
-    void complete(final ResultBatch results, final ResultHandler handler) {
-        final ResultBatch copy = results.copy();
-        threads.execute(() -> {
-            final ResultBatch completed;
-            try {
-                completed = statements.continued(copy);
-            } catch (final Throwable e) { // also an Error: the client waits for its answer
-                handler.onUnknown(e);
-                return;
-            }
-            handler.onResults(completed);
-        });
+        if (!reader.run(() -> repeat(commands, client))) {
+            client.onUnknown(HistoryReader.closed());
+        }
     }
 
     private void repeat(final CommandBatch commands, final ResultHandler handler) {
@@ -241,26 +217,5 @@ final class Recaller {
                 // the batch after the records fails in the same way, and its handler reports that
             }
         };
-    }
-
-    /**
-     * Answers the batches that it still has. Call it when the ring accepts no more batches and its threads have ended.
-     *
-     * @param tasks runs the tasks that wait for the ledger's thread
-     */
-    void close(final Runnable tasks) {
-        threads.shutdown();
-        boolean isInterrupted = false;
-        while (!threads.isTerminated()) {
-            tasks.run();
-            try {
-                threads.awaitTermination(1, TimeUnit.MILLISECONDS);
-            } catch (final InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

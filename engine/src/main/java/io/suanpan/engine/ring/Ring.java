@@ -2,18 +2,15 @@ package io.suanpan.engine.ring;
 
 import com.lmax.disruptor.Sequence;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.log.CommandLog;
-import io.suanpan.engine.metrics.ResultCounts;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
  * Pipeline of the engine: batches enter through {@link Ingress}, are numbered, journaled and applied, and leave through
@@ -22,21 +19,19 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>If a stage throws an exception, the ring stops: the gate closes, the other stages end, and every accepted batch
  * without an answer is answered as unknown. Thread-safe.
  */
-public final class Ring implements AutoCloseable {
-    private static final int TASK_CHECK_MS = 10;
+public final class Ring implements CommandSource, AutoCloseable {
+    private static final int OPEN_READS = 4_096;
 
     private final Ledger ledger;
     private final CommandLog log;
     private final RingSettings settings;
-    private final AtomicReference<Throwable> fault = new AtomicReference<>();
+    private final LedgerHost host;
     private final RingMemory memory;
     private final Ingress ingress;
     private final Egress egress;
     private final Recaller recaller;
-    private final LedgerProgress progress = new LedgerProgress();
-    private final LedgerTasks tasks = new LedgerTasks(progress);
-    private final List<StageThread> threads = new ArrayList<>();
-    private final Gate gate = new Gate(() -> threads.forEach(StageThread::wake));
+    private final List<StageThread> threads = new CopyOnWriteArrayList<>();
+    private final Gate gate = new Gate(this::wake);
     private final Sequence answered = new Sequence();
     private boolean isLogClosed;
 
@@ -51,12 +46,16 @@ public final class Ring implements AutoCloseable {
         this.ledger = ledger;
         this.log = log;
         this.settings = settings;
+        this.host = new LedgerHost(OPEN_READS, ledger.rows().buffer().capacity() / RowMemory.ROW_BYTES, this::wake,
+            new SleepingIdleStrategy());
+        host.source(this);
+        host.start(ledger, settings.history(), 0);
+        final LedgerProgress progress = host.progress();
         final Runnable ringFirst = () -> threads.get(0).wake();
         this.memory = new RingMemory(settings.commands(), ringFirst);
         this.ingress = new Ingress(memory, gate, progress::rules, settings.claimTimeoutNs());
-        this.recaller = settings.history() == null ? null : new Recaller(settings.history(), progress, ingress, this::awaitLedger);
-        this.egress = new Egress(memory, ledger.rows(), recaller);
-        progress.publish(ledger, 0);
+        this.recaller = settings.history() == null ? null : new Recaller(settings.history(), progress, ingress, host.reader());
+        this.egress = new Egress(memory, ledger.rows(), recaller, host);
         final EntryIntake intake = new EntryIntake(
             memory, settings.clock(), settings.entryCommands(), settings.intervalNs(), ledger.sequence(), ledger.timestamp());
         switch (settings.threadingMode()) {
@@ -65,24 +64,17 @@ public final class Ring implements AutoCloseable {
         }
         memory.slots.addGatingSequences(answered);
         threads.forEach(StageThread::start);
-        if (settings.history() != null) {
-            // The ledger would not meet the fault by itself: batches already fail in the search for their ids.
-            settings.history().onFault(cause -> onLedger(unused -> {
-                throw cause;
-            }));
-        }
     }
 
     private void shared(final EntryIntake intake) {
-        add(new SharedStage(memory, answered, intake, log, ledger, progress, tasks, egress, settings.history()));
+        add(new SharedStage(memory, answered, intake, log, ledger, host, egress));
     }
 
     private void dedicated(final EntryIntake intake) {
         final Sequence durable = new Sequence();
         final Sequence applied = new Sequence();
-        add(new JournalStage(memory, durable, () -> threads.get(1).wake(), intake, log, progress));
-        add(new LedgerStage(memory, memory.slots.newBarrier(durable), applied, () -> threads.get(2).wake(),
-            ledger, progress, tasks));
+        add(new JournalStage(memory, durable, () -> threads.get(1).wake(), intake, log, host.progress()));
+        add(new LedgerStage(memory, memory.slots.newBarrier(durable), applied, () -> threads.get(2).wake(), ledger, host));
         add(new EgressStage(memory.slots.newBarrier(applied), answered, egress));
     }
 
@@ -105,8 +97,9 @@ public final class Ring implements AutoCloseable {
      * @param handler called exactly once, if the batch was accepted
      * @return whether the batch was accepted
      */
+    @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return recaller == null ? ingress.submit(batch, handler) : recaller.submit(batch, handler);
+        return recaller == null || gate.isClosed() ? ingress.submit(batch, handler) : recaller.submit(batch, handler);
     }
 
     /**
@@ -120,93 +113,45 @@ public final class Ring implements AutoCloseable {
         if (gate.isClosed()) {
             return false;
         }
-        tasks.add(task);
-        threads.forEach(StageThread::wake);
+        host.onLedger(task);
         return true;
     }
 
-    /**
-     * Makes lists for operators. The ring and its history stay open meanwhile; a close ends the search.
-     *
-     * @param reader uses the lists on the calling thread, which must not be one of the ring's
-     * @throws IllegalStateException if the ring is closed or stopped by a fault, also during the search
-     */
-    public void lists(final Consumer<OperatorLists> reader) {
-        if (!gate.enter()) {
-            throw new IllegalStateException("the node is closed");
-        }
-        try {
-            reader.accept(new OperatorLists(task -> {
-                if (gate.isClosed()) {
-                    throw new IllegalStateException("the node is being closed");
-                }
-                awaitLedger(task);
-            }, settings::history));
-        } finally {
-            gate.leave();
-        }
+    /** Host of the ledger. */
+    public LedgerHost host() {
+        return host;
     }
 
-    /**
-     * Runs a task on the ledger's thread, and returns when it is done. Also works while the ring closes, because
-     * accepted batches may need it.
-     */
-    private void awaitLedger(final Consumer<Ledger> task) {
-        final CountDownLatch done = new CountDownLatch(1);
-        tasks.add(applied -> {
-            task.accept(applied);
-            done.countDown();
-        });
-        threads.forEach(StageThread::wake);
-        try {
-            while (!done.await(TASK_CHECK_MS, TimeUnit.MILLISECONDS)) {
-                if (fault.get() != null) {
-                    throw new IllegalStateException("the node has stopped", fault.get());
-                }
-            }
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("the read was interrupted", e);
-        }
+    @Override
+    public boolean isOwnLedger() {
+        return true;
     }
 
-    /** Whether batches are accepted; false once closed or stopped by a fault. */
+    /** If the clock is behind the last command, the time of that command counts. */
+    @Override
+    public long timeNs() {
+        return Math.max(settings.clock().nanoTime(), host.progress().read().timestamp());
+    }
+
+    @Override
     public boolean isOpen() {
         return !gate.isClosed();
     }
 
-    /** Fault that stopped the ring; null = none. */
+    @Override
     public Throwable fault() {
-        return fault.get();
+        return host.fault();
     }
 
-    /** Number of batches that were refused because there was no room. */
+    @Override
     public long overloaded() {
         return ingress.overloaded();
     }
 
-    /** Accepted commands without an answer. Decreases just before an answer is passed on. */
+    /** Decreases just before an answer is passed on. */
+    @Override
     public long inFlight() {
         return Math.max(0, memory.slots.getCursor() - egress.answered());
-    }
-
-    /**
-     * Reads the progress of the ledger. The effect of a command is visible here before its answer leaves.
-     *
-     * @return values that belong together
-     */
-    public LedgerProgress.Reading ledger() {
-        return progress.read();
-    }
-
-    /** Results that were answered. A result counts before its answer leaves. */
-    public ResultCounts results() {
-        return egress.counts();
-    }
-
-    /** Memory of the ledger's tables. */
-    public LedgerMemory memory() {
-        return progress.memory();
     }
 
     /**
@@ -217,7 +162,7 @@ public final class Ring implements AutoCloseable {
     @Override
     public void close() {
         gate.close();
-        threads.forEach(StageThread::wake);
+        wake();
         if (threads.stream().anyMatch(StageThread::isCurrent)) {
             new Thread(this::finish, "suanpan-close").start(); // a stage's own thread cannot wait for the end of the stage
         } else {
@@ -227,34 +172,23 @@ public final class Ring implements AutoCloseable {
 
     private synchronized void finish() {
         threads.forEach(StageThread::awaitEnd);
-        if (recaller != null) {
-            recaller.close(() -> {
-                if (fault.get() == null) {
-                    tasks.run(ledger);
-                }
-            });
-        }
         if (!isLogClosed) {
             isLogClosed = true;
-            try {
-                if (fault.get() == null) {
-                    tasks.run(ledger);
-                    settings.onDrained().accept(ledger);
+            try (log) {
+                try {
+                    host.drain();
+                    if (host.fault() == null) {
+                        settings.onDrained().accept(ledger);
+                    }
+                } finally {
+                    host.close(); // may throw the same fault of the history, which cannot suppress itself
                 }
-            } finally {
-                closeAll();
             }
         }
     }
 
-    private void closeAll() {
-        try {
-            if (settings.history() != null) {
-                settings.history().close();
-            }
-        } finally {
-            log.close();
-        }
+    private void wake() {
+        threads.forEach(StageThread::wake);
     }
 
     /** Whether a stage has processed all commands, and no more can arrive. */
@@ -265,20 +199,17 @@ public final class Ring implements AutoCloseable {
     /** Stops the ring. Returns whether this is the first fault, which is the one that is reported. */
     boolean stop(final Throwable cause) {
         gate.close();
-        final boolean isFirst = fault.compareAndSet(null, cause);
-        threads.forEach(StageThread::wake);
-        if (!isFirst) {
-            RingFault.suppress(fault.get(), cause);
-        }
+        final boolean isFirst = host.fail(cause);
+        wake();
         return isFirst;
     }
 
     /** Reports the fault on the failed stage's thread, after the other threads have stopped waiting for it. */
     void tell(final Stage stage) {
         try {
-            settings.faultHandler().accept(new RingFault(stage.name(), fault.get()));
+            settings.faultHandler().accept(new RingFault(stage.name(), host.fault()));
         } catch (final Throwable e) { // also an Error, which must not hide the fault
-            RingFault.suppress(fault.get(), e);
+            RingFault.suppress(host.fault(), e);
         }
     }
 
@@ -290,7 +221,7 @@ public final class Ring implements AutoCloseable {
         if (threads.get(threads.size() - 1).runs(stage)) {
             while (!gate.isEmptyForEver() || egress.answered() < memory.slots.getCursor()) {
                 if (egress.answered() < memory.slots.getCursor()) {
-                    egress.giveUp(memory.slots.getCursor(), fault.get());
+                    egress.giveUp(memory.slots.getCursor(), host.fault());
                 }
                 LockSupport.parkNanos(1_000);
             }

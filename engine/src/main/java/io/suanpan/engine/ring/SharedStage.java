@@ -20,7 +20,7 @@ final class SharedStage implements Stage {
     private final CommandLog log;
     private final Ledger ledger;
     private final LedgerProgress progress;
-    private final LedgerTasks tasks;
+    private final LedgerHost host;
     private final Egress egress;
     /** Null = the ledger has no history. */
     private final RecordHistory history;
@@ -28,18 +28,17 @@ final class SharedStage implements Stage {
 
     SharedStage(
         final RingMemory memory, final Sequence done, final EntryIntake intake, final CommandLog log,
-        final Ledger ledger, final LedgerProgress progress, final LedgerTasks tasks,
-        final Egress egress, final RecordHistory history) {
+        final Ledger ledger, final LedgerHost host, final Egress egress) {
         this.memory = memory;
         this.published = memory.slots.newBarrier();
         this.done = done;
         this.intake = intake;
         this.log = log;
         this.ledger = ledger;
-        this.progress = progress;
-        this.tasks = tasks;
+        this.progress = host.progress();
+        this.host = host;
         this.egress = egress;
-        this.history = history;
+        this.history = host.history();
     }
 
     @Override
@@ -58,7 +57,7 @@ final class SharedStage implements Stage {
         final FrameWindow commands = intake.take(first, Barriers.available(published, first));
         if (commands == null) {
             ledgerBusy(false);
-            return log.doDeferredWork() + tasks.run(ledger);
+            return log.doDeferredWork() + host.poll();
         }
         final long last = first + commands.count() - 1;
         log.append(commands, ledger.sequence(), ledger.digest(), ledger.bookDate());
@@ -69,7 +68,7 @@ final class SharedStage implements Stage {
         progress.publish(ledger, 0);
         egress.answer(last);
         done.set(last);
-        final int work = commands.count() + log.doDeferredWork() + tasks.run(ledger);
+        final int work = commands.count() + log.doDeferredWork() + host.poll();
         intake.awaitInterval();
         return work;
     }

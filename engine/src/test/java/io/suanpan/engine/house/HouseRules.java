@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.suanpan.engine.settings.Context;
@@ -65,7 +66,7 @@ public abstract class HouseRules {
     void shouldConcludeContextsAsCopies() throws ReflectiveOperationException {
         classes().that().haveSimpleNameEndingWith("Context").should().beAssignableTo(Context.class).allowEmptyShould(true).check(classes);
         for (final JavaClass type : classes) {
-            if (type.isAssignableTo(Context.class) && !type.isEquivalentTo(Context.class)) {
+            if (type.isAssignableTo(Context.class) && !type.getModifiers().contains(JavaModifier.ABSTRACT)) {
                 final Context<?> context = (Context<?>) type.reflect().getConstructor().newInstance();
                 requireSeparate(context, context.conclude());
             }

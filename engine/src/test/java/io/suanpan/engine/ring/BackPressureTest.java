@@ -55,7 +55,7 @@ class BackPressureTest {
         final Ticket after = rig.submit(2_000, 5);
         RingRig.answered(after);
         assertEquals(0, rig.ring().inFlight());
-        assertEquals(2 + RING + 5, rig.ring().ledger().sequence());
+        assertEquals(2 + RING + 5, rig.ring().host().progress().read().sequence());
         assertEquals(ResultCode.OK.number(), after.firstCode(), "an id of the refused batch was known already");
         rig.close();
         audit[0].assertHoldsExactly(rig.tickets());

@@ -57,7 +57,7 @@ class FaultTest {
     void shouldStopWhereTheLogCannotCommit(final ThreadingMode mode, final Throwable cause) {
         final RingRig rig = new RingRig(mode, new StubLog().onCommit(failingAt(3, cause))).open();
         assertFailsAfterOneAnswer(rig, cause, mode == ThreadingMode.SHARED ? "ring" : "journal");
-        assertEquals(3, rig.ring().ledger().sequence(), "applied what was not kept");
+        assertEquals(3, rig.ring().host().progress().read().sequence(), "applied what was not kept");
     }
 
     @ParameterizedTest
@@ -93,7 +93,7 @@ class FaultTest {
         assertTrue(rig.ring().fault().getMessage().contains("operation: 31"), rig.ring().fault()::getMessage);
         assertTrue(before.isKnown());
         assertTrue(after.stream().noneMatch(Ticket::isKnown));
-        assertEquals(3, rig.ring().ledger().sequence());
+        assertEquals(3, rig.ring().host().progress().read().sequence());
         rig.close();
     }
 
@@ -104,7 +104,8 @@ class FaultTest {
         ready.countDown();
         after.forEach(RingRig::answered);
         assertStopped(rig, cause, stage);
-        assertEquals(3, rig.ring().ledger().sequence(), "what was answered unknown is not applied for all that anybody knows");
+        assertEquals(3, rig.ring().host().progress().read().sequence(),
+            "what was answered unknown is not applied for all that anybody knows");
         assertTrue(before.isKnown());
         for (final Ticket ticket : after) {
             assertTrue(ticket.isAccepted());

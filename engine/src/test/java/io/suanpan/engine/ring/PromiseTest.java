@@ -36,7 +36,7 @@ class PromiseTest {
             assertFalse(held.isAnswered() || behind.isAnswered(), "answered before it was kept");
             Thread.yield();
         }
-        assertEquals(5, rig.ring().ledger().sequence(), "applied before it was kept");
+        assertEquals(5, rig.ring().host().progress().read().sequence(), "applied before it was kept");
         assertEquals(5, rig.log.committed());
         released.countDown();
         RingRig.answered(behind);

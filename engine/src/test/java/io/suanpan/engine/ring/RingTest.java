@@ -41,8 +41,8 @@ class RingTest {
         final long accepted = rig.tickets().stream().mapToLong(ticket -> ticket.count).sum() + 2;
         Await.until("all have their answers", () -> rig.ring().inFlight() == 0);
         assertEquals(0, rig.ring().overloaded());
-        assertEquals(audit.digest(), rig.ring().ledger().digest());
-        assertEquals(accepted, rig.ring().ledger().sequence());
+        assertEquals(audit.digest(), rig.ring().host().progress().read().digest());
+        assertEquals(accepted, rig.ring().host().progress().read().sequence());
         rig.close();
         assertEquals(List.of(), rig.faults);
         assertEquals(accepted, audit.sequence());
@@ -200,7 +200,7 @@ class RingTest {
         assertTrue(refused.getMessage().contains("handler"), refused::getMessage);
         assertNull(rig.ring().fault());
         RingRig.answered(rig.submit(200, 1));
-        assertFalse(rig.ring().ledger().sequence() > 3);
+        assertFalse(rig.ring().host().progress().read().sequence() > 3);
         rig.close();
     }
 

@@ -60,7 +60,7 @@ class ShutdownTest {
         held.countDown();
         Await.ended(List.of(closer));
         assertEquals(1, log.closes());
-        assertEquals(152, rig.ring().ledger().sequence());
+        assertEquals(152, rig.ring().host().progress().read().sequence());
         rig.close();
     }
 

@@ -2,12 +2,11 @@ package io.suanpan.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.access.Entrance;
+import io.suanpan.access.SequenceWait;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.ring.Submitter;
 import io.suanpan.text.CommandParser;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
@@ -20,28 +19,23 @@ import java.util.function.Supplier;
 final class Commands {
     /** Size up to which the event loop parses a body itself: about 100 commands, 50 µs. */
     private static final int SHORT_BYTES = 16_384;
-    /** Bits of the operations that name payments of any age. */
-    private static final int OF_OLD_PAYMENTS = 1 << Operation.REFUND.number() | 1 << Operation.REVERSE.number();
     private static final byte[] EMPTY_ARRAY = {'[', ']', '\n'};
 
     private final KeyCheck keys;
-    private final Submitter engine;
-    private final SuanpanStatus status;
-    private final ClusterStanding standing;
+    private final Node node;
+    private final Entrance ordered;
+    private final Entrance local;
     private final int bodyBytes;
-    private final Supplier<RecordHistory> history;
     private final SequenceWait sequences;
     private final HttpMetrics metrics;
     private final ConcurrentLinkedQueue<Workbench> idle = new ConcurrentLinkedQueue<>();
 
-    Commands(final HttpContext context, final KeyCheck keys, final Submitter engine, final SuanpanStatus status,
-        final SequenceWait sequences, final HttpMetrics metrics) {
+    Commands(final HttpContext context, final KeyCheck keys, final Node node, final SequenceWait sequences, final HttpMetrics metrics) {
         this.keys = keys;
-        this.engine = engine;
-        this.status = status;
-        this.standing = context.standing();
+        this.node = node;
+        this.ordered = Entrance.forCommands(node);
+        this.local = node.isStandalone() ? ordered : Entrance.forReads(node);
         this.bodyBytes = context.bodyBytes();
-        this.history = context.history();
         this.sequences = sequences;
         this.metrics = metrics;
     }
@@ -61,9 +55,9 @@ final class Commands {
             return;
         }
         if (body.length() <= SHORT_BYTES) {
-            run(exchange, body.bytes(), body.length(), false, engine);
+            run(exchange, body.bytes(), body.length(), false, ordered);
         } else {
-            exchange.onWorker(() -> run(exchange, body.bytes(), body.length(), false, engine));
+            exchange.onWorker(() -> run(exchange, body.bytes(), body.length(), false, ordered));
         }
     }
 
@@ -79,19 +73,18 @@ final class Commands {
             exchange.problem(Problem.badInput(fault));
             return;
         }
-        final boolean isLocal = standing != null && !freshness.isLinearizable();
+        final boolean isLocal = !freshness.isLinearizable();
         final Problem problem = obstacle(isLocal);
         if (problem != null) {
             exchange.problem(problem);
         } else if (exchange.enter()) {
-            sequences.await(freshness.minSequence(), exchange,
-                () -> read(exchange, line, !path.isSearch(), isLocal ? standing.reads() : engine));
+            freshness.await(sequences, exchange, () -> read(exchange, line, !path.isSearch(), isLocal ? local : ordered));
         }
     }
 
-    private void read(final Exchange exchange, final Supplier<byte[]> line, final boolean isOfOne, final Submitter answering) {
+    private void read(final Exchange exchange, final Supplier<byte[]> line, final boolean isOfOne, final Entrance answering) {
         if (!isOfOne) {
-            exchange.appliedSequence(status.sequence()); // before the search, which may find nothing
+            exchange.appliedSequence(node.status().sequence()); // before the search, which may find nothing
         }
         final byte[] text = line.get();
         if (text == null) {
@@ -111,39 +104,30 @@ final class Commands {
      */
     private Supplier<byte[]> search(final Query query, final Freshness freshness) throws TextFault {
         final String reference = ReadPath.reference(query);
-        final RecordHistory past = history.get();
-        if (past == null) {
+        if (node.history() == null) {
             throw new TextFault(-1, "reference",
                 "needs the history of a node, and this one has none. Without it, look up the id that follows from the reference");
         }
-        if (standing != null && freshness.isLinearizable()) {
+        if (!node.isStandalone() && freshness.isLinearizable()) {
             throw new TextFault(-1, "consistency", "must be local for a search; use min_sequence to see your own payments");
         }
         return () -> {
-            final List<Id128> found = past.references().find(reference, CommandBatch.MAX_COMMANDS);
+            final List<Id128> found = node.search(reference);
             return found == null ? null : ReadPath.lookups(found);
         };
     }
 
-    /** Reference of a transfer. Reads the disk. */
-    String reference(final long timestamp) {
-        final RecordHistory past = history.get();
-        return past == null ? null : past.references().of(timestamp);
-    }
-
     /** Reason why this node cannot answer a request now; null = none. Any node answers local reads. */
     private Problem obstacle(final boolean isLocal) {
-        if (!isLocal && standing != null && !standing.takesCommands()) {
-            final String leader = standing.leader();
+        if (!isLocal && !node.takesCommands()) {
+            final String leader = node.leader();
             return leader == null ? Problem.noLeader() : Problem.misdirected(leader);
         }
-        return status.isRunning() ? null : Problem.stopped(status.fault());
+        return node.status().isRunning() ? null : Problem.stopped(node.status().fault());
     }
 
-    private void run(
-        final Exchange exchange, final byte[] text, final int length, final boolean isRead, final Submitter answering) {
+    private void run(final Exchange exchange, final byte[] text, final int length, final boolean isRead, final Entrance answering) {
         final Workbench bench = borrow();
-        boolean isPassedOn = false;
         try {
             final TextLine line = bench.parser.parse(text, 0, length, bench.batch);
             final Problem refusal = keys.refusal(exchange.key(), bench.batch);
@@ -152,41 +136,13 @@ final class Commands {
             } else if (bench.batch.count() == 0) {
                 exchange.send(new HttpAnswer(200, EMPTY_ARRAY));
             } else if (exchange.takeRows(bench.batch.mostRows())) {
-                final PendingReply reply = new PendingReply(exchange, line, isRead, this::reference, metrics);
-                if ((bench.batch.operations() & OF_OLD_PAYMENTS) == 0) {
-                    submit(exchange, answering, bench.batch, reply);
-                } else {
-                    isPassedOn = true;
-                    exchange.onWorker(() -> submitAway(exchange, answering, bench, reply));
-                }
+                keys.journalRelease(exchange.key(), bench.batch);
+                answering.send(bench.batch, new PendingReply(exchange, line, isRead, answering != ordered, node, metrics));
             }
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));
         } finally {
-            if (!isPassedOn) {
-                idle.add(bench);
-            }
-        }
-    }
-
-    /** Submits a batch whose originals the engine may have to read from the disk. The event loop must not wait for that. */
-    private void submitAway(final Exchange exchange, final Submitter answering, final Workbench bench, final PendingReply reply) {
-        try {
-            submit(exchange, answering, bench.batch, reply);
-        } finally {
             idle.add(bench);
-        }
-    }
-
-    private void submit(final Exchange exchange, final Submitter answering, final CommandBatch batch, final PendingReply reply) {
-        keys.journalRelease(exchange.key(), batch);
-        switch (answering.submit(batch, reply)) {
-            case ACCEPTED -> {}
-            case OVERLOADED -> exchange.problem(
-                Problem.overloaded(answering == engine ? "the ring is full" : "the member has too many open reads (cluster.local-reads)"));
-            case STOPPED -> exchange.problem(Problem.stopped(status.fault()));
-            case READ_ONLY -> exchange.problem(Problem.readOnly());
-            case MALFORMED -> throw new IllegalStateException("the engine refuses a command that the JSON parser accepted");
         }
     }
 

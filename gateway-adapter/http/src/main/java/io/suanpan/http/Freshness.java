@@ -1,5 +1,6 @@
 package io.suanpan.http;
 
+import io.suanpan.access.SequenceWait;
 import io.suanpan.text.Cursor;
 import io.suanpan.text.TextFault;
 import java.util.Set;
@@ -15,6 +16,21 @@ record Freshness(long minSequence, boolean isLinearizable) {
     private static final String CONSISTENCY = "consistency";
     private static final String NEXT = "next";
     private static final Set<String> PARAMETERS = Set.of(MIN_SEQUENCE, CONSISTENCY);
+
+    /** Runs a read on a thread that may wait, when the node is fresh enough. Refuses the request if that takes too long. */
+    void await(final SequenceWait sequences, final Exchange exchange, final Runnable read) {
+        if (sequences.hasReached(minSequence)) {
+            read.run();
+            return;
+        }
+        sequences.await(minSequence, reached -> {
+            if (reached >= minSequence) {
+                exchange.onWorker(read::run);
+            } else {
+                exchange.problem(Problem.notReached(minSequence, reached));
+            }
+        });
+    }
 
     static boolean has(final String parameter) {
         return PARAMETERS.contains(parameter);

@@ -1,13 +1,12 @@
 package io.suanpan.http;
 
 import io.suanpan.access.ActJournal;
-import io.suanpan.engine.SuanpanStatus;
-import io.suanpan.engine.log.Durability;
-import io.suanpan.engine.ring.Submitter;
+import io.suanpan.access.SequenceWait;
+import io.suanpan.engine.Node;
 import java.io.IOException;
 
 /**
- * HTTP server of a node. It accepts requests from its opening until it is closed. It does not own the engine, which
+ * HTTP server of a node. It accepts requests from its opening until it is closed. It does not own the node, which
  * must live longer.
  *
  * <p>One thread must open and close it.
@@ -18,40 +17,17 @@ public final class HttpDoor implements AutoCloseable {
     private final HttpMetrics metrics;
     private final Trends trends;
 
-    /**
-     * Creates the HTTP server of a standalone node. {@link #open()} starts it.
-     *
-     * @param context    settings
-     * @param engine     receives the commands
-     * @param status     status of the engine
-     * @param durability durability of the engine's answers
-     */
-    public HttpDoor(final HttpContext context, final Submitter engine, final SuanpanStatus status, final Durability durability) {
-        this(context, engine, status, durability.text());
-    }
-
-    /**
-     * Creates the HTTP server of a cluster member or standby. {@link #open()} starts it.
-     *
-     * @param context settings, with {@link HttpContext#standing()}
-     * @param cluster receives the commands
-     * @param status  status of the node
-     */
-    public HttpDoor(final HttpContext context, final Submitter cluster, final SuanpanStatus status) {
-        this(context, cluster, status, context.standing().durability());
-    }
-
-    private HttpDoor(final HttpContext settings, final Submitter engine, final SuanpanStatus status, final String durability) {
+    /** Creates the HTTP server of a node. {@link #open()} starts it. */
+    public HttpDoor(final HttpContext settings, final Node node) {
         final HttpContext context = settings.conclude();
         listener = new Listener(context);
-        metrics = new HttpMetrics(context, status, durability, listener.admission);
-        final SequenceWait sequences = new SequenceWait(status::sequence, context.sequenceTimeoutMs(), listener.timer);
-        final KeyCheck keys = new KeyCheck(context.keys(), new ActJournal(engine));
-        final Commands commands = new Commands(context, keys, engine, status, sequences, metrics);
-        final Lists lists = new Lists(context.lists(), commands::reference, status, sequences);
+        metrics = new HttpMetrics(context, node, listener.admission);
+        final SequenceWait sequences = new SequenceWait(node.status()::sequence, context.sequenceTimeoutMs(), listener.timer);
+        final KeyCheck keys = new KeyCheck(context.keys(), new ActJournal(node));
+        final Commands commands = new Commands(context, keys, node, sequences, metrics);
         trends = new Trends(metrics::read);
-        final ConsoleApi console = new ConsoleApi(new Summaries(context.lists(), status), trends);
-        router = new Router(keys, commands, lists, console, context, status, durability, metrics);
+        final ConsoleApi console = new ConsoleApi(new Summaries(node), trends);
+        router = new Router(keys, commands, new Lists(node, sequences), console, context, node, metrics);
     }
 
     /**

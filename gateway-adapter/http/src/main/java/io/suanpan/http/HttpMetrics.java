@@ -12,6 +12,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.ResultBatch;
@@ -48,13 +49,13 @@ final class HttpMetrics {
     private final Durations latency = new Durations();
     private final DeprecatedMetrics deprecated = new DeprecatedMetrics();
 
-    HttpMetrics(final HttpContext context, final SuanpanStatus status, final String durability, final Admission admission) {
+    HttpMetrics(final HttpContext context, final Node node, final Admission admission) {
+        final SuanpanStatus status = node.status();
         Info.builder().name("suanpan_build_info").help("Version of the running program.")
             .labelNames("version", "durability", "java").register(registry)
-            .setLabelValues(context.version(), durability, System.getProperty("java.version"));
+            .setLabelValues(context.version(), node.durability(), System.getProperty("java.version"));
         registerGate(status);
-        register(ready(() -> status.isRunning() && status.fault() == null
-            && (context.standing() == null || context.standing().obstacle() == null)));
+        register(ready(() -> status.isRunning() && status.fault() == null && node.obstacle() == null));
         registerEngine(status);
         registerBooks(status);
         registerJvm();

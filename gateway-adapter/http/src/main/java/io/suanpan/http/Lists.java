@@ -1,5 +1,7 @@
 package io.suanpan.http;
 
+import io.suanpan.access.SequenceWait;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.engine.ring.OperatorLists.Accounts;
@@ -14,7 +16,6 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /**
  * Lists for operators. A search goes through a whole table, so it has a thread of its own, and few run at the same time.
@@ -24,9 +25,7 @@ final class Lists {
     private static final int AT_ONCE = 2;
     private static final int FIRST_BYTES = 4_096;
 
-    private final Consumer<Consumer<OperatorLists>> source;
-    private final LongFunction<String> references;
-    private final SuanpanStatus status;
+    private final Node node;
     private final SequenceWait sequences;
     /** Has no threads while there is nothing to do, and no queue. */
     private final Executor threads = new ThreadPoolExecutor(0, AT_ONCE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
@@ -35,17 +34,9 @@ final class Lists {
         return thread;
     });
 
-    Lists(final Consumer<Consumer<OperatorLists>> source, final LongFunction<String> references, final SuanpanStatus status,
-        final SequenceWait sequences) {
-        this.source = source;
-        this.references = references;
-        this.status = status;
+    Lists(final Node node, final SequenceWait sequences) {
+        this.node = node;
         this.sequences = sequences;
-    }
-
-    /** Whether this node has a list at a path. */
-    boolean has(final String path) {
-        return source != null && ListPath.has(path);
     }
 
     /** Answers a request for a page. */
@@ -58,7 +49,7 @@ final class Lists {
                 throw new TextFault(-1, "consistency", "must be local for a list");
             }
             if (exchange.enter() && exchange.takeRows(page.limit())) {
-                sequences.await(freshness.minSequence(), exchange, () -> start(exchange, page));
+                freshness.await(sequences, exchange, () -> start(exchange, page));
             }
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));
@@ -67,7 +58,7 @@ final class Lists {
 
     private void start(final Exchange exchange, final ListPath page) {
         try {
-            threads.execute(() -> answer(exchange, status, () -> source.accept(lists -> search(exchange, page, lists))));
+            threads.execute(() -> answer(exchange, node.status(), () -> node.lists(lists -> search(exchange, page, lists))));
         } catch (final RejectedExecutionException e) {
             exchange.problem(Problem.overloaded("the node already makes " + AT_ONCE + " lists"));
         }
@@ -99,7 +90,7 @@ final class Lists {
         if (holds == null) {
             exchange.problem(Problem.notFound("there is no account with this id"));
         } else {
-            send(exchange, page, body -> ListWriter.writeHolds(holds.holds(), references, body), holds.next(), holds.sequence());
+            send(exchange, page, body -> ListWriter.writeHolds(holds.holds(), node::reference, body), holds.next(), holds.sequence());
         }
     }
 

@@ -1,19 +1,21 @@
 package io.suanpan.http;
 
+import io.suanpan.access.Entrance;
+import io.suanpan.engine.Node;
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.ResultFormatter;
 import io.suanpan.text.TextLine;
-import java.util.function.LongFunction;
 
 /**
  * Reply to a request whose commands are in the ring. The egress thread copies the results and passes the reply on. The
  * event loop of the connection writes short replies; a worker writes those that are long or need the disk.
  */
-final class PendingReply implements ResultHandler {
+final class PendingReply implements Entrance.Caller {
     private static final int BYTES_OF_A_RESULT = 480;
     /** Most results of a short reply. Writing them takes about 50 µs. */
     private static final int SHORT_RESULTS = 100;
@@ -21,7 +23,8 @@ final class PendingReply implements ResultHandler {
     private final Exchange exchange;
     private final TextLine line;
     private final boolean isRead;
-    private final LongFunction<String> references;
+    private final boolean isLocal;
+    private final Node node;
     private final HttpMetrics metrics;
     private final long submittedNs = System.nanoTime();
     private long answeredNs;
@@ -33,13 +36,14 @@ final class PendingReply implements ResultHandler {
      *
      * @param line     description of the request, from the parser
      * @param isRead   whether the request was a read by path, for which a missing record is a 404
-     * @param references finds the reference of a transfer by its timestamp
+     * @param isLocal  whether a member or standby answers from its own state
      */
-    PendingReply(final Exchange exchange, final TextLine line, final boolean isRead, final LongFunction<String> references,
+    PendingReply(final Exchange exchange, final TextLine line, final boolean isRead, final boolean isLocal, final Node node,
         final HttpMetrics metrics) {
         this.exchange = exchange;
         this.line = line;
-        this.references = references;
+        this.isLocal = isLocal;
+        this.node = node;
         this.isRead = isRead;
         this.metrics = metrics;
     }
@@ -60,6 +64,18 @@ final class PendingReply implements ResultHandler {
         unknown = cause;
         answeredNs = System.nanoTime();
         exchange.onWorker(this::answer);
+    }
+
+    @Override
+    public void onRefused(final Submission reason, final CommandBatch batch) {
+        exchange.problem(switch (reason) {
+            case OVERLOADED ->
+                Problem.overloaded(isLocal ? "the member has too many open reads (cluster.local-reads)" : "the ring is full");
+            case STOPPED -> Problem.stopped(node.status().fault());
+            case READ_ONLY -> Problem.readOnly();
+            case ACCEPTED, MALFORMED ->
+                Problem.internalError(new IllegalStateException("the engine refuses a command that the JSON parser accepted"));
+        });
     }
 
     /** Transfers can have a reference, which is on disk. */
@@ -99,7 +115,7 @@ final class PendingReply implements ResultHandler {
         final int rows = results.rowCount();
         exchange.releaseSpareRows(rows);
         final JsonBytes body = new JsonBytes((count + rows) * BYTES_OF_A_RESULT);
-        ResultFormatter.write(line, results, references, body);
+        ResultFormatter.write(line, results, node::reference, body);
         exchange.send(body);
     }
 }

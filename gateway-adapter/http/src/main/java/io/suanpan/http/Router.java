@@ -2,6 +2,7 @@ package io.suanpan.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.UnbalancedException;
@@ -13,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -40,23 +42,25 @@ final class Router implements Listener.Handler {
     private final Lists lists;
     private final ConsoleApi console;
     private final Map<String, HttpResource> resources;
-    private final ClusterStanding standing;
+    private final Consumer<JsonBytes> health;
+    private final Node node;
     private final SuanpanStatus status;
     private final String durability;
     private final HttpMetrics metrics;
 
     Router(
         final KeyCheck keys, final Commands commands, final Lists lists, final ConsoleApi console, final HttpContext context,
-        final SuanpanStatus status, final String durability, final HttpMetrics metrics) {
+        final Node node, final HttpMetrics metrics) {
         this.origins = new OriginCheck(context);
         this.keys = keys;
         this.commands = commands;
         this.lists = lists;
         this.console = console;
         this.resources = context.resources();
-        this.standing = context.standing();
-        this.status = status;
-        this.durability = durability;
+        this.health = context.health();
+        this.node = node;
+        this.status = node.status();
+        this.durability = node.durability();
         this.metrics = metrics;
     }
 
@@ -102,7 +106,7 @@ final class Router implements Listener.Handler {
 
     private void answer(final Exchange exchange, final String path, final String method) throws IOException {
         final ReadPath read = ReadPath.of(path);
-        final boolean isList = lists.has(path);
+        final boolean isList = ListPath.has(path);
         if (read != null || isList) {
             exchange.promise(durability);
         }
@@ -184,24 +188,23 @@ final class Router implements Listener.Handler {
     }
 
     private void sendReady(final Exchange exchange) {
-        final String obstacle = standing == null ? null : standing.obstacle();
+        final String obstacle = node.obstacle();
         if (obstacle != null) {
             exchange.problem(Problem.notReady(obstacle));
         } else if (!status.isRunning() || status.fault() != null) {
             exchange.problem(Problem.notReady(status.fault()));
         } else {
-            sendHealth(exchange, "ready", standing != null);
+            sendHealth(exchange, "ready", true);
         }
     }
 
-    /** A standalone node is its own leader. */
     private void sendLeader(final Exchange exchange) {
         if (!status.isRunning() || status.fault() != null) {
             exchange.problem(Problem.notReady(status.fault()));
-        } else if (standing != null && !standing.leads()) {
-            exchange.problem(Problem.doesNotLead(standing.leader()));
+        } else if (!node.leads()) {
+            exchange.problem(Problem.doesNotLead(node.leader()));
         } else {
-            sendHealth(exchange, "leader", standing != null);
+            sendHealth(exchange, "leader", true);
         }
     }
 
@@ -225,7 +228,7 @@ final class Router implements Listener.Handler {
         }
     }
 
-    private void sendHealth(final Exchange exchange, final String state, final boolean amongOthers) {
+    private void sendHealth(final Exchange exchange, final String state, final boolean isWhole) {
         final JsonBytes body = new JsonBytes(HEALTH_BYTES);
         body.startObject()
             .name("status").text(state)
@@ -233,8 +236,8 @@ final class Router implements Listener.Handler {
             .name("durability").text(durability);
         writeBooks(body);
         writeRules(body);
-        if (amongOthers) {
-            standing.write(body);
+        if (isWhole) {
+            health.accept(body);
         }
         exchange.send(body.endObject());
     }

@@ -1,5 +1,6 @@
 package io.suanpan.http;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.ledger.DailyLimits;
 import io.suanpan.engine.ledger.LedgerSums;
@@ -32,7 +33,7 @@ final class Summaries {
     private static final int MOST_WAITING = 64;
     private static final int FIRST_BYTES = 2_048;
 
-    private final Consumer<Consumer<OperatorLists>> source;
+    private final Node node;
     private final SuanpanStatus status;
     private final Executor reader = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MOST_WAITING), task -> {
         final Thread thread = new Thread(task, "suanpan-summaries");
@@ -40,13 +41,13 @@ final class Summaries {
         return thread;
     });
 
-    Summaries(final Consumer<Consumer<OperatorLists>> source, final SuanpanStatus status) {
-        this.source = source;
-        this.status = status;
+    Summaries(final Node node) {
+        this.node = node;
+        this.status = node.status();
     }
 
     boolean has(final String path) {
-        return source != null && PATHS.contains(path);
+        return PATHS.contains(path);
     }
 
     void read(final Exchange exchange, final String path) throws TextFault {
@@ -61,7 +62,7 @@ final class Summaries {
 
     private void start(final Exchange exchange, final Consumer<OperatorLists> answer) {
         try {
-            reader.execute(() -> Lists.answer(exchange, status, () -> source.accept(answer)));
+            reader.execute(() -> Lists.answer(exchange, status, () -> node.lists(answer)));
         } catch (final RejectedExecutionException e) {
             exchange.problem(Problem.overloaded(MOST_WAITING + " requests of this kind already wait for the ledger"));
         }

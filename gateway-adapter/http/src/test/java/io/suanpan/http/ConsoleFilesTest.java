@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -50,7 +51,7 @@ class ConsoleFilesTest {
     @Test
     void shouldLetOtherSitesLinkToThePageButNotReadTheData() throws IOException {
         try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
-            HttpDoor door = new HttpDoor(new HttpContext().port(0), engine::submit, engine.status(), Durability.MEMORY)) {
+            HttpDoor door = new HttpDoor(new HttpContext().port(0), new Node(engine, Durability.MEMORY))) {
             door.open();
             final DoorClient client = new DoorClient(door.port());
             final HttpResponse<String> page = client.send(client.request("/console").header("Sec-Fetch-Site", "cross-site"));

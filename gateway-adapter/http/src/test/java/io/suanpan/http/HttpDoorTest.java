@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
@@ -43,8 +44,7 @@ class HttpDoorTest {
     void open() throws IOException {
         engine = Suanpan.open(new SuanpanContext().clock(() -> 1_000)
             .ledger(new LedgerContext().accounts(1_000).transfers(10_000).holds(1_000)));
-        door = new HttpDoor(new HttpContext().port(0).bodyBytes(BODY_BYTES).headerBytes(4_096), engine::submit, engine.status(),
-            Durability.PROCESS);
+        door = new HttpDoor(new HttpContext().port(0).bodyBytes(BODY_BYTES).headerBytes(4_096), new Node(engine, Durability.PROCESS));
         door.open();
         client = new DoorClient(door.port());
     }
@@ -377,7 +377,7 @@ class HttpDoorTest {
 
     @Test
     void shouldSayThatThePortIsTaken() {
-        final HttpDoor second = new HttpDoor(new HttpContext().port(door.port()), engine::submit, engine.status(), Durability.MEMORY);
+        final HttpDoor second = new HttpDoor(new HttpContext().port(door.port()), new Node(engine, Durability.MEMORY));
         final IOException refused = assertThrows(IOException.class, second::open);
         assertTrue(refused.getMessage().contains("127.0.0.1:" + door.port()), refused.getMessage());
     }

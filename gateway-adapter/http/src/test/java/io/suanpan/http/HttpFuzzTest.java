@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
@@ -61,7 +62,7 @@ class HttpFuzzTest {
     void open() throws IOException {
         System.out.println("HttpFuzzTest: -Dsuanpan.seed=" + seed);
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(100).transfers(1_000).holds(10)));
-        door = new HttpDoor(new HttpContext().port(0), engine::submit, engine.status(), Durability.MEMORY);
+        door = new HttpDoor(new HttpContext().port(0), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -44,8 +45,8 @@ class HttpKeysTest {
         keys = new Keys(file);
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
         final HttpResource resource = () -> new HttpAnswer(200, new byte[] {'{', '}'});
-        door = new HttpDoor(new HttpContext().port(0).keys(keys).lists(engine::lists).resource("/v1/snapshots", resource)
-            .resource("/v1/cluster/history", resource), engine::submit, engine.status(), Durability.MEMORY);
+        door = new HttpDoor(new HttpContext().port(0).keys(keys).resource("/v1/snapshots", resource)
+            .resource("/v1/cluster/history", resource), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
     }

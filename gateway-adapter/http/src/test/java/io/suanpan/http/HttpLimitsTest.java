@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.StubNode;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
-import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
@@ -24,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Limits of the HTTP server, with an engine that the test controls. */
@@ -36,6 +40,8 @@ class HttpLimitsTest {
     private final BlockingQueue<ResultHandler> submitted = new ArrayBlockingQueue<>(16);
     private volatile Submission submission = Submission.ACCEPTED;
     private volatile Throwable fault;
+    @AutoClose
+    private final Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(10).holds(10)));
     private HttpDoor door;
     private DoorClient client;
 
@@ -175,12 +181,12 @@ class HttpLimitsTest {
     }
 
     private void open(final HttpContext context) throws IOException {
-        door = new HttpDoor(context.port(0), (batch, handler) -> {
+        door = new HttpDoor(context.port(0), new StubNode(engine, "disk", (batch, handler) -> {
             if (submission == Submission.ACCEPTED) {
                 submitted.add(handler);
             }
             return submission;
-        }, status(), Durability.DISK);
+        }, status()));
         door.open();
         client = new DoorClient(door.port());
     }

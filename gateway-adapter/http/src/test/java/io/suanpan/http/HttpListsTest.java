@@ -4,6 +4,7 @@ import static io.suanpan.http.DoorClient.body;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -43,7 +44,12 @@ class HttpListsTest {
     void open() throws IOException {
         engine = Suanpan.open(new SuanpanContext().clock(now::incrementAndGet)
             .ledger(new LedgerContext().accounts(100).transfers(1_000).holds(100)));
-        door = new HttpDoor(new HttpContext().port(0).lists(this::lists), engine::submit, engine.status(), Durability.PROCESS);
+        door = new HttpDoor(new HttpContext().port(0), new Node(engine, Durability.PROCESS) {
+            @Override
+            public void lists(final Consumer<OperatorLists> user) {
+                slowLists(user);
+            }
+        });
         door.open();
         client = new DoorClient(door.port());
         client.post("[{'op':'open_account','id':1,'ledger':156,'code':1001},{'op':'open_account','id':2,'ledger':156,'code':1099},"
@@ -54,7 +60,7 @@ class HttpListsTest {
         client.post("[{'op':'release','id':10,'hold_id':8},{'op':'capture','id':11,'hold_id':9,'amount':30,'final':false}]");
     }
 
-    private void lists(final Consumer<OperatorLists> reader) {
+    private void slowLists(final Consumer<OperatorLists> reader) {
         underWay.incrementAndGet();
         if (isSlow) {
             Await.until("the test releases the list", () -> released.getCount() == 0);

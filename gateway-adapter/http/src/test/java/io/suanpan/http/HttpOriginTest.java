@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -46,7 +47,7 @@ class HttpOriginTest {
     void open() throws IOException {
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
         door = new HttpDoor(new HttpContext().port(0).name("Ledger.example").origin("https://office.example").resource(SNAPSHOTS,
-            new Snapshots()), engine::submit, engine.status(), Durability.MEMORY);
+            new Snapshots()), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
     }

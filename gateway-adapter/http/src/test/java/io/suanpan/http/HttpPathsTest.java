@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.StubNode;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.SuanpanStatus;
-import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerProgress;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpPathsTest {
     private static final String BROKEN = "/v1/broken";
 
+    @AutoClose
+    private final Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(10).holds(10)));
     private HttpDoor door;
     private DoorClient client;
 
@@ -70,9 +76,9 @@ class HttpPathsTest {
                 default -> 0L;
             });
         door = new HttpDoor(new HttpContext().port(0).resource(BROKEN, new Broken()).resource("/v1/shelf", new Shelf()),
-            (batch, handler) -> {
+            new StubNode(engine, "memory", (batch, handler) -> {
                 throw new IllegalStateException("/secret/engine was reached");
-            }, status, Durability.MEMORY);
+            }, status));
         door.open();
         client = new DoorClient(door.port());
     }

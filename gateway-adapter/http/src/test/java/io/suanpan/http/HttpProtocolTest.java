@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -37,7 +38,7 @@ class HttpProtocolTest {
     @BeforeEach
     void open() throws IOException {
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(1_000).transfers(100).holds(10)));
-        door = new HttpDoor(new HttpContext().port(0).idleTimeoutMs(600_000), engine::submit, engine.status(), Durability.MEMORY);
+        door = new HttpDoor(new HttpContext().port(0).idleTimeoutMs(600_000), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
         socket = new Socket(InetAddress.getLoopbackAddress(), door.port());

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.StubNode;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -13,7 +16,7 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
-import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
@@ -31,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,11 +49,13 @@ class HttpReadsTest {
     private volatile int rowCount;
     private volatile ResultCode code = ResultCode.OK;
     private volatile boolean answersAtOnce = true;
+    @AutoClose
+    private final Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(10).holds(10)));
     private HttpDoor door;
     private DoorClient client;
 
     private void open() throws IOException {
-        door = new HttpDoor(new HttpContext().port(0).queuedBytes(HELD_BYTES), this::submit, status(), Durability.PROCESS);
+        door = new HttpDoor(new HttpContext().port(0).queuedBytes(HELD_BYTES), new StubNode(engine, "process", this::submit, status()));
         door.open();
         client = new DoorClient(door.port());
     }
@@ -123,8 +129,7 @@ class HttpReadsTest {
 
     @ParameterizedTest
     @CsvSource({"/v1/accounts/4/nothing", "/v1/accounts/4/transfers/", "/v1/accounts/4/transfers/5", "/v1/transfers/4/5",
-        "/v1/trial-balance/",
-        "/v1/accounts"})
+        "/v1/trial-balance/"})
     void shouldHaveNothingAtOtherPaths(final String path) throws IOException {
         open();
         assertEquals(404, client.get(path).statusCode());

@@ -4,14 +4,13 @@ import static io.suanpan.http.DoorClient.body;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.StubNode;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
-import io.suanpan.engine.ring.Submitter;
-import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterEach;
@@ -37,24 +36,19 @@ class HttpStandingTest {
     private HttpDoor door;
     private DoorClient client;
 
-    private final class Member implements ClusterStanding {
-        @Override
-        public String durability() {
-            return "cluster+disk";
+    private final class Member extends StubNode {
+        Member() {
+            super(own, "cluster+disk", cluster::submit, own.status());
         }
 
         @Override
-        public Submitter reads() {
-            return (batch, handler) -> isFull ? Submission.OVERLOADED : submitOwn(batch, handler);
-        }
-
-        private Submission submitOwn(final CommandBatch batch, final ResultHandler handler) {
-            return own.submit(batch, handler);
+        public Submission read(final CommandBatch batch, final ResultHandler handler) {
+            return isFull ? Submission.OVERLOADED : own.submit(batch, handler);
         }
 
         @Override
-        public boolean leads() {
-            return leads;
+        public String role() {
+            return leads ? "leader" : "follower";
         }
 
         @Override
@@ -71,11 +65,6 @@ class HttpStandingTest {
         public String obstacle() {
             return obstacle;
         }
-
-        @Override
-        public void write(final JsonBytes json) {
-            json.name("role").text("follower");
-        }
     }
 
     @BeforeEach
@@ -83,7 +72,7 @@ class HttpStandingTest {
         final LedgerContext ledger = new LedgerContext().accounts(10).transfers(100).holds(10);
         cluster = Suanpan.open(new SuanpanContext().ledger(ledger));
         own = Suanpan.open(new SuanpanContext().ledger(ledger));
-        door = new HttpDoor(new HttpContext().port(0).standing(new Member()), cluster::submit, own.status());
+        door = new HttpDoor(new HttpContext().port(0).health(json -> json.name("role").text("follower")), new Member());
         door.open();
         client = new DoorClient(door.port());
         client.post(OPEN);

@@ -4,6 +4,7 @@ import static io.suanpan.http.DoorClient.body;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -27,7 +28,7 @@ class SequenceWaitTest {
     private DoorClient client;
 
     private void open(final long timeoutMs) throws IOException {
-        door = new HttpDoor(new HttpContext().port(0).sequenceTimeoutMs(timeoutMs), engine::submit, engine.status(), Durability.MEMORY);
+        door = new HttpDoor(new HttpContext().port(0).sequenceTimeoutMs(timeoutMs), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -120,7 +121,7 @@ class SlowClientsTest {
     }
 
     private void open(final HttpContext context) throws IOException {
-        door = new HttpDoor(context.port(0), engine::submit, engine.status(), Durability.MEMORY);
+        door = new HttpDoor(context.port(0), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
     }

@@ -4,6 +4,7 @@ import static io.suanpan.http.DoorClient.body;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -37,7 +38,7 @@ class SummariesTest {
     @BeforeEach
     void open() throws IOException {
         engine = Suanpan.open(new SuanpanContext().clock(now::get).ledger(new LedgerContext().accounts(10).transfers(RING).holds(10)));
-        door = new HttpDoor(new HttpContext().port(0).lists(engine::lists), engine::submit, engine.status(), Durability.MEMORY);
+        door = new HttpDoor(new HttpContext().port(0), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
         client.post("[{'op':'open_account','id':1,'ledger':156,'code':7},{'op':'open_account','id':2,'ledger':156,'code':7},"

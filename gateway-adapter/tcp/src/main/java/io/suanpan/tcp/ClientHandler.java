@@ -5,15 +5,10 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.suanpan.access.AccessKey;
-import io.suanpan.access.Refusal;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.RowMemory;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +31,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private final Service service;
     private final TcpLimits admission;
     private final OpenRequests open;
-    private final UnsafeBuffer frames = new UnsafeBuffer(0, 0);
+    private final Requests requests;
     private final ReadyReplies ready = new ReadyReplies();
     private final Runnable writeReady = this::writeReady;
     private ChannelHandlerContext context;
@@ -60,6 +55,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         this.service = service;
         this.admission = service.admission;
         this.open = new OpenRequests(this, service);
+        this.requests = new Requests(this, service, open);
     }
 
     @Override
@@ -140,7 +136,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private boolean greet() {
         final int refusal = refusal();
         final ByteBuf greeting = context.alloc().directBuffer(Wire.GREETING_BYTES);
-        Wire.writeGreeting(greeting, refusal, service.context.durability());
+        Wire.writeGreeting(greeting, refusal, service.node.durability());
         owesInputSinceNs = 0;
         if (refusal == Wire.WELCOME) {
             state = State.OPEN;
@@ -177,7 +173,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         if (received.readableBytes() < expected) {
             return false;
         }
-        run();
+        expected = 0;
+        owesInputSinceNs = 0;
+        requests.run(key, received, taken);
         return true;
     }
 
@@ -185,11 +183,16 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private boolean readHeader() {
         final int start = received.readerIndex();
         final int length = received.getIntLE(start);
-        final int count = received.getIntLE(start + Wire.STATUS_OFFSET);
+        final int count = received.getUnsignedShortLE(start + Wire.STATUS_OFFSET);
+        final int options = received.getUnsignedShortLE(start + Wire.OPTIONS_OFFSET);
         final long number = received.getLongLE(start + Wire.NUMBER_OFFSET);
-        if (count < 1 || count > CommandBatch.MAX_COMMANDS || length != Wire.requestBytes(count)) {
+        if (count < 1 || count > CommandBatch.MAX_COMMANDS || length != Wire.requestBytes(count, options)) {
             end(refusal(Wire.BAD_INPUT, number, "length: must be 16 + 128 for each of 1 to " + CommandBatch.MAX_COMMANDS
-                + " commands; the connection ends"));
+                + " commands, and 8 more for a local request; the connection ends"));
+            return true;
+        }
+        if (!Wire.areKnown(options)) {
+            end(refusal(Wire.BAD_INPUT, number, "options: must be 0, 1 or 3, and 4 more for references; the connection ends"));
             return true;
         }
         taken = (long) length + Wire.answerBytes(count, 0);
@@ -202,61 +205,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    private void run() {
-        final int start = received.readerIndex();
-        final int count = received.getIntLE(start + Wire.STATUS_OFFSET);
-        final long number = received.getLongLE(start + Wire.NUMBER_OFFSET);
-        final CommandBatch batch = service.batch();
-        final ByteBuffer memory = received.internalNioBuffer(start, expected);
-        frames.wrap(memory, memory.position() + Wire.HEADER_BYTES, expected - Wire.HEADER_BYTES);
-        for (int i = 0; i < count; i++) {
-            batch.add(frames, i << CommandFrame.SHIFT);
-        }
-        received.skipBytes(expected);
-        expected = 0;
-        owesInputSinceNs = 0;
-        if (!submit(batch, number)) {
-            admission.giveBack(taken);
-        }
-    }
-
-    private boolean submit(final CommandBatch batch, final long number) {
-        if (!service.context.takesCommands().getAsBoolean()) {
-            return refuse(Wire.NOT_LEADER, number, "this member does not take commands; ask the leader");
-        }
-        final int operations = batch.operations();
-        if ((operations & Faults.FOREIGN) != 0) {
-            return refuse(Wire.BAD_INPUT, number, Faults.text(batch));
-        }
-        key.onRequest();
-        final Refusal refusal = service.keys.check(key, operations, batch);
-        if (refusal != null) {
-            return refuse(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED : Wire.NOT_ALLOWED, number, key.explain(refusal, operations));
-        }
-        final long rows = batch.mostRows() * RowMemory.ROW_BYTES;
-        if (rows > 0 && !admission.take(rows)) {
-            return refuse(Wire.OVERLOADED, number, "the node has no memory for so many rows");
-        }
-        final boolean isAccepted = enter(batch, number, taken + rows);
-        if (!isAccepted && rows > 0) {
-            admission.giveBack(rows);
-        }
-        return isAccepted;
-    }
-
-    private boolean enter(final CommandBatch batch, final long number, final long bytes) {
-        final int count = batch.count();
-        if (!admission.enter(count)) {
-            return refuse(Wire.OVERLOADED, number, "too many commands wait for the engine");
-        }
-        service.submit(batch, open.reserve(open.begin(number, count, bytes), count - batch.references(), received.readableBytes()));
-        return true;
-    }
-
-    /** Answers that nothing of a request was applied. Always false. */
-    private boolean refuse(final int status, final long number, final String text) {
+    /** Answers that nothing of a request was applied. */
+    void refuse(final int status, final long number, final String text) {
         write(open.begin(number, 0, 0).with(refusal(status, number, text)));
-        return false;
     }
 
     private ByteBuf refusal(final int status, final long number, final String text) {
@@ -337,7 +288,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     void onWritten(final Reply reply) {
         long bytes = 0;
         for (Reply each = reply; each != null; each = each.next) {
-            bytes += each.bytes;
+            bytes += each.bytes + each.moreBytes;
             open.end(each);
         }
         admission.giveBack(bytes);

@@ -23,6 +23,12 @@ final class Faults {
 
     /** Names the first command that has a fault, its field and the rule. */
     static String text(final CommandBatch batch) {
+        return text(batch,
+            "references: must be the last commands, in the order of those that they belong to, which need the flag has_reference");
+    }
+
+    /** As {@link #text(CommandBatch)}, with the text for a batch whose commands have no fault by themselves. */
+    static String text(final CommandBatch batch, final String otherwise) {
         for (int i = 0; i < batch.count(); i++) {
             final int offset = i << CommandFrame.SHIFT;
             final FrameFault fault = FrameCheck.fault(batch.buffer(), offset, CommandFrame.BYTES);
@@ -33,6 +39,6 @@ final class Faults {
                 return "command " + i + ": operation: only nodes use it";
             }
         }
-        return "references: must be the last commands, in the order of those that they belong to, which need the flag has_reference";
+        return otherwise;
     }
 }

@@ -3,13 +3,21 @@ package io.suanpan.tcp;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.suanpan.access.Entrance;
+import io.suanpan.engine.Node;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
-import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.PageResultEncoder;
+import io.suanpan.engine.sbe.TransferResultDecoder;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +26,9 @@ import org.slf4j.LoggerFactory;
  * Answer to one request, from its submission until it is written. The connection's event loop owns it, except while the
  * engine has the request: then the engine's thread copies the results. Connections use their replies again.
  */
-final class Reply implements ResultHandler, ChannelFutureListener {
+final class Reply implements Entrance.Caller, ChannelFutureListener {
     private static final Logger LOG = LoggerFactory.getLogger(Reply.class);
+    private static final byte[] NO_TEXTS = {};
 
     private final ClientHandler connection;
     private long number;
@@ -29,10 +38,14 @@ final class Reply implements ResultHandler, ChannelFutureListener {
     private int length;
     /** Refusal, or results with rows; null = the answer is in the slab. */
     private ByteBuf own;
+    /** Node whose references the answer shows; null = it shows none. */
+    private Node references;
     /** Next reply that is ready, or that leaves in the same buffer. */
     Reply next;
     int commands;
     long bytes;
+    /** Bytes that were reserved after the request had left its event loop. */
+    long moreBytes;
     long receivedNs;
 
     Reply(final ClientHandler connection) {
@@ -51,7 +64,21 @@ final class Reply implements ResultHandler, ChannelFutureListener {
         number = requestNumber;
         commands = count;
         bytes = taken;
+        moreBytes = 0;
+        length = 0;
         return this;
+    }
+
+    /** Lets the answer show the references that a node has; null = none. */
+    Reply references(final Node node) {
+        references = node;
+        return this;
+    }
+
+    /** Reserves more memory for the answer. False = there is none. */
+    boolean takeMore(final TcpLimits admission, final long more) {
+        moreBytes = admission.take(more) ? more : 0;
+        return moreBytes > 0;
     }
 
     /** Reserves the place for the results. */
@@ -95,6 +122,17 @@ final class Reply implements ResultHandler, ChannelFutureListener {
 
     @Override
     public void onResults(final ResultBatch results) {
+        if (references == null) {
+            answer(results);
+            return;
+        }
+        final ResultBatch copy = results.copy();
+        if (!references.host().reader().runLong(() -> answer(copy))) {
+            onUnknown(null);
+        }
+    }
+
+    private void answer(final ResultBatch results) {
         try {
             write(results);
         } catch (final RuntimeException | OutOfMemoryError e) { // an exception would stop the engine
@@ -110,14 +148,48 @@ final class Reply implements ResultHandler, ChannelFutureListener {
         refuse(Wire.UNKNOWN, "the node stopped before it answered");
     }
 
+    @Override
+    public void onRefused(final Submission reason, final CommandBatch batch) {
+        switch (reason) {
+            case OVERLOADED -> refuse(Wire.OVERLOADED, "the node has too many open commands or reads");
+            case STOPPED -> refuse(Wire.STOPPED, "the node shuts down or has failed");
+            case READ_ONLY -> refuse(Wire.READ_ONLY, "the node is read-only, because a disk is almost full");
+            case ACCEPTED, MALFORMED -> refuse(Wire.BAD_INPUT, Faults.text(batch));
+        }
+    }
+
     private void write(final ResultBatch results) {
-        final int needed = Wire.answerBytes(results.count(), results.rowCount());
-        if (needed == length) {
+        final byte[] texts = references == null ? NO_TEXTS : texts(results);
+        final int needed = Wire.answerBytes(results.count(), results.rowCount()) + texts.length;
+        if (needed == length && references == null) {
             write(results, slab.memory, offset, needed);
             return;
         }
         final ByteBuffer memory = allocate(needed).writerIndex(needed).internalNioBuffer(0, needed);
         write(results, new UnsafeBuffer(memory, memory.position(), needed), 0, needed);
+        own.setBytes(needed - texts.length, texts);
+    }
+
+    /** References of all results, and then of all rows, each behind its length. Reads the disk. */
+    private byte[] texts(final ResultBatch results) {
+        final ByteArrayOutputStream texts = new ByteArrayOutputStream();
+        for (int i = 0; i < results.count(); i++) {
+            add(results.templateId(i) == TransferResultDecoder.TEMPLATE_ID ? results.transfer(i) : null, texts);
+        }
+        for (int i = 0; i < results.count(); i++) {
+            for (int row = 0; results.isPage(i) && row < results.page(i).rowCount(); row++) {
+                add(results.page(i).operation() == Operation.TRIAL_BALANCE.number() ? null : results.rows(i).transfer(row), texts);
+            }
+        }
+        return texts.toByteArray();
+    }
+
+    private void add(final TransferResultDecoder transfer, final ByteArrayOutputStream texts) {
+        final String reference = transfer == null || (transfer.flags() & TransferFlags.HAS_REFERENCE) == 0 ? null
+            : references.reference(transfer.recordTimestamp());
+        final byte[] text = reference == null ? NO_TEXTS : reference.getBytes(StandardCharsets.UTF_8);
+        texts.write(text.length);
+        texts.writeBytes(text);
     }
 
     private void write(final ResultBatch results, final UnsafeBuffer target, final int start, final int needed) {

@@ -13,8 +13,8 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.metrics.Durations;
-import io.suanpan.engine.ring.Submitter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.spi.SelectorProvider;
@@ -24,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Binary TCP server of a node. It accepts requests from its opening until it is closed. It does not own the engine,
+ * Binary TCP server of a node. It accepts requests from its opening until it is closed. It does not own the node,
  * which must live longer.
  *
  * <p>One thread must open and close it.
@@ -46,17 +46,12 @@ public final class TcpDoor implements AutoCloseable {
     private Channel listener;
     private Future<?> looks;
 
-    /**
-     * Creates the server. {@link #open()} starts it.
-     *
-     * @param context settings
-     * @param engine  receives the commands
-     */
-    public TcpDoor(final TcpContext context, final Submitter engine) {
+    /** Creates the server of a node. {@link #open()} starts it. */
+    public TcpDoor(final TcpContext context, final Node node) {
         this.context = context.conclude();
-        this.service = new Service(this.context, engine);
         this.loops = new MultiThreadIoEventLoopGroup(this.context.threads(), new DefaultThreadFactory("suanpan-tcp", true),
             NioIoHandler.newFactory(SelectorProvider.provider(), () -> Polling.STRATEGY));
+        this.service = new Service(this.context, node, loops);
     }
 
     /**
@@ -147,6 +142,5 @@ public final class TcpDoor implements AutoCloseable {
 
     private void shutDown() {
         loops.shutdownGracefully(0, context.stopTimeoutMs(), TimeUnit.MILLISECONDS).awaitUninterruptibly();
-        service.close();
     }
 }

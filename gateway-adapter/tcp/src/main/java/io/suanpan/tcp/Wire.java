@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import java.nio.ByteOrder;
@@ -19,8 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * greeting of a client   magic u32 · version u16 · 0 u16 · 32 bytes: the key, or 0
  * greeting of a server   magic u32 · version u16 · refusal u16 · bytes of a command, a result and a row, and most
  *                        commands of a request, each u32 · durability, 16 bytes of text
- * request                length u32 · count u32 · number u64 · command frames
- * answer                 length u32 · status u16 · count u16 · number u64 · result frames, then rows; or a text
+ * request                length u32 · count u16 · options u16 · number u64 · if local: least sequence i64 · command frames
+ * answer                 length u32 · status u16 · count u16 · number u64 · result frames, rows, and references if asked for; or a text
  * </pre>
  */
 final class Wire {
@@ -42,7 +43,15 @@ final class Wire {
     static final int HEADER_BYTES = 16;
     static final int STATUS_OFFSET = 4;
     static final int COUNT_OFFSET = 6;
+    static final int OPTIONS_OFFSET = 6;
     static final int NUMBER_OFFSET = 8;
+
+    /** Options of requests, as bits. */
+    static final int LOCAL = 1;
+    static final int SEARCH = 2;
+    static final int REFERENCES = 4;
+    /** Most bytes of a reference in an answer, with its length. */
+    static final int REFERENCE_BYTES = 1 + ReferenceFrames.MAX_BYTES;
     /** Statuses of answers. */
     static final int RESULTS = 0;
     static final int BAD_INPUT = 1;
@@ -90,8 +99,13 @@ final class Wire {
     }
 
     /** Size of a request. */
-    static int requestBytes(final int commands) {
-        return HEADER_BYTES + (commands << CommandFrame.SHIFT);
+    static int requestBytes(final int commands, final int options) {
+        return HEADER_BYTES + ((options & LOCAL) == 0 ? 0 : Long.BYTES) + (commands << CommandFrame.SHIFT);
+    }
+
+    /** Whether options exist and fit together. */
+    static boolean areKnown(final int options) {
+        return options <= (LOCAL | SEARCH | REFERENCES) && (options & (LOCAL | SEARCH)) != SEARCH;
     }
 
     /** Size of an answer with results. */

@@ -2,6 +2,7 @@ package io.suanpan.tcp;
 
 import io.suanpan.client.Command;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.StubNode;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -43,7 +44,7 @@ final class Bank implements AutoCloseable {
 
     private Bank(final int transfers, final UnaryOperator<Submitter> between, final TcpContext context) {
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(1_000).transfers(transfers).holds(1_000)));
-        door = new TcpDoor(context.port(0), between.apply(engine::submit));
+        door = new TcpDoor(context.port(0), new StubNode(engine, "memory", between.apply(engine::submit), engine.status()));
         try {
             door.open();
         } catch (final IOException e) {

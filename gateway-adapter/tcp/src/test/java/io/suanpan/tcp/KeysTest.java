@@ -16,9 +16,11 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Outcome.Status;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.UnansweredException;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Await;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -56,7 +58,7 @@ class KeysTest {
         reader = file.create("reader", Role.READ);
         keys = new Keys(file);
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
-        door = new TcpDoor(new TcpContext().port(0).keys(keys), engine::submit);
+        door = new TcpDoor(new TcpContext().port(0).keys(keys), new Node(engine, Durability.MEMORY));
         door.open();
     }
 

@@ -1,9 +1,11 @@
 package io.suanpan.tcp;
 
+import static io.suanpan.tcp.Raw.buffer;
+import static io.suanpan.tcp.Raw.greeting;
+import static io.suanpan.tcp.Raw.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome.Status;
 import io.suanpan.engine.command.CommandBatch;
@@ -13,22 +15,16 @@ import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.stream.Campaign;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -37,69 +33,6 @@ import org.junit.jupiter.api.Test;
 /** The bytes of {@code docs/reference/protocol.md}, as a client in another language sends them, and what breaks them. */
 @SuppressWarnings("ByteBufferBackingArray") // all are on the heap
 class ProtocolTest {
-    /** Client that follows the page and nothing else. */
-    private static final class Raw implements AutoCloseable {
-        private final Socket socket;
-        private final DataInputStream in;
-
-        Raw(final Bank bank) throws IOException {
-            socket = new Socket(InetAddress.getLoopbackAddress(), bank.door.port());
-            in = new DataInputStream(socket.getInputStream());
-        }
-
-        Raw send(final ByteBuffer bytes) throws IOException {
-            socket.getOutputStream().write(bytes.array());
-            return this;
-        }
-
-        Raw greet() throws IOException {
-            assertEquals(0, send(greeting(1)).read(40).getShort(6));
-            return this;
-        }
-
-        ByteBuffer read(final int length) throws IOException {
-            final byte[] bytes = new byte[length];
-            in.readFully(bytes);
-            return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        }
-
-        /** Status, number and text or results of the next answer. */
-        List<Object> answer() throws IOException {
-            final ByteBuffer header = read(16);
-            final ByteBuffer body = read(header.getInt(0) - 16);
-            return List.of((int) header.getShort(4), header.getLong(8),
-                header.getShort(4) == 0 ? (int) header.getShort(6) : new String(body.array(), StandardCharsets.UTF_8));
-        }
-
-        boolean isEnded() throws IOException {
-            try {
-                return in.read() < 0;
-            } catch (final SocketException e) {
-                return true;
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            socket.close();
-        }
-    }
-
-    private static ByteBuffer buffer(final int bytes) {
-        return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    }
-
-    private static ByteBuffer greeting(final int version) {
-        return buffer(40).put("SPTP".getBytes(StandardCharsets.US_ASCII)).putShort((short) version);
-    }
-
-    private static ByteBuffer request(final long number, final CommandBatch batch) {
-        final ByteBuffer request = buffer(16 + batch.count() * CommandFrame.BYTES);
-        request.putInt(request.capacity()).putInt(batch.count()).putLong(number);
-        batch.buffer().getBytes(0, request, batch.count() * CommandFrame.BYTES);
-        return request;
-    }
-
     private static CommandBatch transfers(final int count) {
         final CommandBatch batch = new CommandBatch(count);
         for (int i = 1; i <= count; i++) {
@@ -289,29 +222,6 @@ class ProtocolTest {
         batch.transfer(Operation.TRANSFER).idLo(id).debitAccountId(Bank.CHANNEL).creditAccountId(Bank.WALLET).amount(1)
             .ledger(Bank.CNY).code(1);
         return batch;
-    }
-
-    @Test
-    void shouldPayWhileARefundWaitsForTheDisk() throws IOException {
-        final Semaphore disk = new Semaphore(0);
-        try (Bank bank = new Bank(engine -> (batch, handler) -> {
-            if (batch.operations() == 1 << Operation.REFUND.number()) {
-                disk.acquireUninterruptibly();
-            }
-            return engine.submit(batch, handler);
-        }, new TcpContext()); Raw raw = new Raw(bank).greet()) {
-            final CommandBatch refund = new CommandBatch(1);
-            refund.transfer(Operation.REFUND).idLo(50).referenceLo(1).amount(1);
-            raw.send(request(1, refund)).send(request(2, transfers(3)));
-            try {
-                Await.until("the payments are made", () -> bank.engine.status().transfers() == 3);
-                assertEquals(List.of(0, 2L, 3), raw.answer());
-            } finally {
-                disk.release();
-            }
-            assertEquals(List.of(0, 1L, 1), raw.answer());
-            assertEquals(2, bank.client.execute(Account.read(Bank.WALLET)).available().getAsLong());
-        }
     }
 
     /** Random bytes and damaged requests never stop the server, and leave nothing behind. */

@@ -6,9 +6,11 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.tcp.TcpContext;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
@@ -54,7 +56,7 @@ public final class TestLedger implements AutoCloseable {
     private TestLedger() {
         engine = Suanpan.open(new SuanpanContext().clock(nowNs::get)
             .ledger(new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS)));
-        server = new TcpDoor(new TcpContext().port(0), engine::submit);
+        server = new TcpDoor(new TcpContext().port(0), new Node(engine, Durability.MEMORY));
         try {
             server.open();
         } catch (final IOException e) {

@@ -5,10 +5,12 @@ import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.SettingsException;
-import io.suanpan.node.serve.MemberServer;
+import io.suanpan.node.serve.MemberRole;
 import io.suanpan.node.serve.Protection;
 import io.suanpan.node.serve.Server;
 import io.suanpan.node.serve.ShutdownSignal;
+import io.suanpan.node.serve.StandaloneRole;
+import io.suanpan.node.serve.TcpPort;
 import io.suanpan.replication.member.ClusterMemberContext;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,9 +68,11 @@ public final class ServeVerb extends Verb {
         if (untilInputEnds) {
             shutdown.whenInputEnds();
         }
+        final Server server = new Server(settings, directory, out, shutdown);
+        final TcpPort tcp = new TcpPort(settings.tcp(http.port()));
         if (settings.cluster().members().isEmpty()) {
-            return new Server(settings, directory, http, out, shutdown).recovering(fromGenesis, archive.directories())
-                .run(ProgressReport.onStandardError("recovering", Terminal.of(spec).errInteractive()));
+            return server.run(() -> http, tcp, () -> new StandaloneRole(fromGenesis, archive.directories(),
+                ProgressReport.onStandardError("recovering", Terminal.of(spec).errInteractive())));
         }
         if (fromGenesis || !archive.directories().isEmpty()) {
             throw new ParameterException(spec.commandLine(),
@@ -76,7 +80,7 @@ public final class ServeVerb extends Verb {
         }
         final ClusterMemberContext member = settings.cluster().member();
         protection.requirePrivate(member.members().get(member.memberId()).host());
-        return new MemberServer(settings, directory, () -> http(settings, protection), out, shutdown).run();
+        return server.run(() -> http(settings, protection), tcp, MemberRole::new);
     }
 
     private HttpContext http(final NodeSettings settings, final Protection protection) {

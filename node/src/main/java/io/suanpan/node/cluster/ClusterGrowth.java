@@ -1,12 +1,9 @@
 package io.suanpan.node.cluster;
 
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
-import io.suanpan.engine.command.ResultBatch;
-import io.suanpan.engine.ring.ResultHandler;
-import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.ring.OwnCommand;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesRequest;
@@ -27,22 +24,17 @@ public final class ClusterGrowth implements SizesResource.Growth {
     private final MemberNode node;
     private final List<String> addresses;
 
-    /**
-     * Creates the way for one member.
-     *
-     * @param node      the member
-     * @param addresses HTTP addresses of all members, by member id
-     */
-    public ClusterGrowth(final MemberNode node, final List<String> addresses) {
+    /** Creates the way for one member. */
+    public ClusterGrowth(final MemberNode node) {
         this.node = node;
-        this.addresses = addresses;
+        this.addresses = node.httpAddresses();
     }
 
     @Override
     public void grow(final SizesRequest request) {
         requireOthers(request);
         final long sequence = send(Command.of(Operation.GROW).sizes(request.sizes()).build());
-        while (node.member().service().progress().sequence() < sequence && node.client().status().fault() == null) {
+        while (node.status().sequence() < sequence && node.status().fault() == null) {
             LockSupport.parkNanos(LOOK_NS); // a follower applies it a moment later
         }
     }
@@ -64,21 +56,8 @@ public final class ClusterGrowth implements SizesResource.Growth {
     }
 
     private long send(final Command command) {
-        final CommandBatch batch = new CommandBatch(1);
-        command.encode(batch);
-        final CompletableFuture<Result> answer = new CompletableFuture<>();
-        final Submission submission = node.commands().submit(batch, new ResultHandler() {
-            @Override
-            public void onResults(final ResultBatch results) {
-                answer.complete(results.toList().get(0));
-            }
-
-            @Override
-            public void onUnknown(final Throwable cause) {
-                answer.completeExceptionally(cause);
-            }
-        });
-        if (submission != Submission.ACCEPTED) {
+        final CompletableFuture<Result> answer = OwnCommand.send(node, command);
+        if (answer == null) {
             throw new GrowthRefusedException("The leader cannot be reached. Nothing has changed on any member");
         }
         try {

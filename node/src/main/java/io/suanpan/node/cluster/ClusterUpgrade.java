@@ -28,25 +28,17 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final MemberNode node;
-    private final MemberView view;
     private final List<String> addresses;
 
-    /**
-     * Creates the way for one member.
-     *
-     * @param node      the member
-     * @param view      its status
-     * @param addresses HTTP addresses of all members, by member id
-     */
-    public ClusterUpgrade(final MemberNode node, final MemberView view, final List<String> addresses) {
+    /** Creates the way for one member. */
+    public ClusterUpgrade(final MemberNode node) {
         this.node = node;
-        this.view = view;
-        this.addresses = addresses;
+        this.addresses = node.httpAddresses();
     }
 
     @Override
     public void requireReady() {
-        final String obstacle = view.obstacle();
+        final String obstacle = node.obstacle();
         if (obstacle != null) {
             throw new UpgradeRefusedException("this member is not ready: " + obstacle + ". Try again");
         }
@@ -59,13 +51,13 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
             throw new UpgradeRefusedException("cluster.http-addresses is not set: this member cannot ask the others for their builds."
                 + " Set it on all members");
         }
-        if (view.leads()) {
+        if (node.leads()) {
             lead(request.rules());
         } else {
             forward(request);
         }
         final long deadlineNs = System.nanoTime() + SWITCH.toNanos();
-        while (view.ledger().rules().number() < request.rules()) {
+        while (node.status().ledger().rules().number() < request.rules()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IllegalStateException("this member has not seen the switch yet; the leader may have changed");
             }
@@ -81,11 +73,11 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
             throw new UpgradeRefusedException(obstacles);
         }
         node.member().service().upgrade(RulesVersion.of(rules));
-        new ActJournal(node.commands()).add(Act.UPGRADE, 0, isJournaled -> {}); // the switch follows the next command
+        new ActJournal(node).add(Act.UPGRADE, 0, isJournaled -> {}); // the switch follows the next command
     }
 
     private void forward(final RulesRequest request) {
-        final String leader = view.leader();
+        final String leader = node.leader();
         if (leader == null || request.step() == RulesRequest.Step.FORWARDED) {
             throw new UpgradeRefusedException("an election is in progress, or the leader cannot be reached. Try again");
         }

@@ -16,21 +16,15 @@ public final class MemberMeters {
 
     private MemberMeters() {}
 
-    /**
-     * Metrics of a member, and of the client behind its HTTP server.
-     *
-     * @param node the member
-     * @param view status of the member
-     * @return the metrics
-     */
-    public static List<Meter> of(final MemberNode node, final MemberView view) {
+    /** Metrics of a member, and of the client behind its ports. */
+    public static List<Meter> of(final MemberNode node) {
         final ClusterMember member = node.member();
         final ClusterClientStatus client = node.client().status();
         return List.of(
             gauge("suanpan_cluster_members", "Members in cluster.members.", node.context().members()::size),
             gauge("suanpan_cluster_member_id", "Number of this member.", node.context()::memberId),
-            Meter.flag("suanpan_cluster_leader", "Deprecated: use suanpan_role. 1 while this member is the leader.", view::leads),
-            gauge("suanpan_cluster_term", "Leadership term; -1 before the first.", view::term),
+            Meter.flag("suanpan_cluster_leader", "Deprecated: use suanpan_role. 1 while this member is the leader.", node::leads),
+            gauge("suanpan_cluster_term", "Leadership term; -1 before the first.", member::term),
             gauge("suanpan_cluster_connected", "1 while this member is connected to a leader.",
                 () -> client.state() == ClientState.CONNECTED ? 1 : 0),
             gauge("suanpan_cluster_lag_bytes", "Committed bytes of the log that this member has not applied yet.", member::lagBytes),
@@ -45,9 +39,9 @@ public final class MemberMeters {
                 () -> member.longestWriteNs() / NS_IN_S),
             counter("suanpan_cluster_refused_total", "Refused sessions and requests.", member::refused),
             counter("suanpan_cluster_errors_total", "Errors that Aeron reported.", member::errors),
-            counter("suanpan_local_reads_total", "Reads that this member answered from its own state.", member.reads()::answered),
+            counter("suanpan_local_reads_total", "Reads that this member answered from its own state.", node.host().reads()::answered),
             counter("suanpan_local_reads_overloaded_total", "Reads of its own state that were refused as overloaded.",
-                member.reads()::overloaded),
+                node.host().reads()::overloaded),
             counter("suanpan_client_answered_total", "Answered commands of this member's HTTP server.", client::answered),
             counter("suanpan_client_unknown_total", "Commands of this member's HTTP server with an unknown outcome.", client::unknown),
             counter("suanpan_client_resent_total", "Commands of this member's HTTP server that were sent again.", client::resent),

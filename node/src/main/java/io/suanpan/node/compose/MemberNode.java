@@ -3,51 +3,94 @@ package io.suanpan.node.compose;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.ring.Submitter;
+import io.suanpan.engine.ring.CommandSource;
+import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.file.DirectoryInUseException;
-import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.replication.client.AeronSessions;
+import io.suanpan.replication.client.ClientState;
 import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
-import io.suanpan.replication.read.WholeStatements;
-import io.suanpan.replication.service.ReadAhead;
 import io.suanpan.replication.wire.EgressMessage;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * Running cluster member, and the client that sends the commands of its HTTP server to the leader.
+ * Running cluster member, and the client that sends the commands of its ports to the leader.
  *
  * <p>One thread must open and close it, and it must not be one of the member's threads. It closes in this order: the
  * client, which answers the batches in flight; its sessions; the member, whose journal then has everything that it
  * applied.
  */
-public final class MemberNode implements AutoCloseable {
+public final class MemberNode extends WatchedNode {
     private final ClusterMemberContext context;
     private final ClusterMember member;
     private final AeronSessions sessions;
     private final ClusterClient client;
-    private final Submitter commands;
-    private final Submitter reads;
+    private final boolean forwards;
+    private final List<String> httpAddresses;
+    private final long readyLagBytes;
 
     private MemberNode(
-        final ClusterMemberContext context, final ClusterMember member, final AeronSessions sessions, final ClusterClient client) {
+        final NodeSettings settings, final ClusterMemberContext context, final ClusterMember member, final AeronSessions sessions) {
+        super(member.host(), context.durability().text(), context.service().ledger(), context.directory(), settings.disk());
         this.context = context;
         this.member = member;
         this.sessions = sessions;
-        this.client = client;
-        this.commands = new ReadAhead(member.service(), new WholeStatements(client, member.reads()));
-        this.reads = new ReadAhead(member.service(), member.reads());
+        this.forwards = settings.cluster().forward();
+        this.httpAddresses = settings.cluster().httpAddresses();
+        this.readyLagBytes = settings.cluster().readyLagBytes();
+        this.client = new ClusterClient(settings.cluster().client(), sessions);
+        client.reportDisk(context.memberId(), disk().isBelowReserve());
+        member.host().source(new WayToLeader());
+    }
+
+    /** Source of ordered commands: the client of the leader. */
+    private final class WayToLeader implements CommandSource {
+        @Override
+        public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+            return client.submit(batch, handler);
+        }
+
+        @Override
+        public boolean isOpen() {
+            return client.status().state() != ClientState.CLOSED;
+        }
+
+        @Override
+        public Throwable fault() {
+            return client.status().fault();
+        }
+
+        @Override
+        public long overloaded() {
+            return client.status().overloaded();
+        }
+
+        @Override
+        public long inFlight() {
+            return client.status().inFlight();
+        }
+
+        /** A follower shows the leader's time, because commands carry that. The leader's is never behind its last command. */
+        @Override
+        public long timeNs() {
+            final long own = member.clock().nanoTime();
+            return leads() ? Math.max(own, status().ledger().timestamp()) : own;
+        }
     }
 
     /**
@@ -63,15 +106,13 @@ public final class MemberNode implements AutoCloseable {
      */
     public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault) {
         requireOwnKey(keys);
-        EngineOpening.requireMigrated(directory);
         try {
-            final LedgerContext ledger = settings.clusterLedger(JournaledParameters.read(directory));
-            HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());
+            final LedgerContext ledger = ledger(settings, directory);
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
                 .onOutOfReach(onFault::accept).journal(settings.journal().durability(Durability.PROCESS));
             context.service().ledger(ledger).keys(keys).history(history(settings, ledger, directory));
-            return join(context, settings.cluster());
+            return join(context, settings);
         } catch (final DirectoryInUseException e) {
             throw new OpeningException(e.getMessage(), e);
         } catch (final UncheckedIOException e) {
@@ -88,18 +129,26 @@ public final class MemberNode implements AutoCloseable {
         }
     }
 
+    /** Ledger of a member or a standby in a directory, if it fits into the heap. */
+    static LedgerContext ledger(final NodeSettings settings, final Path directory) {
+        EngineOpening.requireMigrated(directory);
+        final LedgerContext ledger = settings.clusterLedger(JournaledParameters.read(directory));
+        HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());
+        return ledger;
+    }
+
     /** Opener of the history in a directory; null = the ledger has none. */
     static Supplier<RecordHistory> history(final NodeSettings settings, final LedgerContext ledger, final Path directory) {
         return !ledger.remembersAll() ? null : () -> new DiskHistory(EngineOpening.history(settings, ledger, directory));
     }
 
-    static MemberNode join(final ClusterMemberContext context, final ClusterSettings settings) {
+    static MemberNode join(final ClusterMemberContext context, final NodeSettings settings) {
         final ClusterMember member = ClusterMember.launch(context);
         AeronSessions sessions = null;
         try {
-            sessions = new AeronSessions(settings.sessions(context.members(), context.members().get(context.memberId()).host())
+            sessions = new AeronSessions(settings.cluster().sessions(context.members(), context.members().get(context.memberId()).host())
                 .aeronDirectory(member.aeronDirectory()).driverClock(member.driverClock()).egressStream(EgressMessage.MEMBER_STREAM));
-            return new MemberNode(context, member, sessions, new ClusterClient(settings.client(), sessions));
+            return new MemberNode(settings, context, member, sessions);
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(sessions, member);
             throw e;
@@ -109,11 +158,6 @@ public final class MemberNode implements AutoCloseable {
     /** Settings of the member, read-only. */
     public ClusterMemberContext context() {
         return context;
-    }
-
-    /** Capacity of the ledger, and its rules for remembering ids, read-only. */
-    public LedgerContext ledger() {
-        return context.service().ledger();
     }
 
     /** The member, open until this is closed. */
@@ -126,14 +170,65 @@ public final class MemberNode implements AutoCloseable {
         return client;
     }
 
-    /** Submitter for the commands of this member's HTTP server. */
-    public Submitter commands() {
-        return commands;
+    /** HTTP addresses of all members, by member id; empty = they are not set. */
+    public List<String> httpAddresses() {
+        return httpAddresses;
     }
 
-    /** Reads that this member answers from its own state. */
-    public Submitter reads() {
-        return reads;
+    @Override
+    public void look(final long refusals) {
+        super.look(refusals);
+        client.reportDisk(context.memberId(), disk().isBelowReserve());
+    }
+
+    /** The full disk of any member makes the whole cluster read-only. */
+    @Override
+    public String fullDisk() {
+        final int full = client.fullMember();
+        return full < 0 ? null : "member " + full;
+    }
+
+    @Override
+    public String role() {
+        return member.role();
+    }
+
+    @Override
+    public boolean takesCommands() {
+        return forwards || leads();
+    }
+
+    /** Member id of the leader; negative = unknown. */
+    public int leaderId() {
+        final int told = member.service().leaderMemberId();
+        return told >= 0 ? told : client.status().leaderMemberId(); // after a start from a snapshot, only the next term tells it
+    }
+
+    /** A follower knows the current leader only while it has a session with it. */
+    @Override
+    public String leader() {
+        final int leader = leaderId();
+        final boolean isKnown = client.status().state() == ClientState.CONNECTED && leads() == (leader == context.memberId());
+        return isKnown && leader >= 0 && leader < httpAddresses.size() ? httpAddresses.get(leader) : null;
+    }
+
+    @Override
+    public String obstacle() {
+        return switch (client.status().state()) {
+            case CONNECTED -> ownObstacle();
+            case AWAITING_LEADER -> "an election is in progress, or the leader cannot be reached; commands wait";
+            case CLOSED -> "it is shutting down";
+            case DISCONNECTED, CONNECTING -> "no leader was found yet; commands wait";
+        };
+    }
+
+    private String ownObstacle() {
+        if (!member.hasJoined()) {
+            return "it is catching up with the cluster, or an election is in progress";
+        }
+        final long lag = member.lagBytes();
+        return lag <= readyLagBytes ? null
+            : "it is " + lag + " bytes behind the cluster's log, more than cluster.ready-lag-bytes (" + readyLagBytes + ')';
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.suanpan.access.KeyFile;
+import io.suanpan.access.PortContext;
 import io.suanpan.access.Tls;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.LedgerTable;
@@ -284,7 +285,7 @@ public final class NodeSettings {
     public HttpContext http() {
         final HttpContext http = new HttpContext();
         final SettingsReader reader = reader();
-        http.host(reader.text("http.host"));
+        readPort("http", http);
         reader.texts("http.names", names -> names.forEach(http::name));
         reader.texts("http.origins", origins -> origins.forEach(http::origin));
         cluster().hostNames().forEach(http::name);
@@ -292,18 +293,13 @@ public final class NodeSettings {
         reader.integer("http.port", http::port);
         reader.intBytes("http.body-bytes", http::bodyBytes);
         reader.intBytes("http.header-bytes", http::headerBytes);
-        reader.integer("http.connections", http::connections);
         reader.integer("http.requests", http::requests);
-        reader.bytes("http.queued-bytes", http::queuedBytes);
-        reader.integer("http.threads", http::threads);
-        reader.time("http.idle-timeout", TimeUnit.MILLISECONDS, http::idleTimeoutMs);
-        reader.time("http.stop-timeout", TimeUnit.MILLISECONDS, http::stopTimeoutMs);
         reader.time("http.sequence-timeout", TimeUnit.MILLISECONDS, http::sequenceTimeoutMs);
         return http;
     }
 
     /**
-     * New settings of the TCP server, without durability.
+     * New settings of the TCP server.
      *
      * @param httpPort port of the HTTP server, from which the default port follows; 0 = any free port
      * @return null = the node has no TCP server
@@ -311,17 +307,22 @@ public final class NodeSettings {
     public TcpContext tcp(final int httpPort) {
         final TcpContext tcp = new TcpContext();
         final SettingsReader reader = reader();
-        tcp.host(reader.text("tcp.host"));
+        readPort("tcp", tcp);
         reader.integer("tcp.port", port -> tcp.port(port != BESIDE_HTTP ? port : httpPort == 0 ? 0 : httpPort + TCP_DISTANCE));
-        reader.integer("tcp.connections", tcp::connections);
         reader.integer("tcp.commands", tcp::commands);
-        reader.bytes("tcp.queued-bytes", tcp::queuedBytes);
-        reader.integer("tcp.threads", tcp::threads);
-        reader.time("tcp.idle-timeout", TimeUnit.MILLISECONDS, tcp::idleTimeoutMs);
-        reader.time("tcp.stop-timeout", TimeUnit.MILLISECONDS, tcp::stopTimeoutMs);
         final boolean[] isEnabled = new boolean[1];
         reader.bool("tcp.enabled", value -> isEnabled[0] = value);
         return isEnabled[0] ? tcp : null;
+    }
+
+    private void readPort(final String section, final PortContext<?> port) {
+        final SettingsReader reader = reader();
+        port.host(reader.text(section + ".host"));
+        reader.integer(section + ".connections", port::connections);
+        reader.bytes(section + ".queued-bytes", port::queuedBytes);
+        reader.integer(section + ".threads", port::threads);
+        reader.time(section + ".idle-timeout", TimeUnit.MILLISECONDS, port::idleTimeoutMs);
+        reader.time(section + ".stop-timeout", TimeUnit.MILLISECONDS, port::stopTimeoutMs);
     }
 
     /** Name of this machine or container. The kernel knows it, so that no name service is asked. */

@@ -11,10 +11,10 @@ import io.suanpan.http.Meter;
 import io.suanpan.journal.CommitStatus;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
+import io.suanpan.node.watch.WatchedNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -32,7 +32,24 @@ final class NodeMeters {
         this.http = http;
     }
 
-    NodeMeters role(final Supplier<String> role) {
+    /**
+     * Adds the metrics that every node has.
+     *
+     * @param snapshotMs time of the newest snapshot, milliseconds since 1970; null = this node takes none
+     */
+    void common(final WatchedNode node, final LongSupplier recoveryNs, final LongSupplier snapshotMs) throws IOException {
+        role(node::role).results(node.status(), node.host().reads().results()).history(node::history);
+        add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full.",
+            () -> node.fullDisk() != null));
+        add(Meter.gauge("suanpan_recovery_duration_seconds", "Time that the node needed to become ready; 0 = it is not yet.",
+            () -> recoveryNs.getAsLong() / NS_IN_S));
+        if (node.data() != null) {
+            node.disk().meters().forEach(this::add);
+            tasks(node.data(), snapshotMs);
+        }
+    }
+
+    private NodeMeters role(final Supplier<String> role) {
         return add(Meter.gauges("suanpan_role", "1 for the role that this node has now.", samples -> {
             final String now = role.get();
             ROLES.forEach(name -> samples.add(name.equals(now) ? 1 : 0, name));
@@ -40,7 +57,7 @@ final class NodeMeters {
     }
 
     /** Adds the results of the numbered commands, and of the reads that the node answers beside them. */
-    NodeMeters results(final SuanpanStatus status, final ResultCounts localReads) {
+    private NodeMeters results(final SuanpanStatus status, final ResultCounts localReads) {
         add(Meter.counters("suanpan_commands_total", "Commands that are no reads. Each leg of a payment counts.",
             samples -> count(false, status.results(), localReads, samples), "operation", "result"));
         return add(Meter.counters("suanpan_reads_total", "Reads.",
@@ -58,10 +75,6 @@ final class NodeMeters {
         });
     }
 
-    NodeMeters readOnly(final BooleanSupplier isReadOnly) {
-        return add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full.", isReadOnly));
-    }
-
     NodeMeters ring(final int commands) {
         return add(Meter.gauge("suanpan_ring_size_commands", "Commands that the ring can have.", () -> commands));
     }
@@ -74,13 +87,8 @@ final class NodeMeters {
         return add(Meter.gauge("suanpan_commit_ring_size_bytes", "Size of the commit ring.", () -> (double) ringBytes));
     }
 
-    NodeMeters recovery(final LongSupplier tookNs) {
-        return add(Meter.gauge("suanpan_recovery_duration_seconds", "Time that the node needed to become ready; 0 = it is not yet.",
-            () -> tookNs.getAsLong() / NS_IN_S));
-    }
-
     /** Adds the history. Its metrics are missing while the source gives null. */
-    NodeMeters history(final Supplier<RecordHistory> source) {
+    private NodeMeters history(final Supplier<RecordHistory> source) {
         history("suanpan_history_records", "Records in the history on disk.", source, DiskHistory::durable);
         history("suanpan_history_bytes", "Size of the history on disk.", source, DiskHistory::bytes);
         history("suanpan_history_behind_records", "Records that are not in the history yet.", source, DiskHistory::behind);
@@ -98,12 +106,7 @@ final class NodeMeters {
         }));
     }
 
-    /**
-     * Adds the outcomes of tasks.
-     *
-     * @param snapshotMs time of the newest snapshot, milliseconds since 1970; null = this node takes none
-     */
-    NodeMeters tasks(final Path data, final LongSupplier snapshotMs) throws IOException {
+    private NodeMeters tasks(final Path data, final LongSupplier snapshotMs) throws IOException {
         final TaskNotes notes = new TaskNotes(data);
         notes.prepare();
         final List<Task> tasks = List.of(Task.values());

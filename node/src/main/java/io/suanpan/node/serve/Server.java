@@ -1,109 +1,70 @@
 package io.suanpan.node.serve;
 
 import io.suanpan.access.ActJournal;
-import io.suanpan.engine.SuanpanStatus;
-import io.suanpan.engine.command.TableRows;
-import io.suanpan.engine.log.Durability;
-import io.suanpan.engine.ring.Submitter;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
-import io.suanpan.http.Meter;
-import io.suanpan.http.StartingDoor;
-import io.suanpan.journal.recovery.RecoveryReport;
-import io.suanpan.node.compose.CheckpointSender;
-import io.suanpan.node.compose.EngineOpening;
-import io.suanpan.node.compose.NodeEngine;
-import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.StandbyNode;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.rules.RulesResource;
-import io.suanpan.node.rules.RulesWatch;
-import io.suanpan.node.sizes.SizesResource;
-import io.suanpan.node.sizes.TableWatch;
-import io.suanpan.node.snapshots.SnapshotMeters;
-import io.suanpan.node.snapshots.SnapshotResource;
-import io.suanpan.snapshot.file.SnapshotCatalog;
+import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Standalone node with its HTTP server, from start to shutdown, on the calling thread. For one run. */
+/**
+ * Server of a node in any role, from start to shutdown, on the calling thread. It opens the node and its ports, looks after them until
+ * a signal or a fault, and closes the ports first, which answer accepted requests. A member that steps down comes back at the same
+ * address.
+ */
 public final class Server {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
-    private static final long LOOK_MS = 200;
+    private static final long LOOK_MS = 100;
 
     private final NodeSettings settings;
     private final Path data;
-    private final HttpContext http;
-    private final TcpPort tcp;
-    private final ListeningAddress address;
     private final PrintWriter out;
     private final ShutdownSignal shutdown;
-    private boolean fromGenesis;
-    private List<Path> archives = List.of();
-    private volatile double readPart;
+    private TcpPort tcp;
+    /** HTTP port of the first run; 0 before it. */
+    private int port;
+    private volatile long recoveryNs;
 
     /**
-     * Creates a server.
+     * Creates a server, for one call of {@link #run}.
      *
-     * @param settings all other settings
-     * @param data     directory of the journal
-     * @param http     settings of the HTTP server
+     * @param data     directory of the node
      * @param out      receives the messages of the start
      * @param shutdown request to end the server
      */
-    public Server(
-        final NodeSettings settings, final Path data, final HttpContext http, final PrintWriter out,
-        final ShutdownSignal shutdown) {
+    public Server(final NodeSettings settings, final Path data, final PrintWriter out, final ShutdownSignal shutdown) {
         this.settings = settings;
         this.data = data.toAbsolutePath().normalize();
-        this.http = http;
-        this.tcp = new TcpPort(settings.tcp(http.port()));
-        this.address = new ListeningAddress(http);
         this.out = out;
         this.shutdown = shutdown;
     }
 
     /**
-     * Sets the beginning of the recovery and the archives that it may read.
+     * Serves until a signal or a fault. Each run gets new objects: they lead to its ledger, and there is no memory for two ledgers.
      *
-     * @param genesis true = start with the first command and ignore snapshots
-     * @param archived archives of the journal
-     */
-    public Server recovering(final boolean genesis, final List<Path> archived) {
-        fromGenesis = genesis;
-        archives = List.copyOf(archived);
-        return this;
-    }
-
-    /**
-     * Recovers, opens the HTTP server, serves until a signal or a fault, and closes.
-     *
-     * @param progress shows the progress of the recovery
+     * @param http    creates the settings of the HTTP server
+     * @param tcpPort the TCP port
+     * @param role    creates the role
      * @return true after a clean shutdown, false after a fault
-     * @throws IOException          if the HTTP server cannot be opened; if possible, thrown before the recovery
+     * @throws IOException          if a port cannot be opened; if possible, thrown before the recovery
      * @throws InterruptedException if the thread is interrupted; everything is closed then too
      */
-    public boolean run(final ProgressReport progress) throws IOException, InterruptedException {
-        final StartReport report = new StartReport(out);
-        report.header(http.version(), data, settings.durability());
-        final long startNs = System.nanoTime();
+    public boolean run(final Supplier<HttpContext> http, final TcpPort tcpPort, final Supplier<NodeRole> role)
+        throws IOException, InterruptedException {
+        tcp = tcpPort;
         boolean clean = false;
         try {
-            try (NodeEngine engine = open(progress)) {
-                final TableRows sizes = engine.engine().status().ledger().sizes();
-                report.rules(engine.engine().status().ledger().rules());
-                report.ledger(engine, sizes);
-                report.books(sizes);
-                report.sizes(settings.sizes(engine.ledger().parameters()), sizes);
-                report.history(engine.history(), settings.history());
-                tellRecovery(engine, report, startNs);
-                serve(engine, System.nanoTime() - startNs);
+            long awayMs = runOnce(http.get(), role.get());
+            while (awayMs >= 0 && !shutdown.await(awayMs)) {
+                awayMs = runOnce(http.get().port(port), role.get());
             }
             clean = shutdown.fault() == null;
             LOG.info("closed");
@@ -113,109 +74,65 @@ public final class Server {
         return clean;
     }
 
-    private NodeEngine open(final ProgressReport progress) throws IOException {
-        final EngineOpening opening = new EngineOpening(settings).progress((documents, sequence, bytes, totalBytes) -> {
-            readPart = (double) bytes / Math.max(1, totalBytes);
-            progress.onProgress(documents, sequence, bytes, totalBytes);
-        }).faultHandler(this::onFault);
-        if (settings.durability() != Durability.MEMORY) {
-            opening.keptIn(data, settings.durability()).archives(archives).fromGenesis(fromGenesis).takingSnapshots();
+    private long runOnce(final HttpContext http, final NodeRole role) throws IOException, InterruptedException {
+        final long startNs = System.nanoTime();
+        final StartReport report = new StartReport(port == 0 ? out : new PrintWriter(Writer.nullWriter()));
+        final WatchedNode[] node = new WatchedNode[1];
+        recoveryNs = 0;
+        new ListeningAddress(http).requireFree();
+        tcp.requireFree();
+        report.header(http.version());
+        try {
+            role.open(new NodeRole.Run(settings, data, http, report, fault -> onFault(role, fault)), opened -> node[0] = opened);
+            new NodeMeters(http).common(node[0], () -> recoveryNs, role.snapshotMs());
+            serve(node[0], role, http, report, startNs);
+        } finally {
+            if (node[0] != null) {
+                node[0].close();
+            }
         }
-        final StartingDoor door = address.hold(() -> readPart);
-        try (progress; door) {
-            tcp.requireFree();
-            return opening.open();
-        }
+        return role.awayMs();
     }
 
-    private void serve(final NodeEngine engine, final long recoveryNs) throws IOException, InterruptedException {
-        http.lists(engine.engine()::lists);
-        if (engine.snapshotter() != null) {
-            http.resource(SnapshotResource.PATH, new SnapshotResource(engine.snapshotter(), new SnapshotCatalog(data)));
-        }
-        http.history(engine::history);
-        final SuanpanStatus status = engine.engine().status();
-        http.resource(SizesResource.PATH,
-            new SizesResource(status, engine.ledger(), request -> engine.engine().grow(request.sizes())));
-        http.resource(RulesResource.PATH, new RulesResource(status, List::of, request -> engine.engine().upgrade()));
-        final DiskWatch disk = engine.recovery() == null ? null : DiskWatch.begin(data, settings.disk(), http);
-        final BooleanSupplier isReadOnly = () -> disk != null && disk.isBelowReserve();
-        try (ReadOnlyGate gate = new ReadOnlyGate(engine, isReadOnly)) {
-            addMeters(engine).results(status, gate.localReads()).recovery(() -> recoveryNs).readOnly(isReadOnly);
-            listen(engine, gate, disk);
-        }
-    }
-
-    /** Serves until a signal or a fault. The watch of the disk is null if the node has no journal. */
-    private void listen(final NodeEngine engine, final Submitter gate, final DiskWatch disk) throws IOException, InterruptedException {
-        final SuanpanStatus status = engine.engine().status();
-        final StopNotice notice = new StopNotice(http, shutdown::fault, () -> false);
-        try (CheckpointSender checkpoints = new CheckpointSender(engine.engine(), settings.checkpointCommands());
-            TcpDoor binary = tcp.open(gate, engine.durability().text(), () -> true, http);
-            HttpDoor door = new HttpDoor(http.meter(Meter.gauge("suanpan_checkpoint_sequence",
-                "Sequence of the last digest checkpoint since the start; 0 = none.", checkpoints::lastSequence)),
-                gate, status, engine.durability());
-            notice) {
+    private void serve(final WatchedNode node, final NodeRole role, final HttpContext http, final StartReport report, final long startNs)
+        throws IOException, InterruptedException {
+        final ListeningAddress address = new ListeningAddress(http);
+        final StopNotice notice = new StopNotice(http, shutdown::fault, () -> role.awayMs() >= 0);
+        try (TcpDoor binary = tcp.open(node, http); HttpDoor door = new HttpDoor(http, node); notice) {
             address.open(door);
-            shutdown.install();
-            tcp.report(binary, out);
-            out.println("ready at " + address.url(door.port()));
-            final ClockWatch clock = new ClockWatch(status, LOG::warn);
-            final TableWatch tables = new TableWatch(engine.ledger().remembersAll(), LOG::warn);
-            final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
-            final ActJournal acts = new ActJournal(engine.engine()::submit);
-            final RulesWatch rules = new RulesWatch();
+            if (port == 0) {
+                shutdown.install();
+            }
+            port = door.port();
+            tcp.report(binary, report);
+            tell(role.listening(address.url(port)));
+            final ActJournal acts = node instanceof StandbyNode ? null : new ActJournal(node);
             do {
-                Protection.look(http);
-                acts.addChangesOf(http.keys());
-                if (disk != null) {
-                    disk.look();
+                if (recoveryNs == 0 && node.obstacle() == null) {
+                    recoveryNs = System.nanoTime() - startNs;
+                    tell("ready at " + address.url(port));
+                    role.onReady();
                 }
-                service.look(disk != null && disk.isBelowReserve() ? data.toString() : null, status, door, binary);
-                clock.look();
-                tables.look(status.ledger());
-                rules.look(status.ledger().rules());
-            } while (!shutdown.await(LOOK_MS));
-            LOG.info("Shutting down at sequence {}", status.sequence());
+                Protection.look(http);
+                if (acts != null) {
+                    acts.addChangesOf(http.keys());
+                }
+                node.look(door.overloaded() + (binary == null ? 0 : binary.refused()));
+                role.look();
+            } while (!shutdown.await(LOOK_MS) && role.awayMs() < 0);
+            LOG.info("{} at sequence {}", role.awayMs() < 0 ? "Shutting down" : "Stepping down", node.status().sequence());
         }
     }
 
-    private NodeMeters addMeters(final NodeEngine engine) throws IOException {
-        final NodeMeters meters = new NodeMeters(http.meter(StartingDoor.meter(() -> 1))).role(() -> "standalone")
-            .ring(settings.engine().ringCommands()).history(engine::history);
-        if (engine.commits() != null) {
-            meters.commits(engine.commits(), settings.journal().ringBytes());
+    private void tell(final String message) {
+        if (message != null) {
+            out.println(message);
+            out.flush();
         }
-        if (engine.snapshotter() != null) {
-            meters.tasks(data, SnapshotMeters.newestMs(engine.snapshotter(), new SnapshotCatalog(data)));
-            SnapshotMeters.of(engine.snapshotter()).forEach(http::meter);
-            SnapshotMeters.of(engine.trim()).forEach(http::meter);
-        }
-        return meters;
     }
 
-    private void onFault(final Throwable fault) {
-        LOG.error("THE NODE STOPS: {}. Open commands are answered with an unknown outcome; no acknowledged command is lost."
-            + " Remove the cause, then start the node again.", fault.getMessage(), fault);
+    private void onFault(final NodeRole role, final Throwable fault) {
+        LOG.error(role.stops(), fault.getMessage(), fault);
         shutdown.onFault(fault);
-    }
-
-    private void tellRecovery(final NodeEngine engine, final StartReport report, final long startNs) {
-        final RecoveryReport recovery = engine.recovery();
-        if (recovery == null) {
-            return;
-        }
-        report.recovery(engine, System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
-        if (recovery.publishedCut() && recovery.restoredEntries() == 0) {
-            LOG.error(
-                "The journal's end was damaged. The node removed an entry that may have been acknowledged: {}; {} bytes, copied to {}",
-                recovery.cutReason(), recovery.cutBytes(), recovery.keptAside());
-        } else if (recovery.publishedCut()) {
-            LOG.warn("The journal's end was damaged. The node restored it from the commit ring: {}; {} bytes, the damaged ones are in {}",
-                recovery.cutReason(), recovery.cutBytes(), recovery.keptAside());
-        } else if (recovery.cutBytes() > 0) {
-            LOG.warn("The node removed an entry that was never acknowledged from the journal's end: {}; {} bytes",
-                recovery.cutReason(), recovery.cutBytes());
-        }
     }
 }

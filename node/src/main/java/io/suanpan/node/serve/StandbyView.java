@@ -1,84 +1,38 @@
 package io.suanpan.node.serve;
 
-import io.suanpan.engine.SuanpanStatus;
-import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
-import io.suanpan.engine.ring.Submitter;
-import io.suanpan.http.ClusterStanding;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
+import io.suanpan.node.compose.StandbyNode;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.standby.Standby;
 import io.suanpan.text.JsonBytes;
 import java.util.Locale;
 
 /** Status of a standby for HTTP clients, at {@code /health/ready} and at {@code /v1/standby}. Any thread. */
-final class StandbyView implements ClusterStanding, HttpResource, SuanpanStatus {
+final class StandbyView implements HttpResource {
     /** Path of the full status. */
     static final String PATH = "/v1/standby";
 
     private static final int BYTES = 1_024;
 
+    private final StandbyNode node;
     private final Standby standby;
-    private volatile BackupStatus backup;
 
-    StandbyView(final Standby standby) {
-        this.standby = standby;
-        this.backup = standby.look();
-    }
-
-    /** Updates the status of the backup. Only for the thread that opened the standby. */
-    BackupStatus lookAnew() {
-        final BackupStatus now = standby.look();
-        backup = now;
-        return now;
+    StandbyView(final StandbyNode node) {
+        this.node = node;
+        this.standby = node.standby();
     }
 
     /** Size of the member's log that is not applied here; negative = unknown. */
     long lagBytes() {
-        final BackupStatus status = backup;
+        final BackupStatus status = node.backup();
         return status.sourcePosition() < 0 ? -1 : Math.max(0, status.sourcePosition() - standby.appliedPosition());
     }
 
-    @Override
-    public String durability() {
-        return "standby";
-    }
-
-    @Override
-    public Submitter reads() {
-        return standby.reads();
-    }
-
-    @Override
-    public boolean leads() {
-        return false;
-    }
-
-    /** Always false, because the standby must not change anything outside of the cluster. */
-    @Override
-    public boolean takesCommands() {
-        return false;
-    }
-
-    /** Unknown: clients at another site must know the addresses of the cluster. */
-    @Override
-    public String leader() {
-        return null;
-    }
-
-    @Override
-    public String obstacle() {
-        final BackupStatus status = backup;
-        if (status.live()) {
-            return null;
-        }
-        return "it receives nothing from the cluster" + (status.lastFailure() == null ? "" : "; see the node's log for the cause");
-    }
-
-    @Override
-    public void write(final JsonBytes json) {
-        json.name("role").text("standby").name("applied_sequence").plain(sequence());
+    /** Writes the members that the health checks show. */
+    void write(final JsonBytes json) {
+        json.name("role").text("standby").name("applied_sequence").plain(node.status().sequence());
         known(json, "lag_bytes", lagBytes());
     }
 
@@ -91,8 +45,8 @@ final class StandbyView implements ClusterStanding, HttpResource, SuanpanStatus 
 
     @Override
     public HttpAnswer look() {
-        final LedgerProgress.Reading progress = ledger();
-        final BackupStatus status = backup;
+        final LedgerProgress.Reading progress = node.status().ledger();
+        final BackupStatus status = node.backup();
         final JsonBytes json = new JsonBytes(BYTES);
         json.startObject().name("role").text("standby").name("live").bool(status.live()).name("sequence").plain(progress.sequence())
             .name("digest").text(String.format(Locale.ROOT, "%016x", progress.digest()))
@@ -107,25 +61,5 @@ final class StandbyView implements ClusterStanding, HttpResource, SuanpanStatus 
         }
         json.endObject().newLine();
         return HttpAnswer.of(200, json);
-    }
-
-    @Override
-    public boolean isRunning() {
-        return !standby.isEnded();
-    }
-
-    @Override
-    public ResultCounts results() {
-        return standby.results();
-    }
-
-    @Override
-    public Throwable fault() {
-        return null;
-    }
-
-    @Override
-    public LedgerProgress.Reading ledger() {
-        return standby.progress();
     }
 }

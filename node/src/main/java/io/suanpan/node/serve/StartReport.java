@@ -42,8 +42,7 @@ final class StartReport {
         line("data", data.toString());
     }
 
-    void header(final String version, final Path data, final Durability durability) {
-        header(version);
+    void durability(final Path data, final Durability durability) {
         if (durability == Durability.MEMORY) {
             line("data", "none");
         } else {

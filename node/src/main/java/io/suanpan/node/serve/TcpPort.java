@@ -2,29 +2,49 @@ package io.suanpan.node.serve;
 
 import static io.suanpan.http.Meter.gauge;
 
-import io.suanpan.engine.ring.Submitter;
+import io.suanpan.engine.Node;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
+import io.suanpan.node.compose.OpeningException;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.config.SettingsException;
 import io.suanpan.tcp.TcpContext;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * TCP port of a node, with its metrics and messages. A member that comes back after it stepped down has the same port.
  * It keeps nothing of the node.
  */
-final class TcpPort {
+public final class TcpPort {
+    private static final Logger LOG = LoggerFactory.getLogger(TcpPort.class);
+
     private final TcpContext settings;
 
     /**
-     * Creates a port. {@link #open} opens it.
+     * Creates a port. The server opens it.
      *
      * @param settings null = the node has no TCP port
      */
-    TcpPort(final TcpContext settings) {
+    public TcpPort(final TcpContext settings) {
         this.settings = settings;
+    }
+
+    /** Creates the port of a standby, which can do without: it has none if that is not free or not safe. */
+    public static TcpPort ifPossible(final NodeSettings settings, final int httpPort, final Protection protection) {
+        try {
+            final TcpPort port = new TcpPort(settings.tcp(httpPort));
+            if (port.settings != null) {
+                protection.requireSafe("tcp.host", port.settings.host());
+                port.requireFree();
+            }
+            return port;
+        } catch (final IOException | OpeningException | SettingsException e) {
+            LOG.warn("This standby has no TCP port: {}", e.getMessage());
+            return new TcpPort(null);
+        }
     }
 
     /** Checks that the port is free before a recovery, which may take minutes. */
@@ -41,19 +61,14 @@ final class TcpPort {
     /**
      * Opens the port.
      *
-     * @param engine        receives the commands
-     * @param durability    what an answered command survives
-     * @param takesCommands whether the node takes commands now
-     * @param http          receives the metrics
+     * @param http has the keys and the certificate, and receives the metrics
      * @return the server; null = the node has no TCP port
      */
-    TcpDoor open(final Submitter engine, final String durability, final BooleanSupplier takesCommands, final HttpContext http)
-        throws IOException {
+    TcpDoor open(final Node node, final HttpContext http) throws IOException {
         if (settings == null) {
             return null;
         }
-        final TcpDoor door = new TcpDoor(
-            settings.conclude().keys(http.keys()).tls(http.tls()).durability(durability).takesCommands(takesCommands), engine);
+        final TcpDoor door = new TcpDoor(settings.keys(http.keys()).tls(http.tls()).sequenceTimeoutMs(http.sequenceTimeoutMs()), node);
         try {
             door.open();
         } catch (final IOException e) {
@@ -70,9 +85,9 @@ final class TcpPort {
     }
 
     /** Prints the address of an open port; null = there is none. */
-    void report(final TcpDoor door, final PrintWriter out) {
+    void report(final TcpDoor door, final StartReport report) {
         if (door != null) {
-            new StartReport(out).tcp(settings.host(), door.port());
+            report.tcp(settings.host(), door.port());
         }
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
-import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -59,10 +58,8 @@ class FollowerReadsTest {
         }
         for (int id = 0; id < MEMBERS; id++) {
             final NodeSettings settings = settings(id);
-            nodes[id] = MemberNode.join(context(settings, id), settings.cluster());
-            final MemberView view = new MemberView(nodes[id], settings.cluster());
-            doors[id] = new HttpDoor(settings.http().standing(view).history(nodes[id].member().service()::history)
-                .lists(nodes[id].member().reads()::lists), nodes[id].commands(), view);
+            nodes[id] = MemberNode.join(context(settings, id), settings);
+            doors[id] = new HttpDoor(settings.http().health(new MemberView(nodes[id])::write), nodes[id]);
             doors[id].open();
         }
         for (int id = 0; id < MEMBERS; id++) {
@@ -87,15 +84,15 @@ class FollowerReadsTest {
         final ClusterMemberContext context = settings.cluster().member().directory(home.resolve("member-" + id));
         final LedgerContext ledger = settings.ledger(new TreeMap<>());
         context.service().ledger(ledger).history(MemberNode.history(settings, ledger, home.resolve("member-" + id)))
-            .betweenMessages(applied -> hold(id, applied));
+            .betweenMessages(applied -> hold(id));
         return context;
     }
 
     /** A member that is held applies nothing, and answers reads all the same. */
-    private int hold(final int id, final Ledger ledger) {
+    private int hold(final int id) {
         while (held == id) {
             standing = id;
-            nodes[id].member().reads().poll(ledger);
+            nodes[id].host().poll();
             LockSupport.parkNanos(1_000);
         }
         return 0;

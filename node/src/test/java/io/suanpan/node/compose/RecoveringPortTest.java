@@ -11,6 +11,8 @@ import io.suanpan.http.HttpContext;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.serve.Server;
 import io.suanpan.node.serve.ShutdownSignal;
+import io.suanpan.node.serve.StandaloneRole;
+import io.suanpan.node.serve.TcpPort;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -60,9 +62,9 @@ class RecoveringPortTest {
         final ProgressReport progress = new ProgressReport("recovering", System.err, false, () -> {
             throw new Seen(get(port, "/health/ready"), get(port, "/health/live"), get(port, "/metrics").body());
         });
-        final Server server = new Server(settings, data, new HttpContext().port(port), new PrintWriter(Writer.nullWriter()),
-            new ShutdownSignal());
-        final Seen seen = assertThrows(Seen.class, () -> server.run(progress));
+        final Server server = new Server(settings, data, new PrintWriter(Writer.nullWriter()), new ShutdownSignal());
+        final Seen seen = assertThrows(Seen.class,
+            () -> server.run(() -> new HttpContext().port(port), new TcpPort(null), () -> new StandaloneRole(false, List.of(), progress)));
         assertEquals(503, seen.ready.statusCode());
         assertTrue(seen.ready.body().contains("it is recovering: "), seen.ready::body);
         assertEquals(200, seen.live.statusCode());

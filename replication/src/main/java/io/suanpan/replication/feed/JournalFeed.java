@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * refused.
  *
  * <p>The service's thread calls {@link #start}, {@link #onApplied} and {@link #force}; another thread appends. If the
- * journal cannot be written, the node stops at the next message.
+ * journal cannot be written, the node stops.
  */
 public final class JournalFeed implements Feed {
     private static final Logger LOG = LoggerFactory.getLogger(JournalFeed.class);
@@ -113,7 +113,8 @@ public final class JournalFeed implements Feed {
         waiting.idle();
     }
 
-    private void requireHealthy() {
+    @Override
+    public void requireHealthy() {
         final Throwable cause = failure;
         if (cause != null) {
             throw new IllegalStateException("the journal cannot be written: " + cause.getMessage(), cause);

@@ -5,25 +5,23 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
-import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.driver.LogCopy;
+import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.feed.JournalFeed;
-import io.suanpan.replication.read.LocalReads;
 import io.suanpan.replication.service.LedgerService;
-import io.suanpan.replication.service.LedgerServiceContext;
 import io.suanpan.replication.upkeep.Upkeep;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
  * Running cluster member: media driver, archive, consensus module and service, started in this order, and its upkeep.
- * It closes the consensus module first, so that the others elect a leader at once; then the service, reads, history,
+ * It closes the consensus module first, so that the others elect a leader at once; then the service, the host,
  * archive and driver.
  *
  * <p>The member holds a lock on its directory. With the lock, it knows that mark files of a killed process are stale,
@@ -34,7 +32,7 @@ public final class ClusterMember implements AutoCloseable {
     private final MemberParts parts;
     private final AeronErrors errors;
     private final SessionDoor door;
-    private final LocalReads reads;
+    private final LedgerHost host;
     private final LedgerService service;
     private final JournalFeed journal; // null = this member keeps no journal
     private DirectoryLock lock;
@@ -51,17 +49,10 @@ public final class ClusterMember implements AutoCloseable {
         this.errors = new AeronErrors("member " + context.memberId());
         this.parts = new MemberParts(context, errors, this::onDamage);
         this.journal = context.journal() == null ? null : new JournalFeed(context.journal());
-        this.service = new LedgerService(serviceContext());
+        this.host = new LedgerHost(context.localReads(), context.service().ledger().pageRows(), RestingIdleStrategy::wake,
+            context.network().idleStrategy().get());
+        this.service = new LedgerService(journal == null ? context.service() : context.service().conclude().feed(journal), host);
         this.door = new SessionDoor(context.service().keys(), service::fullMember);
-        this.reads = new LocalReads(context.localReads(), context.service().ledger().pageRows(), service::history);
-    }
-
-    private LedgerServiceContext serviceContext() {
-        final LedgerServiceContext settings = context.service().conclude();
-        final ToIntFunction<Ledger> besides = settings.betweenMessages();
-        settings.betweenMessages(ledger -> besides.applyAsInt(ledger) + reads.poll(ledger))
-            .oldRows((results, handler) -> reads.addOldRows(results, handler));
-        return journal == null ? settings : settings.feed(journal);
     }
 
     /**
@@ -94,7 +85,6 @@ public final class ClusterMember implements AutoCloseable {
         consensusModule = ConsensusModule.launch(parts.consensusModule(door, context.onTermination()));
         counters = MemberCounters.of(consensusModule.context(), archive.context());
         container = ClusteredServiceContainer.launch(parts.container(service, context.onTermination()));
-        reads.start(context.network().idleStrategy().get());
         self = new MemberUpkeep(context, parts, counters, service);
         upkeep = new Upkeep(context.upkeep(), self, errors);
     }
@@ -117,9 +107,9 @@ public final class ClusterMember implements AutoCloseable {
         return service;
     }
 
-    /** Reads that this member answers from its own state, in any role. Any thread. */
-    public LocalReads reads() {
-        return reads;
+    /** Host of this member's ledger. It has no source of commands until its owner sets one. */
+    public LedgerHost host() {
+        return host;
     }
 
     /** Standbys and backups that receive the log from this member now. Any thread. */
@@ -216,7 +206,7 @@ public final class ClusterMember implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(upkeep, consensusModule, container, reads, service::closeHistory, archive, driver,
+        CloseHelper.closeAll(upkeep, consensusModule, container, host, archive, driver,
             journal == null ? null : journal::close, lock);
     }
 }

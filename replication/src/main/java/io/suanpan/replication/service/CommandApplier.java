@@ -49,7 +49,7 @@ public final class CommandApplier {
     private final UnsafeBuffer results = new UnsafeBuffer(answer, EgressMessage.HEADER_BYTES,
         EgressMessage.MAX_BYTES - EgressMessage.HEADER_BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
-    private final ResultCounts counts = new ResultCounts();
+    private final ResultCounts counts;
     private final RowAnswers rowAnswers = new RowAnswers();
     private final ResultBatch withRows;
     private final OldRecords oldRecords;
@@ -65,6 +65,12 @@ public final class CommandApplier {
      * @param progress publishes the progress before commands are answered
      */
     public CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress) {
+        this(ledger, applied, progress, new ResultCounts());
+    }
+
+    /** Creates an applier that counts the results of its commands. */
+    CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress, final ResultCounts counts) {
+        this.counts = counts;
         this.ledger = ledger;
         this.applied = applied;
         this.progress = progress;
@@ -124,11 +130,6 @@ public final class CommandApplier {
     /** Ledger to which the commands are applied. Only the owner's thread may use it. */
     public Ledger ledger() {
         return ledger;
-    }
-
-    /** Results of the applied commands. Any thread. */
-    ResultCounts counts() {
-        return counts;
     }
 
     /** Copies the commands out of the message and checks them. Returns null if they can be applied. */

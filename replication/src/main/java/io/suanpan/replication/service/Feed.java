@@ -22,6 +22,9 @@ public interface Feed extends AppliedHandler {
      */
     JournalPoint force(IdleStrategy idle);
 
+    /** Throws an exception if the journal cannot be written. */
+    default void requireHealthy() {}
+
     /** Writes the commands that wait, and closes the journal. */
     void close();
 }

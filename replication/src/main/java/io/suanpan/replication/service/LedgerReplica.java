@@ -1,8 +1,7 @@
 package io.suanpan.replication.service;
 
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.metrics.ResultCounts;
-import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.ring.LedgerHost;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -15,9 +14,7 @@ import org.agrona.collections.Long2LongHashMap;
  * apply anything after it.
  */
 public final class LedgerReplica {
-    private final Ledger ledger;
     private final CommandApplier applier;
-    private final LedgerProgress progress = new LedgerProgress();
     private final Long2LongHashMap principals;
     private final Sender sender = new Sender();
 
@@ -42,29 +39,12 @@ public final class LedgerReplica {
      * @param ledger      ledger with the state
      * @param principals  principals of the open sessions, by session id; the replica keeps this map and changes it
      * @param feed        receives applied commands; started here, closed by its owner
-     * @param logPosition log position of the state
+     * @param host        host that has started with this ledger
      */
-    public LedgerReplica(final Ledger ledger, final Long2LongHashMap principals, final Feed feed, final long logPosition) {
-        this.ledger = ledger;
+    public LedgerReplica(final Ledger ledger, final Long2LongHashMap principals, final Feed feed, final LedgerHost host) {
         this.principals = principals;
         feed.start(ledger.sequence(), ledger.digest());
-        applier = new CommandApplier(ledger, feed, progress);
-        progress.publish(ledger, logPosition);
-    }
-
-    /** Ledger with the state. Only the owner's thread may read it. */
-    public Ledger ledger() {
-        return ledger;
-    }
-
-    /** Progress of the replica. Any thread. */
-    public LedgerProgress.Reading progress() {
-        return progress.read();
-    }
-
-    /** Results of the applied commands. Any thread. */
-    public ResultCounts results() {
-        return applier.counts();
+        applier = new CommandApplier(ledger, feed, host.progress(), host.results());
     }
 
     /** Handles the beginning of a term, see {@link CommandApplier#onTerm}. */

@@ -14,7 +14,7 @@ import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.metrics.ResultCounts;
+import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.replication.driver.RestingIdleStrategy;
@@ -43,24 +43,21 @@ public final class LedgerService implements ClusteredService {
     private static final long CHECKPOINT_TIMER = 1;
 
     private final LedgerServiceContext context;
+    private final LedgerHost host;
     private final Feed feed;
     private final ToIntFunction<Ledger> betweenMessages;
-    private final LedgerProgress progress = new LedgerProgress();
     private final EgressHeader egressHeader = new EgressHeader();
     private final SessionTable sessions;
     private final MessageSender node = new NodeCaller();
     private final MemberMessage own = new MemberMessage();
     private Cluster cluster;
     private Ledger ledger;
-    private volatile RecordHistory history;
     private HistoryExpiry expiry;
     private CommandApplier applier;
     private TimeUnit timeUnit;
     /** Rules that the leader puts into the log instead of its next checkpoint; null = none. */
     private RulesVersion nextRules;
     private volatile RulesVersion wantedRules;
-    private volatile ResultCounts results = new ResultCounts();
-    private volatile long startedFrom;
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
     private volatile long term = -1;
     private volatile int leaderMemberId = -1;
@@ -81,27 +78,23 @@ public final class LedgerService implements ClusteredService {
         }
     }
 
-    /** Creates a service with these settings. */
-    public LedgerService(final LedgerServiceContext context) {
+    /** Creates a service that supplies a host with commands. */
+    public LedgerService(final LedgerServiceContext context, final LedgerHost host) {
+        this.host = host;
         this.context = context.conclude();
         this.feed = context.feed();
         this.betweenMessages = context.betweenMessages();
-        this.sessions = new SessionTable(egressHeader, this.context);
+        this.sessions = new SessionTable(egressHeader, this.context.answerQueueBytes(), host.reader());
     }
 
     /** Progress of the service; all values are 0 before the start. Any thread. */
     public LedgerProgress.Reading progress() {
-        return progress.read();
-    }
-
-    /** Results of the commands that this node has applied, including those that its start replayed. Any thread. */
-    public ResultCounts results() {
-        return results;
+        return host.progress().read();
     }
 
     /** Sequence of the snapshot from which this node started; 0 = it started without a snapshot. Any thread. */
     public long startedFrom() {
-        return startedFrom;
+        return host.atStart().sequence();
     }
 
     /** Role of this node in the cluster. Any thread. */
@@ -144,16 +137,14 @@ public final class LedgerService implements ClusteredService {
         try {
             ledger = snapshotImage == null ? new Ledger(context.ledger())
                 : context.snapshots().read(context.ledger(), snapshotImage, startedCluster.idleStrategy());
-            startedFrom = ledger.sequence();
-            history = HistoryOpening.open(context.history(), ledger);
+            final RecordHistory history = HistoryOpening.open(context.history(), ledger);
+            host.start(ledger, history, cluster.logPosition());
             expiry = history == null ? null : new HistoryExpiry(history, ledger, cluster.logPosition());
             feed.start(ledger.sequence(), ledger.digest());
-            applier = new CommandApplier(ledger, feed, progress);
-            results = applier.counts();
+            applier = new CommandApplier(ledger, feed, host.progress(), host.results());
             cluster.forEachClientSession(sessions::open);
-            progress.publish(ledger, cluster.logPosition());
         } catch (final RuntimeException | Error e) {
-            context.faultHandler().onFault("start at log position " + cluster.logPosition(), e);
+            stop("start at log position " + cluster.logPosition(), e);
             throw e;
         }
     }
@@ -196,7 +187,7 @@ public final class LedgerService implements ClusteredService {
         } catch (final AgentTerminationException e) {
             throw e; // the node is being closed
         } catch (final RuntimeException | Error e) {
-            context.faultHandler().onFault("message at log position " + header.position(), e);
+            stop("message at log position " + header.position(), e);
             throw e;
         }
     }
@@ -226,7 +217,7 @@ public final class LedgerService implements ClusteredService {
         } catch (final AgentTerminationException e) {
             throw e; // the node is being closed
         } catch (final RuntimeException | Error e) {
-            context.faultHandler().onFault("timer at log position " + cluster.logPosition(), e);
+            stop("timer at log position " + cluster.logPosition(), e);
             throw e;
         }
     }
@@ -266,6 +257,7 @@ public final class LedgerService implements ClusteredService {
 
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
+        final RecordHistory history = host.history();
         if (history != null) {
             history.references().force(); // the log after the snapshot does not have them
         }
@@ -275,7 +267,7 @@ public final class LedgerService implements ClusteredService {
             context.snapshots().write(
                 ledger, context.ledger().parameters(), isHere ? journal : null, snapshotPublication, cluster.idleStrategy());
         } catch (final UnbalancedException e) {
-            context.faultHandler().onFault("snapshot at log position " + cluster.logPosition(), e);
+            stop("snapshot at log position " + cluster.logPosition(), e);
             throw e;
         }
         if (history != null) {
@@ -287,7 +279,7 @@ public final class LedgerService implements ClusteredService {
     /** Copies the history, so that operators can create another member from this snapshot while this one runs. */
     private void copyHistory() {
         try {
-            history.copy();
+            host.history().copy();
         } catch (final RuntimeException e) {
             LOG.warn(
                 "The snapshot was taken, but the history was not copied: {}. To create another member from this one, stop this one first",
@@ -308,7 +300,7 @@ public final class LedgerService implements ClusteredService {
                 offer(own.upgrade(ledger.rules())); // stops members that know no versions
             }
         } catch (final UnknownRulesException e) {
-            context.faultHandler().onFault("first term of the cluster", e);
+            stop("first term of the cluster", e);
             throw e;
         }
         scheduleCheckpoint(timestamp);
@@ -332,31 +324,27 @@ public final class LedgerService implements ClusteredService {
         if (reached != logPosition) {
             logPosition = reached;
         }
-        return sessions.poll() + betweenMessages.applyAsInt(ledger);
+        try {
+            if (host.fault() == null) {
+                feed.requireHealthy();
+            }
+            return sessions.poll() + betweenMessages.applyAsInt(ledger) + host.poll();
+        } catch (final AgentTerminationException e) {
+            throw e; // the node is being closed
+        } catch (final RuntimeException | Error e) {
+            stop("work between messages at log position " + reached, e);
+            throw e;
+        }
+    }
+
+    private void stop(final String where, final Throwable cause) {
+        host.fail(cause);
+        context.faultHandler().onFault(where, cause);
     }
 
     @Override
     public void onTerminate(final Cluster endingCluster) {
         sessions.follow();
         feed.close();
-    }
-
-    /** History of this node; null = it has none, or has not started. Any thread may search it. */
-    public RecordHistory history() {
-        return history;
-    }
-
-    /** Time up to which an id may be that of an old record; -1 = there is none. Any thread. */
-    long pastNs() {
-        return progress.pastNs();
-    }
-
-    /** Closes the history. After the service's thread has ended. */
-    public void closeHistory() {
-        final RecordHistory open = history;
-        history = null;
-        if (open != null) {
-            open.close();
-        }
     }
 }

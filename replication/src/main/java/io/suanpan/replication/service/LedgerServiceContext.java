@@ -1,18 +1,15 @@
 package io.suanpan.replication.service;
 
 import io.suanpan.access.Keys;
-import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.replication.state.SnapshotStream;
 import io.suanpan.replication.state.StateStream;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.snapshot.format.Compression;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
@@ -27,7 +24,6 @@ public final class LedgerServiceContext extends Context<LedgerServiceContext> {
     private int answerQueueBytes = 16 << 20;
     private long checkpointIntervalNs = TimeUnit.SECONDS.toNanos(5);
     private ToIntFunction<Ledger> betweenMessages = ledger -> 0;
-    private BiConsumer<ResultBatch, ResultHandler> oldRows = (results, handler) -> handler.onResults(results);
 
     /**
      * Sets the capacity of the ledger, and its rules for remembering ids.
@@ -68,7 +64,7 @@ public final class LedgerServiceContext extends Context<LedgerServiceContext> {
     }
 
     /**
-     * Sets the opener of this node's history. The service's thread calls it, and the service closes the history.
+     * Sets the opener of this node's history. The service's thread calls it, and the host closes the history.
      *
      * @param value null = no history; otherwise the ledger must {@linkplain LedgerContext#remembersAll remember all}
      */
@@ -153,20 +149,6 @@ public final class LedgerServiceContext extends Context<LedgerServiceContext> {
 
     public ToIntFunction<Ledger> betweenMessages() {
         return betweenMessages;
-    }
-
-    /**
-     * Sets the reader of the rows that have left memory.
-     *
-     * @param value adds them to the statements among the results, and then calls the handler. It must not wait for the disk
-     */
-    public LedgerServiceContext oldRows(final BiConsumer<ResultBatch, ResultHandler> value) {
-        oldRows = value;
-        return this;
-    }
-
-    public BiConsumer<ResultBatch, ResultHandler> oldRows() {
-        return oldRows;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.exceptions.AeronException;
 import io.suanpan.access.Keys;
+import io.suanpan.engine.ring.HistoryReader;
 import io.suanpan.replication.wire.EgressMessage;
 import org.agrona.DirectBuffer;
 
@@ -30,12 +31,12 @@ final class SessionAnswers implements HeldAnswers.Session {
     private Publication publication;
     private boolean lost;
 
-    SessionAnswers(final ClientSession session, final EgressHeader header, final LedgerServiceContext context) {
+    SessionAnswers(final ClientSession session, final EgressHeader header, final int queueBytes, final HistoryReader reader) {
         this.session = session;
         this.principal = Principal.decode(session.encodedPrincipal());
         this.header = header;
-        this.queue = new AnswerQueue(context.answerQueueBytes());
-        this.held = new HeldAnswers(this, context.oldRows(), context.answerQueueBytes());
+        this.queue = new AnswerQueue(queueBytes);
+        this.held = new HeldAnswers(this, reader::complete, queueBytes);
     }
 
     @Override

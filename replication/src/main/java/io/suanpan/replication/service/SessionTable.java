@@ -3,6 +3,7 @@ package io.suanpan.replication.service;
 import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
 import io.suanpan.access.Keys;
+import io.suanpan.engine.ring.HistoryReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -14,19 +15,21 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 final class SessionTable {
     private final EgressHeader header;
-    private final LedgerServiceContext context;
+    private final int queueBytes;
+    private final HistoryReader reader;
     private final Long2ObjectHashMap<SessionAnswers> byId = new Long2ObjectHashMap<>();
     private final List<SessionAnswers> waiting = new ArrayList<>();
     private final List<SessionAnswers> lost = new ArrayList<>();
     private Aeron aeron;
 
-    SessionTable(final EgressHeader header, final LedgerServiceContext context) {
+    SessionTable(final EgressHeader header, final int queueBytes, final HistoryReader reader) {
         this.header = header;
-        this.context = context;
+        this.queueBytes = queueBytes;
+        this.reader = reader;
     }
 
     void open(final ClientSession session) {
-        final SessionAnswers answers = new SessionAnswers(session, header, context);
+        final SessionAnswers answers = new SessionAnswers(session, header, queueBytes, reader);
         byId.put(session.id(), answers);
         if (aeron != null) {
             connect(answers);

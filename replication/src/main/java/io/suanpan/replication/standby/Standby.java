@@ -1,13 +1,15 @@
 package io.suanpan.replication.standby;
 
 import io.aeron.archive.client.AeronArchive;
-import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.metrics.ResultCounts;
-import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.ring.CommandSource;
+import io.suanpan.engine.ring.LedgerHost;
+import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.backup.LogBackup;
-import io.suanpan.replication.read.LocalReads;
+import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.recording.RecordedLog;
 import io.suanpan.replication.service.HistoryExpiry;
 import io.suanpan.replication.service.LedgerReplica;
@@ -15,7 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemEpochNanoClock;
 
 /**
  * Running standby: a backup of the log, a ledger that applies it, and a journal with the same content as the members'
@@ -24,14 +28,14 @@ import org.agrona.concurrent.IdleStrategy;
  *
  * <p>One thread must open it, read the backup's status and close it; any thread may call the other methods.
  */
-public final class Standby implements AutoCloseable {
-    private static final LedgerProgress.Reading NOTHING = LedgerProgress.Reading.of(0, 0, 0);
+public final class Standby implements CommandSource, AutoCloseable {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long EXPIRY_LOOK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final StandbyContext context;
     private final LogBackup backup;
-    private final LocalReads reads;
+    private final LedgerHost host;
+    private final EpochNanoClock clock = new SystemEpochNanoClock();
     private final Thread thread = new Thread(this::run, "suanpan-standby");
     private volatile StandbyStart.Begun begun;
     private volatile long appliedPosition;
@@ -40,7 +44,8 @@ public final class Standby implements AutoCloseable {
 
     private Standby(final StandbyContext context) {
         this.context = context.conclude();
-        this.reads = new LocalReads(this.context.localReads(), this.context.ledger().pageRows(), this::history);
+        this.host = new LedgerHost(this.context.localReads(), this.context.ledger().pageRows(), RestingIdleStrategy::wake,
+            this.context.backup().network().idleStrategy().get());
         this.backup = LogBackup.launch(context.backup());
     }
 
@@ -51,7 +56,7 @@ public final class Standby implements AutoCloseable {
      */
     public static Standby launch(final StandbyContext context) {
         final Standby standby = new Standby(context);
-        standby.reads.start(standby.context.backup().network().idleStrategy().get());
+        standby.host.source(standby);
         standby.thread.start();
         return standby;
     }
@@ -59,7 +64,7 @@ public final class Standby implements AutoCloseable {
     private void run() {
         final IdleStrategy idle = context.backup().network().idleStrategy().get();
         try (AeronArchive archive = backup.openArchive()) {
-            final StandbyStart start = new StandbyStart(context, archive, backup.clusterDirectory(), idle);
+            final StandbyStart start = new StandbyStart(context, host, archive, backup.clusterDirectory(), idle);
             RecordedLog log = null;
             StandbyStart.Begun first = null;
             while (first == null && !closing) {
@@ -77,6 +82,7 @@ public final class Standby implements AutoCloseable {
             ended = true; // was interrupted before the journal was ready
         } catch (final RuntimeException | Error e) {
             ended = true;
+            host.fail(e);
             context.faultHandler().onFault("standby after log position " + appliedPosition, e);
         }
     }
@@ -84,8 +90,7 @@ public final class Standby implements AutoCloseable {
     private void follow(final AeronArchive archive, final RecordedLog log, final StandbyStart start, final IdleStrategy idle) {
         final LedgerReplica replica = begun.replica();
         appliedPosition = begun.position();
-        final HistoryExpiry expiry = begun.history() == null || context.ledger().keepForS() == 0 ? null
-            : new HistoryExpiry(begun.history(), replica.ledger(), appliedPosition);
+        final HistoryExpiry expiry = begun.expiry();
         long lookedNs = System.nanoTime();
         try (LogTail tail = new LogTail(archive, log, begun.position(), new LogReader(replica))) {
             while (!closing) {
@@ -95,7 +100,8 @@ public final class Standby implements AutoCloseable {
                     lookedNs = System.nanoTime();
                     expire(expiry, start.snapshotUpTo(appliedPosition), idle);
                 }
-                idle.idle(fragments + reads.poll(replica.ledger()));
+                begun.feed().requireHealthy();
+                idle.idle(fragments + host.poll());
             }
         } finally {
             begun.feed().close();
@@ -109,26 +115,25 @@ public final class Standby implements AutoCloseable {
         }
     }
 
-    /** History of this standby; null = it has none, or has not started. Any thread may search it; open as long as this is. */
-    public RecordHistory history() {
-        final StandbyStart.Begun now = begun;
-        return now == null ? null : now.history();
+    /** Host of the standby's ledger, open as long as this is. */
+    public LedgerHost host() {
+        return host;
     }
 
-    /** Reads that the standby answers from its own state. Any thread; open as long as this is. */
-    public LocalReads reads() {
-        return reads;
+    /** Refuses every batch: a standby must not change anything outside of the cluster. */
+    @Override
+    public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+        return Submission.STOPPED;
+    }
+
+    @Override
+    public long timeNs() {
+        return clock.nanoTime();
     }
 
     /** Updates the status of the backup, as {@link LogBackup#look()} does. */
     public BackupStatus look() {
         return backup.look();
-    }
-
-    /** Progress of the ledger; all 0 before the start. Any thread. */
-    public LedgerProgress.Reading progress() {
-        final StandbyStart.Begun now = begun;
-        return now == null ? NOTHING : now.replica().progress();
     }
 
     /**
@@ -139,26 +144,21 @@ public final class Standby implements AutoCloseable {
         return appliedPosition;
     }
 
-    /** Results of the commands that the standby has applied. Any thread. */
-    public ResultCounts results() {
-        final StandbyStart.Begun now = begun;
-        return now == null ? new ResultCounts() : now.replica().results();
-    }
-
     /** The last sequence that the journal has; 0 before the first. Any thread. */
     public long journaled() {
         final StandbyStart.Begun now = begun;
         return now == null ? 0 : now.feed().appended();
     }
 
-    /** Whether the standby has ended; true after copying or applying has failed. */
-    public boolean isEnded() {
-        return ended || backup.isEnded();
+    /** False after copying or applying has failed. */
+    @Override
+    public boolean isOpen() {
+        return !ended && !backup.isEnded();
     }
 
     @Override
     public void close() {
         closing = true;
-        ThreadEnd.await(thread, () -> CloseHelper.closeAll(reads, history(), backup));
+        ThreadEnd.await(thread, () -> CloseHelper.closeAll(host, backup));
     }
 }

@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.JournalPoint;
@@ -11,6 +12,7 @@ import io.suanpan.journal.file.JournalFile;
 import io.suanpan.replication.feed.JournalFeed;
 import io.suanpan.replication.recording.RecordedLog;
 import io.suanpan.replication.recording.ServiceSnapshot;
+import io.suanpan.replication.service.HistoryExpiry;
 import io.suanpan.replication.service.HistoryOpening;
 import io.suanpan.replication.service.LedgerReplica;
 import io.suanpan.replication.state.SnapshotHead;
@@ -33,19 +35,23 @@ final class StandbyStart {
     private static final int LEDGER_SERVICE = 0;
 
     private final StandbyContext context;
+    private final LedgerHost host;
     private final AeronArchive archive;
     private final File clusterDirectory;
     private final IdleStrategy idle;
 
-    StandbyStart(final StandbyContext context, final AeronArchive archive, final File clusterDirectory, final IdleStrategy idle) {
+    StandbyStart(
+        final StandbyContext context, final LedgerHost host, final AeronArchive archive, final File clusterDirectory,
+        final IdleStrategy idle) {
+        this.host = host;
         this.context = context;
         this.archive = archive;
         this.clusterDirectory = clusterDirectory;
         this.idle = idle;
     }
 
-    /** Replica after its start, and the position at which it continues in the log. */
-    record Begun(LedgerReplica replica, JournalFeed feed, RecordHistory history, long position) {}
+    /** Replica after its start, and the position at which it continues in the log. Without an expiry, the history keeps all. */
+    record Begun(LedgerReplica replica, JournalFeed feed, HistoryExpiry expiry, long position) {}
 
     /** Starts the replica; returns null if the required data was not copied yet. */
     Begun begin(final RecordedLog log) {
@@ -119,6 +125,9 @@ final class StandbyStart {
     private Begun begun(final Ledger ledger, final Long2LongHashMap principals, final long position, final JournalPoint beginning) {
         final JournalFeed feed = new JournalFeed(context.journal().conclude().beginning(beginning));
         final RecordHistory history = HistoryOpening.open(context.history(), ledger);
-        return new Begun(new LedgerReplica(ledger, principals, feed, position), feed, history, position);
+        host.start(ledger, history, position);
+        final HistoryExpiry expiry = history == null || context.ledger().keepForS() == 0 ? null
+            : new HistoryExpiry(history, ledger, position);
+        return new Begun(new LedgerReplica(ledger, principals, feed, host), feed, expiry, position);
     }
 }

@@ -61,7 +61,7 @@ final class MemberReader {
                 // The member ends.
             }
         };
-        if (member.reads().submit(batch, telling) == Submission.OVERLOADED) {
+        if (member.host().read(batch, telling) == Submission.OVERLOADED) {
             throw new IllegalStateException("one read is too much");
         }
     }

@@ -2,26 +2,21 @@ package io.suanpan.replication.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ring.LedgerProgress;
-import io.suanpan.engine.ring.Submission;
-import io.suanpan.engine.ring.Submitter;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.file.DirectoryInUseException;
-import io.suanpan.replication.service.ReadAhead;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import java.nio.file.Path;
@@ -198,26 +193,6 @@ class ClusterMemberTest {
         }
         assertEquals(journal(0), journal(1));
         assertEquals(journal(0), journal(2));
-    }
-
-    /** So that the service's thread finds them in the history's cache. */
-    @Test
-    void shouldReadOldRecordsBeforeItSubmitsABatch() {
-        try (ClusterRig rig = new ClusterRig(directory, 1).withHistory().startAll();
-            PlainClient client = new PlainClient(rig.addresses())) {
-            client.ask(List.of(open(1), open(2), transfer(7), transfer(8)));
-            rig.awaitEqual(4);
-            final CommandBatch batch = new CommandBatch(2);
-            refund(9, 7).encode(batch);
-            open(3).encode(batch);
-            final long before = rig.history(0).found();
-            final Submitter entrance = new ReadAhead(rig.member(0).service(), (submitted, handler) -> {
-                assertSame(batch, submitted);
-                return Submission.OVERLOADED;
-            });
-            assertEquals(Submission.OVERLOADED, entrance.submit(batch, null));
-            assertEquals(before + 1, rig.history(0).found());
-        }
     }
 
     /** Pays so often that nothing older stays in memory. */

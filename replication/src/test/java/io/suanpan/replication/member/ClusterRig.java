@@ -2,7 +2,6 @@ package io.suanpan.replication.member;
 
 import io.aeron.cluster.service.Cluster;
 import io.suanpan.access.Keys;
-import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.log.Durability;
@@ -133,10 +132,10 @@ final class ClusterRig implements AutoCloseable {
         held.set(-1);
     }
 
-    private int betweenMessages(final int id, final Ledger ledger) {
+    private int betweenMessages(final int id) {
         while (held.get() == id) {
             standing = id;
-            members[id].reads().poll(ledger);
+            members[id].host().poll();
             LockSupport.parkNanos(1_000);
         }
         return 0;
@@ -167,7 +166,7 @@ final class ClusterRig implements AutoCloseable {
             .network(network.apply(id))
             .upkeep(upkeep.get()).onOutOfReach(fault -> outOfReach.add(fault.getMessage()))
             .service(new LedgerServiceContext().keys(keys).faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
-                .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id, ledger))
+                .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id))
                 .history(remembersAll ? () -> histories.computeIfAbsent(id, member -> new MapHistory()) : null)
                 .ledger(ledger(id)))
             .journal(!journals ? null : journal().durability(Durability.PROCESS));

@@ -14,14 +14,15 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.ring.LocalReads;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.replication.history.HistoryCheck;
 import io.suanpan.replication.history.Observation;
 import io.suanpan.replication.history.Observations;
-import io.suanpan.replication.read.LocalReads;
 import io.suanpan.replication.wire.EgressMessage;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ class MemberReadsTest {
         final CommandBatch batch = new CommandBatch(1);
         command.encode(batch);
         final CompletableFuture<Result> answer = new CompletableFuture<>();
-        ClusterRig.await("room for a read", () -> member.reads().submit(batch, handler(answer)) == Submission.ACCEPTED);
+        ClusterRig.await("room for a read", () -> member.host().read(batch, handler(answer)) == Submission.ACCEPTED);
         return observed(answer.get(Await.DEADLINE_S, TimeUnit.SECONDS), invoked);
     }
 
@@ -184,10 +185,10 @@ class MemberReadsTest {
         try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals().startAll();
             PlainClient client = new PlainClient(rig.addresses())) {
             client.ask(List.of(open(1), open(2)));
-            final LocalReads reads = rig.member(0).reads();
+            final LocalReads reads = rig.member(0).host().reads();
             final AtomicBoolean isOver = new AtomicBoolean();
             long sent = 0;
-            final Thread flood = new Thread(() -> flood(reads, isOver));
+            final Thread flood = new Thread(() -> flood(rig.member(0).host(), isOver));
             flood.start();
             try {
                 for (int round = 1; round <= ROUNDS; round++) {
@@ -208,12 +209,12 @@ class MemberReadsTest {
         }
     }
 
-    private static void flood(final LocalReads reads, final AtomicBoolean isOver) {
+    private static void flood(final LedgerHost host, final AtomicBoolean isOver) {
         final CommandBatch batch = new CommandBatch(1);
         lookup().encode(batch);
         final ResultHandler ignoring = handler(new CompletableFuture<>());
         while (!isOver.get()) {
-            if (reads.submit(batch, ignoring) != Submission.ACCEPTED) {
+            if (host.read(batch, ignoring) != Submission.ACCEPTED) {
                 Thread.yield();
             }
         }

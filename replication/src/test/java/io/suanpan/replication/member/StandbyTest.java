@@ -86,10 +86,10 @@ class StandbyTest {
     private void awaitEqual(final Standby standby, final LedgerProgress.Reading members) {
         ClusterRig.await("the standby at " + members, () -> {
             assertEquals(List.of(), faults);
-            assertFalse(standby.isEnded());
-            return standby.progress().sequence() >= members.sequence() && standby.journaled() >= members.sequence();
+            assertTrue(standby.isOpen());
+            return standby.host().progress().read().sequence() >= members.sequence() && standby.journaled() >= members.sequence();
         });
-        assertEquals(members.digest(), standby.progress().digest());
+        assertEquals(members.digest(), standby.host().progress().read().digest());
     }
 
     private List<String> journal(final String name, final long from) {
@@ -186,7 +186,7 @@ class StandbyTest {
         final CompletableFuture<Page> page = new CompletableFuture<>();
         final CommandBatch read = new CommandBatch(1);
         Command.of(Operation.ACCOUNT_TRANSFERS).id(1).flags(PageFlags.DEBITS | PageFlags.CREDITS).rowLimit(2).build().encode(read);
-        assertEquals(Submission.ACCEPTED, standby.reads().submit(read, new ResultHandler() {
+        assertEquals(Submission.ACCEPTED, standby.host().read(read, new ResultHandler() {
             @Override
             public void onResults(final ResultBatch results) {
                 page.complete(results.result(0).page());
@@ -208,7 +208,7 @@ class StandbyTest {
             client.ask(transfers(1, 3));
             client.ask(transfers(1, 1));
             ClusterRig.await("a fault", () -> !faults.isEmpty());
-            assertTrue(standby.isEnded());
+            assertFalse(standby.isOpen());
             assertTrue(faults.get(0).contains("this ledger has"), faults.get(0));
         }
     }

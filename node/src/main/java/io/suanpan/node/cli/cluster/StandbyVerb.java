@@ -9,14 +9,15 @@ import io.suanpan.node.cli.HttpAddress;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.OpeningException;
-import io.suanpan.node.compose.StandbyOpening;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.SettingsException;
+import io.suanpan.node.serve.NodeRole;
 import io.suanpan.node.serve.Protection;
+import io.suanpan.node.serve.Server;
 import io.suanpan.node.serve.ShutdownSignal;
-import io.suanpan.node.serve.StandbyServer;
+import io.suanpan.node.serve.StandbyRole;
+import io.suanpan.node.serve.TcpPort;
 import io.suanpan.replication.member.MemberParts;
-import io.suanpan.replication.standby.StandbyContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -58,13 +59,10 @@ public final class StandbyVerb extends Verb {
             final HttpContext http = protection.apply(settings.http().version(BuildInfo.load().text()));
             HttpAddress.listenAt(http, address, spec);
             protection.requireSafePorts(http.host(), null);
-            final StandbyContext context = StandbyOpening.context(settings, source.backup().directory(directory));
-            if (context.history() != null) {
-                context.historyCopy(new StandbyHistory(nodes.uris(), directory.resolve(MemberParts.HISTORY)));
-            }
-            return new StandbyServer(context, settings.disk(), http, spec.commandLine().getOut(), new ShutdownSignal()).run()
-                ? ExitCode.OK
-                : ExitCode.FAILED;
+            final NodeRole role = new StandbyRole(source.backup().directory(directory),
+                new StandbyHistory(nodes.uris(), directory.resolve(MemberParts.HISTORY)));
+            return new Server(settings, directory, spec.commandLine().getOut(), new ShutdownSignal())
+                .run(() -> http, TcpPort.ifPossible(settings, http.port(), protection), () -> role) ? ExitCode.OK : ExitCode.FAILED;
         } catch (final SettingsException e) {
             throw VerbException.badInput(e.getMessage());
         } catch (final OpeningException | DirectoryInUseException | IOException | UncheckedIOException e) {

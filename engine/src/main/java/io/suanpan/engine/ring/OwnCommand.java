@@ -1,0 +1,36 @@
+package io.suanpan.engine.ring;
+
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultBatch;
+import java.util.concurrent.CompletableFuture;
+
+/** Single command of the node itself, whose answer is a future. Allocates. */
+public final class OwnCommand implements ResultHandler {
+    private final CompletableFuture<Result> answer = new CompletableFuture<>();
+
+    private OwnCommand() {}
+
+    /**
+     * Submits a command.
+     *
+     * @return completes on the thread that answers, exceptionally if the outcome is unknown; null = the command was not accepted
+     */
+    public static CompletableFuture<Result> send(final Submitter target, final Command command) {
+        final CommandBatch batch = CommandBatch.onHeap(1);
+        command.encode(batch);
+        final OwnCommand sent = new OwnCommand();
+        return target.submit(batch, sent) == Submission.ACCEPTED ? sent.answer : null;
+    }
+
+    @Override
+    public void onResults(final ResultBatch results) {
+        answer.complete(results.result(0));
+    }
+
+    @Override
+    public void onUnknown(final Throwable cause) {
+        answer.completeExceptionally(cause);
+    }
+}

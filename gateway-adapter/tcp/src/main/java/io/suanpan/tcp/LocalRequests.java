@@ -1,0 +1,108 @@
+package io.suanpan.tcp;
+
+import io.suanpan.access.Entrance;
+import io.suanpan.access.SequenceWait;
+import io.suanpan.engine.Node;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ring.LocalReads;
+import io.suanpan.engine.ring.Submission;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Reads and searches by reference that a node answers from its own state, in any role. Thread-safe; never waits. */
+final class LocalRequests {
+    private final Node node;
+    private final TcpLimits admission;
+    private final SequenceWait sequences;
+    private final Entrance reads;
+
+    LocalRequests(final Node node, final TcpLimits admission, final SequenceWait sequences) {
+        this.node = node;
+        this.admission = admission;
+        this.sequences = sequences;
+        this.reads = Entrance.forReads(node);
+    }
+
+    /** Says what is wrong with a request; null = nothing. */
+    String fault(final CommandBatch frames, final boolean isSearch) {
+        if (!isSearch) {
+            return LocalReads.areReads(frames) ? null : Faults.text(frames, "options: a local request must have only reads, none linked");
+        }
+        if (frames.count() > 1 || reference(frames) == null) {
+            return "reference: " + ReferenceFrames.RULE + ", in one frame that is filled up with zeros";
+        }
+        return node.history() != null ? null
+            : "reference: needs the history of a node, and this one has none. Without it, look up the id that follows from the reference";
+    }
+
+    /** Text in the frame of a search; null = it is no reference. */
+    private static String reference(final CommandBatch frames) {
+        final byte[] frame = new byte[CommandFrame.BYTES];
+        frames.buffer().getBytes(0, frame);
+        int length = frame.length;
+        while (length > 0 && frame[length - 1] == 0) {
+            length--;
+        }
+        final String text = new String(frame, 0, length, StandardCharsets.UTF_8);
+        return ReferenceFrames.isValid(text) && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), Arrays.copyOf(frame, length)) ? text
+            : null;
+    }
+
+    /** Answers a request without a fault, as soon as the node has applied a sequence. */
+    void answer(final CommandBatch frames, final boolean isSearch, final long minSequence, final Reply reply) {
+        if (sequences.hasReached(minSequence)) {
+            answer(frames, isSearch, reply);
+            return;
+        }
+        final CommandBatch copy = frames.copy();
+        sequences.await(minSequence, reached -> {
+            if (reached >= minSequence) {
+                answer(copy, isSearch, reply);
+            } else {
+                reply.refuse(Wire.NOT_LEADER, "min_sequence: this node has applied only sequence " + reached + "; ask another, or later");
+            }
+        });
+    }
+
+    private void answer(final CommandBatch frames, final boolean isSearch, final Reply reply) {
+        if (!isSearch) {
+            reads.send(frames, reply);
+            return;
+        }
+        final String reference = reference(frames);
+        if (!node.host().reader().runLong(() -> search(reference, reply))) {
+            reply.onRefused(Submission.STOPPED, frames);
+        }
+    }
+
+    private void search(final String reference, final Reply reply) {
+        final List<Id128> ids;
+        try {
+            ids = node.search(reference);
+        } catch (final RuntimeException e) {
+            reply.onUnknown(e);
+            return;
+        }
+        if (ids == null) {
+            reply.refuse(Wire.NOT_LEADER, "the history of this node has lost references; ask another node, or rebuild the history");
+        } else if (ids.isEmpty()) {
+            final ResultBatch none = new ResultBatch();
+            none.frames().wrap(new UnsafeBuffer(new byte[0]), 0);
+            reply.onResults(none);
+        } else if (!reply.takeMore(admission, ids.size() * (CommandFrame.BYTES + ResultFrame.BYTES + Wire.REFERENCE_BYTES))) {
+            reply.refuse(Wire.OVERLOADED, "the node has no memory for so many results");
+        } else {
+            final CommandBatch lookups = CommandBatch.onHeap(ids.size());
+            ids.forEach(id -> lookups.lookup(Operation.LOOKUP_TRANSFER).idLo(id.lo()).idHi(id.hi()));
+            reads.send(lookups, reply);
+        }
+    }
+}

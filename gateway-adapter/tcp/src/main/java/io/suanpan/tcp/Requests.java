@@ -1,0 +1,113 @@
+package io.suanpan.tcp;
+
+import io.netty.buffer.ByteBuf;
+import io.suanpan.access.AccessKey;
+import io.suanpan.access.Entrance;
+import io.suanpan.access.Refusal;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RowMemory;
+import java.nio.ByteBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Complete requests of one connection: checks key and limits, and passes each on or refuses it. Its event loop only. */
+final class Requests {
+    private static final int SEARCHES = 1 << Operation.LOOKUP_TRANSFER.number();
+
+    private final ClientHandler connection;
+    private final Service service;
+    private final TcpLimits admission;
+    private final OpenRequests open;
+    private final Entrance entrance;
+    private final UnsafeBuffer frames = new UnsafeBuffer(0, 0);
+    private long number;
+    private int options;
+
+    Requests(final ClientHandler connection, final Service service, final OpenRequests open) {
+        this.connection = connection;
+        this.service = service;
+        this.admission = service.admission;
+        this.open = open;
+        this.entrance = Entrance.inOrder(service.node);
+    }
+
+    /**
+     * Runs the request at the start of the input, and removes it.
+     *
+     * @param taken bytes that were reserved for it
+     */
+    void run(final AccessKey key, final ByteBuf received, final long taken) {
+        final int start = received.readerIndex();
+        final int length = received.getIntLE(start);
+        final int count = received.getUnsignedShortLE(start + Wire.STATUS_OFFSET);
+        number = received.getLongLE(start + Wire.NUMBER_OFFSET);
+        options = received.getUnsignedShortLE(start + Wire.OPTIONS_OFFSET);
+        final long minSequence = has(Wire.LOCAL) ? received.getLongLE(start + Wire.HEADER_BYTES) : 0;
+        final CommandBatch batch = service.batch();
+        final ByteBuffer memory = received.internalNioBuffer(start, length);
+        frames.wrap(memory, memory.position() + length - (count << CommandFrame.SHIFT), count << CommandFrame.SHIFT);
+        for (int i = 0; i < count; i++) {
+            batch.add(frames, i << CommandFrame.SHIFT);
+        }
+        received.skipBytes(length);
+        final Reply reply = isAllowed(key, batch) ? admit(batch, taken) : null;
+        if (reply == null) {
+            admission.giveBack(taken);
+        } else if (has(Wire.LOCAL)) {
+            service.local.answer(batch, has(Wire.SEARCH), minSequence, reply);
+        } else {
+            entrance.send(batch, open.reserve(reply, count - batch.references(), received.readableBytes()));
+        }
+    }
+
+    private boolean has(final int option) {
+        return (options & option) != 0;
+    }
+
+    private boolean isAllowed(final AccessKey key, final CommandBatch batch) {
+        if (!has(Wire.LOCAL) && !service.node.takesCommands()) {
+            return refuse(Wire.NOT_LEADER, "this member does not take commands; ask the leader");
+        }
+        final int operations = has(Wire.SEARCH) ? SEARCHES : batch.operations();
+        final String fault = has(Wire.LOCAL) ? service.local.fault(batch, has(Wire.SEARCH))
+            : (operations & Faults.FOREIGN) == 0 ? null : Faults.text(batch);
+        if (fault != null) {
+            return refuse(Wire.BAD_INPUT, fault);
+        }
+        key.onRequest();
+        final Refusal refusal = has(Wire.SEARCH) ? service.keys.check(key, operations, searchAsCommand())
+            : service.keys.check(key, operations, batch);
+        return refusal == null
+            || refuse(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED : Wire.NOT_ALLOWED, key.explain(refusal, operations));
+    }
+
+    /** A search counts as one lookup against the rate of its key. */
+    private static CommandBatch searchAsCommand() {
+        final CommandBatch lookup = CommandBatch.onHeap(1);
+        lookup.lookup(Operation.LOOKUP_TRANSFER);
+        return lookup;
+    }
+
+    /** Counts a request against the limits, and begins its answer; null = it was refused. */
+    private Reply admit(final CommandBatch batch, final long taken) {
+        final long rows = has(Wire.SEARCH) ? 0 : batch.mostRows();
+        final long more = rows * RowMemory.ROW_BYTES + (has(Wire.REFERENCES) ? (rows + batch.count()) * Wire.REFERENCE_BYTES : 0);
+        if (more > 0 && !admission.take(more)) {
+            refuse(Wire.OVERLOADED, "the node has no memory for so many rows");
+            return null;
+        }
+        if (!admission.enter(batch.count())) {
+            admission.giveBack(more);
+            refuse(Wire.OVERLOADED, "too many commands wait for the engine");
+            return null;
+        }
+        return open.begin(number, batch.count(), taken + more).references(has(Wire.REFERENCES) ? service.node : null);
+    }
+
+    /** Answers that nothing of the request was applied. Always false. */
+    private boolean refuse(final int status, final String text) {
+        connection.refuse(status, number, text);
+        return false;
+    }
+}

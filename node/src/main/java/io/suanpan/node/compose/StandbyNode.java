@@ -1,0 +1,81 @@
+package io.suanpan.node.compose;
+
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.node.config.DiskLimits;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.watch.WatchedNode;
+import io.suanpan.replication.backup.BackupContext;
+import io.suanpan.replication.backup.BackupStatus;
+import io.suanpan.replication.standby.Standby;
+import io.suanpan.replication.standby.StandbyContext;
+import java.nio.file.Path;
+import java.util.function.LongPredicate;
+
+/** Running standby without its ports. It answers reads, and takes no commands. A full disk only makes it warn. */
+public final class StandbyNode extends WatchedNode {
+    /** Role of a standby, and the name of its durability. */
+    public static final String ROLE = "standby";
+
+    private final Standby standby;
+    private volatile BackupStatus backup;
+
+    private StandbyNode(final Standby standby, final StandbyContext context, final DiskLimits limits) {
+        super(standby.host(), ROLE, context.ledger(), context.backup().directory(), new DiskLimits(limits.warnBytes(), 0));
+        this.standby = standby;
+        this.backup = standby.look();
+    }
+
+    /**
+     * Starts a standby.
+     *
+     * @param settings    settings of ledger and journal; those of the ledger must equal the members'
+     * @param backup      settings of the backup, with the directory
+     * @param historyCopy see {@link StandbyContext#historyCopy(LongPredicate)}
+     * @throws OpeningException if the tables do not fit into memory
+     */
+    public static StandbyNode open(final NodeSettings settings, final BackupContext backup, final LongPredicate historyCopy) {
+        return open(settings, new StandbyContext().backup(backup), historyCopy);
+    }
+
+    static StandbyNode open(final NodeSettings settings, final StandbyContext context, final LongPredicate historyCopy) {
+        final Path directory = context.backup().directory();
+        final LedgerContext ledger = MemberNode.ledger(settings, directory);
+        context.ledger(ledger).journal(settings.journal()).history(MemberNode.history(settings, ledger, directory))
+            .localReads(Math.max(1, settings.http().requests() / 2));
+        return new StandbyNode(Standby.launch(ledger.remembersAll() ? context.historyCopy(historyCopy) : context), context,
+            settings.disk());
+    }
+
+    /** The standby, open until this is closed. */
+    public Standby standby() {
+        return standby;
+    }
+
+    /** Status of the backup at the last look. Any thread. */
+    public BackupStatus backup() {
+        return backup;
+    }
+
+    @Override
+    public void look(final long refusals) {
+        backup = standby.look();
+        super.look(refusals);
+    }
+
+    @Override
+    public String role() {
+        return ROLE;
+    }
+
+    @Override
+    public String obstacle() {
+        final BackupStatus status = backup;
+        return status.live() ? null
+            : "it receives nothing from the cluster" + (status.lastFailure() == null ? "" : "; see the node's log for the cause");
+    }
+
+    @Override
+    public void close() {
+        standby.close();
+    }
+}

@@ -1,0 +1,158 @@
+package io.suanpan.node.serve;
+
+import io.suanpan.engine.command.TableRows;
+import io.suanpan.http.HttpContext;
+import io.suanpan.node.cluster.BackupReports;
+import io.suanpan.node.cluster.ClusterGrowth;
+import io.suanpan.node.cluster.ClusterUpgrade;
+import io.suanpan.node.cluster.HistoryCopy;
+import io.suanpan.node.cluster.MemberList;
+import io.suanpan.node.cluster.MemberMeters;
+import io.suanpan.node.cluster.MemberPlace;
+import io.suanpan.node.cluster.MemberView;
+import io.suanpan.node.cluster.PurgeRequests;
+import io.suanpan.node.cluster.SnapshotRequests;
+import io.suanpan.node.cluster.StepDownRequests;
+import io.suanpan.node.compose.MemberNode;
+import io.suanpan.node.rules.RulesResource;
+import io.suanpan.node.sizes.GrowthRefusedException;
+import io.suanpan.node.sizes.SizesRequest;
+import io.suanpan.node.sizes.SizesResource;
+import io.suanpan.node.snapshots.SnapshotResource;
+import io.suanpan.node.tasks.TaskNotes;
+import io.suanpan.node.watch.WatchedNode;
+import io.suanpan.replication.member.ClusterMemberContext;
+import io.suanpan.replication.member.MemberParts;
+import io.suanpan.replication.member.Timeouts;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Role of a cluster member. Its ports open at once; it is ready when there is a leader. To step down, a leader leaves the cluster and
+ * comes back. After a fault of the service its state may differ from the other members', so the process ends at once.
+ */
+public final class MemberRole extends NodeRole {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberRole.class);
+
+    private Run run;
+    private MemberNode node;
+    private MemberView view;
+    private SizesResource sizes;
+    private MemberPlace place;
+    private volatile long awayMs = -1;
+
+    @Override
+    void open(final Run begun, final Consumer<WatchedNode> opened) throws IOException {
+        run = begun;
+        final ClusterMemberContext member = run.settings().cluster().member();
+        if (member.network().embeddedDriver()) {
+            ListeningAddress.requireFree(member.members().get(member.memberId()));
+        }
+        node = MemberNode.open(run.settings(), run.data(), run.http().keys(), run.onFault());
+        opened.accept(node);
+        final TableRows rows = node.ledger().sizes().rows();
+        run.report().data(run.data());
+        run.report().member(node.context());
+        run.report().ids(node.ledger(), rows);
+        run.report().books(rows);
+        offer(run.http());
+    }
+
+    private void offer(final HttpContext http) {
+        view = new MemberView(node);
+        sizes = new SizesResource(node.status(), node.ledger(), new ClusterGrowth(node));
+        http.health(view::write).resource(MemberView.PATH, view)
+            .resource(MemberList.PATH, new MemberList(node.httpAddresses()))
+            .resource(SnapshotResource.PATH, new SnapshotRequests(node))
+            .resource(PurgeRequests.PATH, new PurgeRequests(node, false))
+            .resource(PurgeRequests.FORCED_PATH, new PurgeRequests(node, true))
+            .resource(StepDownRequests.PATH, new StepDownRequests(node, this::leave))
+            .resource(SizesResource.PATH, sizes)
+            .resource(RulesResource.PATH, new RulesResource(node.status(), node.member()::copies, new ClusterUpgrade(node)))
+            .resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
+                node.ledger().remembersAll() ? run.data().resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot))
+            .resource(BackupReports.PATH, new BackupReports(new TaskNotes(run.data())));
+        MemberMeters.of(node).forEach(http::meter);
+        new NodeMeters(http).ring(run.settings().cluster().client().ringCommands());
+    }
+
+    /**
+     * Stays away while the others elect a leader; a member that came back earlier could be elected again. A failover can take one and
+     * a half heartbeat timeouts and an election.
+     */
+    private void leave() {
+        final Timeouts timeouts = node.context().timeouts();
+        awayMs = TimeUnit.NANOSECONDS.toMillis(2 * (timeouts.heartbeatTimeoutNs() + timeouts.electionTimeoutNs()));
+    }
+
+    @Override
+    long awayMs() {
+        return awayMs;
+    }
+
+    @Override
+    LongSupplier snapshotMs() {
+        return () -> TimeUnit.NANOSECONDS.toMillis(node.member().upkeep().snapshotTimeNs());
+    }
+
+    @Override
+    String listening(final String url) {
+        return "listening at " + url + ", waiting for a leader";
+    }
+
+    @Override
+    void onReady() {
+        final Thread thread = new Thread(() -> grow(run.settings().sizes(node.ledger().parameters())), "suanpan-grow");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Enlarges the cluster's tables if this member's settings have larger sizes now, and all members can do it. */
+    private void grow(final TableRows configured) {
+        final TableRows now = node.status().ledger().sizes();
+        final String ignored = SizesResource.ignored(configured, now);
+        if (ignored != null) {
+            LOG.info(ignored);
+        }
+        final TableRows wanted = now.max(configured);
+        if (wanted.equals(now)) {
+            return;
+        }
+        try {
+            final String obstacle = sizes.obstacle(wanted);
+            if (obstacle != null) {
+                throw new GrowthRefusedException(obstacle);
+            }
+            sizes.grow(new SizesRequest(wanted, false));
+        } catch (final RuntimeException e) {
+            LOG.warn(
+                "The settings have larger tables than the cluster: {}. The tables stay as they are. Any member with these settings tries it"
+                    + " again when it starts; or run suanpan grow. {}",
+                configured, e.getMessage());
+        }
+    }
+
+    /** Reports a new place in the cluster, and ends the run if the client cannot continue. */
+    @Override
+    void look() {
+        final Throwable fault = node.status().fault();
+        if (fault != null) {
+            run.onFault().accept(fault);
+        }
+        final MemberPlace now = view.place();
+        if (now != null && !now.equals(place)) {
+            LOG.info("{}", now.after(place));
+            place = now;
+        }
+    }
+
+    @Override
+    String stops() {
+        return "THE MEMBER STOPS: {}. The other members continue while they have a majority. Remove the cause, then start this member"
+            + " again.";
+    }
+}
