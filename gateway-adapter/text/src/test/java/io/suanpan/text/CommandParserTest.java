@@ -254,7 +254,7 @@ class CommandParserTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "{'id':1} | op: is missing",
         "{} | op: is missing",
-        "{'op':'pay'} | op: there is no operation pay",
+        "{'op':'spend'} | op: there is no operation spend",
         "{'op':7} | op: must be the name of an operation",
         "{'op':'transfer','id':1,'amount':1,'original_id':2} | original_id: is not a member of transfer",
         "{'op':'transfer','id':1,'amount':1,'hold_id':2} | hold_id: is not a member of transfer",
