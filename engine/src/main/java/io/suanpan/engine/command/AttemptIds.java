@@ -48,6 +48,16 @@ public final class AttemptIds {
     private long lo;
     private long hi;
 
+    /** Whether a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
+    public static boolean mayNameAttempts(final UnsafeBuffer buffer, final int offset) {
+        if (CommandFrame.operation(buffer, offset) != Operation.REFERENCE.number()) {
+            return false;
+        }
+        final int command = offset - ReferenceFrames.distance(buffer, offset) * CommandFrame.BYTES;
+        return DetailFrames.kind(buffer, offset) == DetailFrames.PREVIOUS
+            || (command >= 0 && ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, command), CommandFrame.idLo(buffer, command)));
+    }
+
     /** Forgets the ids: all are 0. */
     public void clear() {
         Arrays.fill(los, 0);
@@ -57,19 +67,19 @@ public final class AttemptIds {
     /**
      * Calculates the ids for a command.
      *
-     * @param command   offset of a transfer-like command
+     * @param command   offset of the command
      * @param reference offset of the frame with its reference
      */
     public void derive(final UnsafeBuffer buffer, final int command, final int reference) {
         clear();
         final long idLo = CommandFrame.idLo(buffer, command);
         final long idHi = CommandFrame.idHi(buffer, command);
-        if (!ReferenceIds.mayBeDerived(idHi, idLo)) {
+        final int operation = CommandFrame.operation(buffer, command);
+        if (!ReferenceIds.mayBeDerived(idHi, idLo) || !Operation.namesRecord(operation) || Operation.isRead(operation)) {
             return;
         }
         end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, reference + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
         buffer.getBytes(reference + ReferenceFrames.TEXT, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
-        final int operation = CommandFrame.operation(buffer, command);
         if (Operation.isPayment(operation)) {
             derivePayment(idLo, idHi, CommandFrame.namesOther(buffer, command) ? ReferenceIds.FOUND_ATTEMPTS : 1);
             return;

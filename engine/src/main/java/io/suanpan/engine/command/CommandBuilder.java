@@ -10,6 +10,7 @@ public final class CommandBuilder {
     private long debitAccountId;
     private long creditAccountId;
     private long amount;
+    private boolean hasAmount;
     private Id128 reference = Id128.ZERO;
     private Id128 userData128 = Id128.ZERO;
     private long userData64;
@@ -93,6 +94,7 @@ public final class CommandBuilder {
      */
     public CommandBuilder amount(final long value) {
         amount = value;
+        hasAmount = true;
         return this;
     }
 
@@ -337,7 +339,7 @@ public final class CommandBuilder {
         final Id128 previous = Integer.compareUnsigned(number, isPayment ? 1 : ReferenceIds.FOUND_ATTEMPTS) > 0
             ? ReferenceIds.id(operation.text(), merchantReference, number - 1) : previousId;
         final boolean isWhole = operation.fields().has(Field.WHOLE) && (flags & TransferFlags.WHOLE) != 0;
-        return new Command(operation, key, flags, debitAccountId, creditAccountId, isWhole && amount == 0 ? CommandFrame.ALL : amount,
+        return new Command(operation, key, flags, debitAccountId, creditAccountId, isWhole && !hasAmount ? CommandFrame.ALL : amount,
             isPayment && !previous.equals(Id128.ZERO) ? previous : reference, userData128,
             userData64, userData32, timeoutS, ledger, code, creditLimit, overcaptureBps, maxDebitAmount,
             maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate, sizes, merchantReference,

@@ -51,8 +51,8 @@ public enum Operation {
      */
     CHECKPOINT(14, OperationKind.NODE, Layout.LOOKUP, Fields.of(Field.ID)),
     /**
-     * Begins a batch for which the node has read the history: it names the last record up to which it was read. The
-     * node's own.
+     * Begins a batch for which the node has read the history: it names the last record up to which it was read. An upper
+     * half of 1 says that the batch names more legs than were recalled. The node's own.
      */
     RECALL(15, OperationKind.NODE, Layout.LOOKUP, Fields.of(Field.LAST_RECORD)),
     /** Half of a record that the node has read from the history. The node's own. */

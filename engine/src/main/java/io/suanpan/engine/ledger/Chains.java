@@ -2,7 +2,9 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
@@ -13,7 +15,7 @@ import io.suanpan.engine.ledger.rules.Lookahead;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Applies linked chains: commands that succeed or fail together.
+ * Applies linked chains, whose commands succeed or fail together, and dry runs, whose commands are all undone.
  *
  * <p>The ledger looks through a chain before it applies it. If all commands were done before, it replays all results.
  * If only some were done before, it judges no new command, and a known command breaks the chain. Otherwise it
@@ -29,6 +31,8 @@ final class Chains {
         PART
     }
 
+    private static final int HOLD = Operation.HOLD.number();
+    private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int REFERENCE = Operation.REFERENCE.number();
 
     private final Books books;
@@ -43,21 +47,51 @@ final class Chains {
         this.rows = rows;
     }
 
-    /** Applies the chain that starts at a command. Returns the index after its last command. */
+    /** Applies the chain or the dry run that starts at a command. Returns the index after its last command. */
     int apply(final FrameWindow commands, final FrameWindow results, final int first) {
-        final UnsafeBuffer buffer = commands.buffer();
-        int last = first;
-        while (isLinked(buffer, commands.offset(last)) && !endsCommands(commands, last)) {
-            last++;
+        final int last = last(commands, first);
+        if (isDry(commands, first, last)) {
+            return tryOut(commands, results, first);
         }
-        final boolean open = isLinked(buffer, commands.offset(last));
+        applyChain(commands, results, first, last, isLinked(commands.buffer(), commands.offset(last)));
+        return last + 1;
+    }
+
+    /** Applies dry chains and commands as long as they follow each other, and then undoes them all. */
+    private int tryOut(final FrameWindow commands, final FrameWindow results, final int start) {
+        final UnsafeBuffer buffer = commands.buffer();
+        judge.expire(CommandFrame.timestamp(buffer, commands.offset(start)));
+        books.begin();
+        int first = start;
+        do {
+            final int last = last(commands, first);
+            // Commands of the node cannot be undone, so they cannot end a dry chain.
+            final boolean open = isLinked(buffer, commands.offset(last))
+                || Operation.ofNumber(CommandFrame.operation(buffer, commands.offset(last))).isOfNodes();
+            if (last > first || open) {
+                applyChain(commands, results, first, last, open);
+            } else {
+                lookahead.at(first);
+                judge.applyAlone(buffer, commands.offset(first), results.buffer(), results.offset(first));
+            }
+            first = last + 1;
+        } while (!endsCommands(commands, first - 1) && isDry(commands, first, last(commands, first)));
+        books.rollback();
+        for (int i = start; i < first; i++) {
+            ResultFrame.mark(results.buffer(), results.offset(i), ResultFrame.DRY_RUN);
+        }
+        judge.expire(CommandFrame.timestamp(buffer, commands.offset(first - 1)));
+        return first;
+    }
+
+    private void applyChain(final FrameWindow commands, final FrameWindow results, final int first, final int last, final boolean open) {
+        final UnsafeBuffer buffer = commands.buffer();
         judge.expire(CommandFrame.timestamp(buffer, commands.offset(first)));
         switch (open ? Past.NONE : past(commands, first, last)) {
             case NONE -> applyNew(commands, results, first, last, open);
             case WHOLE -> replay(commands, results, first, last);
             case PART -> breakAt(commands, results, first, last, known(commands, first, last));
         }
-        return last + 1;
     }
 
     private Past past(final FrameWindow commands, final int first, final int last) {
@@ -113,17 +147,55 @@ final class Chains {
             if (code != ResultCode.OK) {
                 books.rollback();
                 rows.giveBack(firstRow);
-                if (code.isTransient()) {
-                    judge.burn(buffer, offset, code);
-                } else if (code == ResultCode.EXISTS && books.rules().has(RuleChange.UNDONE_DOES_NOT_EXIST)
-                    && isFirstUseIn(commands, first, results, i)) {
-                    decline(commands, results, i, ResultCode.EXISTS_WITH_DIFFERENT_FLAGS);
-                }
-                fail(commands, results, first, last, i, open);
+                fail(commands, results, first, last, onBroken(commands, results, first, open ? last - 1 : last, i, code), open);
                 return;
             }
         }
         books.commit();
+        judge.onDone(buffer, commands.offset(last));
+    }
+
+    /** Burns ids after a chain was undone, and completes the result of the command that has broken it. Returns the index of that. */
+    private int onBroken(
+        final FrameWindow commands, final FrameWindow results, final int first, final int last, final int breaker, final ResultCode code) {
+        final UnsafeBuffer buffer = commands.buffer();
+        int firstLeg = first;
+        int legs = legs(commands, first, last);
+        while (firstLeg + legs <= breaker) {
+            firstLeg += legs;
+            legs = legs(commands, firstLeg, last);
+        }
+        judge.onDeclined(buffer, commands.offset(firstLeg), commands.offset(breaker), legs == 1 ? 0 : breaker - firstLeg + 1, code);
+        if (code == ResultCode.EXISTS && books.rules().has(RuleChange.UNDONE_DOES_NOT_EXIST)
+            && isFirstUseIn(commands, first, results, breaker)) {
+            decline(commands, results, breaker, ResultCode.EXISTS_WITH_DIFFERENT_FLAGS);
+        } else if (code == ResultCode.EXISTS) { // its rows were given back
+            ResultFrame.legs(results.buffer(), results.offset(breaker), 0);
+        }
+        if (code != ResultCode.ID_ALREADY_FAILED || breaker > firstLeg || judge.declinedLeg() < 2 || judge.declinedLeg() > legs) {
+            return breaker;
+        }
+        final int declined = firstLeg + judge.declinedLeg() - 1; // a retry fails where the first request did
+        judge.declineAgain(buffer, commands.offset(declined), results.buffer(), results.offset(declined));
+        return declined;
+    }
+
+    /** Number of commands from one on that are the legs of one payment; 1 under rules that know only chains. */
+    private int legs(final FrameWindow commands, final int first, final int last) {
+        final UnsafeBuffer buffer = commands.buffer();
+        final long idLo = CommandFrame.idLo(buffer, commands.offset(first));
+        final long idHi = CommandFrame.idHi(buffer, commands.offset(first));
+        int legs = 0;
+        while (books.rules().has(RuleChange.ORDERS) && first + legs <= last && legs < Payment.MAX_LEGS) {
+            final int offset = commands.offset(first + legs);
+            final int operation = CommandFrame.operation(buffer, offset);
+            if ((operation != TRANSFER && operation != HOLD) || CommandFrame.idLo(buffer, offset) != LegIds.legLo(idHi, idLo, legs + 1)
+                || CommandFrame.idHi(buffer, offset) != LegIds.legHi(idHi, idLo, legs + 1)) {
+                break;
+            }
+            legs++;
+        }
+        return Math.max(1, legs);
     }
 
     private void breakAt(
@@ -161,6 +233,23 @@ final class Chains {
     private static boolean isFirstUseIn(final FrameWindow commands, final int first, final FrameWindow results, final int repeated) {
         return ResultFrame.sequence(results.buffer(), results.offset(repeated))
             >= CommandFrame.sequence(commands.buffer(), commands.offset(first));
+    }
+
+    /** Last command of the chain that starts at a command. */
+    private static int last(final FrameWindow commands, final int first) {
+        int last = first;
+        while (isLinked(commands.buffer(), commands.offset(last)) && !endsCommands(commands, last)) {
+            last++;
+        }
+        return last;
+    }
+
+    private static boolean isDry(final FrameWindow commands, final int first, final int last) {
+        int flags = 0;
+        for (int i = first; i <= last; i++) {
+            flags |= CommandFrame.flags(commands.buffer(), commands.offset(i));
+        }
+        return (flags & TransferFlags.DRY_RUN) != 0;
     }
 
     private static boolean isLinked(final UnsafeBuffer buffer, final int offset) {

@@ -1,25 +1,33 @@
 package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ledger.answers.LegRows;
 import io.suanpan.engine.ledger.answers.Reads;
 import io.suanpan.engine.ledger.answers.ResultWriter;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FormatOneBooks;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.rules.AccountRules;
+import io.suanpan.engine.ledger.rules.Attempts;
 import io.suanpan.engine.ledger.rules.BareRecords;
 import io.suanpan.engine.ledger.rules.CaptureRules;
 import io.suanpan.engine.ledger.rules.ControlRules;
+import io.suanpan.engine.ledger.rules.FeeRuleRules;
 import io.suanpan.engine.ledger.rules.HoldRules;
 import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.IncrementRules;
+import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Lookahead;
+import io.suanpan.engine.ledger.rules.OpenBatch;
+import io.suanpan.engine.ledger.rules.OrderRules;
 import io.suanpan.engine.ledger.rules.PostingChecks;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.ledger.rules.RecordWriter;
@@ -28,6 +36,7 @@ import io.suanpan.engine.ledger.rules.RefundRules;
 import io.suanpan.engine.ledger.rules.Releases;
 import io.suanpan.engine.ledger.rules.ReverseRules;
 import io.suanpan.engine.ledger.rules.Ruling;
+import io.suanpan.engine.ledger.rules.SingleRules;
 import io.suanpan.engine.ledger.rules.TransferRules;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -39,9 +48,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Judge {
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int HOLD = Operation.HOLD.number();
-    private static final int INCREMENT = Operation.INCREMENT.number();
-    private static final int REFUND = Operation.REFUND.number();
     private static final int REVERSE = Operation.REVERSE.number();
+    private static final int PAY = Operation.PAY.number();
+    private static final int SET_RULE = Operation.SET_RULE.number();
     private static final int OPEN_ACCOUNT = Operation.OPEN_ACCOUNT.number();
     private static final int CHECKPOINT = Operation.CHECKPOINT.number();
     private static final int RECALL = Operation.RECALL.number();
@@ -55,13 +64,16 @@ final class Judge {
     private final Lookahead lookahead;
     private final Idempotency idempotency;
     private final AccountRules accountRules;
-    private final TransferRules transferRules;
-    private final HoldRules holdRules;
-    private final RefundRules refundRules;
-    private final ReverseRules reverseRules;
+    private final SingleRules singleRules;
+    private final OrderRules orderRules;
+    private final FeeRuleRules feeRuleRules;
+    private final Attempts attempts;
+    private final OpenBatch batch = new OpenBatch();
+    private final LegWalk walk;
+    private final LegRows legRows;
     private final ControlRules controlRules;
     private final Recalls recalls;
-    private final References references = new References();
+    private final References references;
     private final Releases releases;
     private final BareRecords bareRecords;
     private final ResultWriter writer;
@@ -83,16 +95,29 @@ final class Judge {
         recalls = new Recalls(books);
         releases = new Releases(books, velocityRules);
         bareRecords = new BareRecords(books, idempotency, recordWriter, ruling);
-        transferRules = new TransferRules(books, lookahead, idempotency, checks, velocityRules, recordWriter, ruling);
-        holdRules = new HoldRules(books, idempotency,
+        final TransferRules transferRules = new TransferRules(books, lookahead, checks, velocityRules, recordWriter, ruling);
+        final HoldRules holdRules = new HoldRules(books, idempotency,
             new CaptureRules(books, checks, velocityRules, recordWriter, ruling),
             new IncrementRules(books, checks, velocityRules, recordWriter, ruling), releases, recordWriter, ruling);
-        refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
-        reverseRules = new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling);
+        final RefundRules refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
+        singleRules = new SingleRules(transferRules, holdRules, refundRules,
+            new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling));
+        orderRules = new OrderRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, ruling);
+        feeRuleRules = new FeeRuleRules(books, batch, ruling);
+        attempts = new Attempts(books, idempotency, bareRecords, batch, ruling);
+        walk = new LegWalk(books, idempotency);
+        references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
         writer = new ResultWriter(books, ruling);
-        reads = new Reads(books, idempotency, writer);
+        legRows = new LegRows(books, writer, recalls);
+        reads = new Reads(books, walk, writer, legRows);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
+    }
+
+    /** Sets the entry that is applied now. */
+    void startEntry(final FrameWindow commands, final FrameWindow results) {
+        batch.startEntry(commands);
+        references.startEntry(commands, results);
     }
 
     Reads reads() {
@@ -128,9 +153,51 @@ final class Judge {
         releases.expireOne();
     }
 
-    /** Remembers that a transfer-like command was declined for a reason that could have passed. */
-    void burn(final UnsafeBuffer commands, final int command, final ResultCode code) {
-        bareRecords.burn(commands, command, code);
+    /** Applies a command that is in no chain. */
+    void applyAlone(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        expire(CommandFrame.timestamp(commands, command));
+        final ResultCode code = execute(commands, command, results, result);
+        if (code == ResultCode.OK) {
+            onDone(commands, command);
+        } else {
+            onDeclined(commands, command, command, 0, code);
+        }
+    }
+
+    /** Ends a chain that was done. */
+    void onDone(final UnsafeBuffer commands, final int last) {
+        attempts.onDone(commands, last);
+    }
+
+    /**
+     * Ends a chain that was undone, with the command that was judged last. Burns its id if the reason could have passed, and the id
+     * of its payment too. A leg whose id is burnt already passes its reason on to the payment.
+     *
+     * @param firstLeg first leg of the payment with legs that the command belongs to; otherwise the command
+     * @param leg      its number among those legs; 0 = it belongs to none
+     */
+    void onDeclined(final UnsafeBuffer commands, final int firstLeg, final int command, final int leg, final ResultCode code) {
+        final int reason = code.isTransient() ? code.number() : code == ResultCode.ID_ALREADY_FAILED && leg > 1 ? ruling.reason : 0;
+        if (reason == 0) {
+            attempts.onUndone();
+            return;
+        }
+        attempts.onBurnt(commands, firstLeg, command);
+        bareRecords.burn(commands, firstLeg, reason, leg == 0 ? ruling.leg : leg);
+        if (leg > 1 && code.isTransient()) {
+            bareRecords.burn(commands, command, reason, 0);
+        }
+    }
+
+    /** Leg at which the payment of the command that was judged last was declined; 0 = it has only one. */
+    int declinedLeg() {
+        return ruling.leg;
+    }
+
+    /** Writes the {@code id_already_failed} of the command that was judged last for another leg of its payment. */
+    void declineAgain(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        writer.plain(commands, command, results, result, ResultCode.ID_ALREADY_FAILED);
+        writer.why(results, result);
     }
 
     /** Result that follows from a command's id alone, in the current state; null = the id is new, or there is none. */
@@ -139,7 +206,7 @@ final class Judge {
         if (operation == OPEN_ACCOUNT) {
             return accountRules.known(commands, command);
         }
-        if (operation > REVERSE) {
+        if (operation > REVERSE && operation != PAY) {
             return null;
         }
         final int record = idempotency.known(CommandFrame.idLo(commands, command),
@@ -150,11 +217,14 @@ final class Judge {
     /** Judges one command, applies it if no rule forbids it, and writes its result. */
     ResultCode execute(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final int operation = CommandFrame.operation(commands, command);
-        if (operation >= TRANSFER && operation <= REVERSE) {
+        if ((operation >= TRANSFER && operation <= REVERSE) || operation == PAY) {
             return executeTransferLike(commands, command, results, result, operation);
         }
         if (operation == OPEN_ACCOUNT) {
             return openAccount(commands, command, results, result);
+        }
+        if (operation == SET_RULE) {
+            return setRule(commands, command, results, result);
         }
         if (Operation.isOfOperators(operation)) {
             return answer(commands, command, results, result, controlRules.apply(commands, command));
@@ -208,22 +278,51 @@ final class Judge {
             final ResultCode code = idempotency.compare(commands, command, record);
             if (code == ResultCode.EXISTS) {
                 writer.replayed(commands, command, results, result, record);
+                if (operation > HOLD) {
+                    addLegs(commands, command, results, result);
+                }
                 return code;
             }
-            return declineAmount(commands, command, results, result, code,
-                code == ResultCode.ID_ALREADY_FAILED ? books.records.reason(books.records.at(record)) : 0);
+            return declineAmount(commands, command, results, result, code);
         }
         if (books.retention.isExpired(idHi, now)) {
             return decline(commands, command, results, result, ResultCode.ID_EXPIRED);
         }
-        final ResultCode code = operation <= HOLD ? transferRules.apply(commands, command)
-            : operation <= INCREMENT ? holdRules.apply(commands, command)
-            : operation == REFUND ? refundRules.apply(commands, command)
-            : reverseRules.apply(commands, command);
+        final boolean isPlain = operation <= HOLD && (CommandFrame.flags(commands, command) & TransferFlags.HAS_REFERENCE) == 0
+            && !CommandFrame.namesOther(commands, command);
+        final ResultCode code = isPlain ? singleRules.apply(commands, command, operation) : applyOrder(commands, command, operation);
         if (code != ResultCode.OK) {
-            return declineAmount(commands, command, results, result, code, 0);
+            return declineAmount(commands, command, results, result, code);
         }
         writer.done(commands, command, results, result);
+        if (ruling.hasLegs) {
+            addLegs(commands, command, results, result);
+        }
+        return code;
+    }
+
+    private ResultCode applyOrder(final UnsafeBuffer commands, final int command, final int operation) {
+        final ResultCode code = attempts.judge(commands, command);
+        if (code != ResultCode.OK) {
+            return code;
+        }
+        return books.rules().has(RuleChange.ORDERS) && CommandFrame.mostLegs(commands, command) > 1
+            ? orderRules.apply(commands, command) : singleRules.apply(commands, command, operation);
+    }
+
+    private void addLegs(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        final long now = CommandFrame.timestamp(commands, command);
+        if (walk.start(CommandFrame.idLo(commands, command), CommandFrame.idHi(commands, command), now, null)) {
+            legRows.add(walk, !ruling.hasLegs, results, result, rows);
+        }
+    }
+
+    private ResultCode setRule(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        final ResultCode code = feeRuleRules.apply(commands, command);
+        if (code != ResultCode.OK) {
+            return decline(commands, command, results, result, code);
+        }
+        writer.ruleSet(commands, command, results, result);
         return code;
     }
 
@@ -260,10 +359,9 @@ final class Judge {
 
     /** As {@link #decline}, with the reason for which the id is burnt, and the figures that a rule has noted. */
     private ResultCode declineAmount(
-        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final ResultCode code,
-        final int reason) {
+        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final ResultCode code) {
         decline(commands, command, results, result, code);
-        writer.why(results, result, reason);
+        writer.why(results, result);
         return code;
     }
 

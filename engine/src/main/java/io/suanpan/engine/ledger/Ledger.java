@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Ledger: applies numbered, stamped commands in order and writes a result for each.
  *
- * <p>Owned by one thread at a time. Allocates nothing after construction, unless tables are enlarged, or one chain makes
+ * <p>Owned by one thread at a time. Allocates nothing after construction, unless tables are enlarged, a fee rule is set, or one chain makes
  * so many changes that the undo memory must grow. Deterministic: results and digest depend only on the commands and on the
  * {@link LedgerContext}. Commands must have passed {@link io.suanpan.engine.command.FrameCheck}. An exception from this
  * class means a defect or a damaged journal; do not use the ledger after it.
@@ -83,7 +83,7 @@ public final class Ledger {
         final UnsafeBuffer buffer = commands.buffer();
         final int count = commands.count();
         books.feed.startEntry(commands);
-        judge.references().startEntry(commands, results);
+        judge.startEntry(commands, results);
         int done = 0;
         int batchEnd = books.retention.remembersAll() ? 0 : count;
         while (done < count) {
@@ -99,11 +99,11 @@ public final class Ledger {
                     }
                 }
                 final int offset = commands.offset(done);
-                if ((CommandFrame.flags(buffer, offset) & TransferFlags.LINKED) != 0) {
+                if ((CommandFrame.flags(buffer, offset) & (TransferFlags.LINKED | TransferFlags.DRY_RUN)) != 0) {
                     done = chains.apply(commands, results, done);
                 } else {
                     lookahead.at(done);
-                    applyAlone(buffer, offset, results.buffer(), results.offset(done));
+                    judge.applyAlone(buffer, offset, results.buffer(), results.offset(done));
                     done++;
                 }
             }
@@ -356,7 +356,7 @@ public final class Ledger {
             feedHistory();
         }
         final int end = judge.recalls().examine(commands, first);
-        return refresh(end - first) ? judge.recalls().examine(commands, first) : end;
+        return refresh(judge.recalls().weight()) ? judge.recalls().examine(commands, first) : end;
     }
 
     private boolean refresh(final int commands) {
@@ -378,14 +378,6 @@ public final class Ledger {
     private void feedHistory() {
         if (history != null) {
             history.run();
-        }
-    }
-
-    private void applyAlone(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
-        judge.expire(CommandFrame.timestamp(commands, command));
-        final ResultCode code = judge.execute(commands, command, results, result);
-        if (code.isTransient()) {
-            judge.burn(commands, command, code);
         }
     }
 }

@@ -10,7 +10,7 @@ import io.suanpan.engine.ledger.books.Books;
  * @param transferBytes for all transfers and burnt ids that are remembered, including the balances after them, and the
  *                      indexes of ids and of statements
  * @param holdBytes     memory for all holds that may be live at the same time
- * @param otherBytes    memory for velocity limits, sums by ledger and code, and pages
+ * @param otherBytes    memory for velocity limits, fee rules, sums by ledger and code, and pages
  */
 public record LedgerMemory(long accountBytes, long transferBytes, long holdBytes, long otherBytes) {
     static LedgerMemory of(final Books books, final RowMemory rows) {
@@ -18,7 +18,7 @@ public record LedgerMemory(long accountBytes, long transferBytes, long holdBytes
             books.accounts.bytes() + books.closings.bytes(),
             books.records.ringBytes() + books.ids.bytes() + books.postings.bytes(),
             books.holds.bytes() + books.expiries.bytes() + books.records.keptBytes(),
-            books.groups.bytes() + books.velocities.bytes() + rows.buffer().capacity());
+            books.groups.bytes() + books.velocities.bytes() + books.feeRules.bytes() + rows.buffer().capacity());
     }
 
     /** All tables together. */

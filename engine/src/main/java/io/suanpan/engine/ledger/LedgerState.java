@@ -57,6 +57,7 @@ final class LedgerState {
         tables.add(books.accounts.limitsState);
         tables.add(books.closings.state);
         tables.add(books.accounts.indexState);
+        books.feeRules.list(tables);
         return tables;
     }
 
@@ -66,6 +67,7 @@ final class LedgerState {
         if (scalars.getOrZero(LATE_HISTORY) != 0) {
             books.beginHistory();
         }
+        books.feeRules.size(scalars);
         books.grow(TableRows.of(table -> (int) scalars.getOrZero(SIZES[table.ordinal()])));
     }
 
@@ -81,6 +83,7 @@ final class LedgerState {
         books.dates.note(scalars);
         books.retention.note(scalars);
         books.recordBooks.note(scalars);
+        books.feeRules.note(scalars);
         checkpoints.note(scalars);
         if (beganWithoutHistory && books.retention.remembersAll()) {
             scalars.put(LATE_HISTORY, 1);
@@ -111,7 +114,8 @@ final class LedgerState {
         books.expiries.restore(live);
         requireSums();
         books.restoreDigest(
-            accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes() + books.closings.hashes());
+            accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes() + books.closings.hashes()
+                + books.feeRules.restore(scalars));
     }
 
     private static RulesVersion rules(final StateScalars scalars) {

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ring;
 
+import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
@@ -8,10 +9,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.log.RecordHistory;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +31,7 @@ final class Recaller {
     private static final int NEEDED = ResultCode.RECALL_NEEDED.number();
     private static final int RECALL = Operation.RECALL.number();
     private static final int RECORD = Operation.RECORD.number();
-    private static final int FRAMES_A_RECORD = 2;
+    private static final int FRAMES_A_RECORD = FoundRecords.FRAMES_A_RECORD;
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final RecordHistory history;
@@ -80,26 +78,17 @@ final class Recaller {
         }
     }
 
-    /**
-     * Records of the ids in a batch.
-     *
-     * @param records records that the history has
-     * @param isWhole whether all other ids certainly have no record
-     */
-    private record Found(List<long[]> records, boolean isWhole) {}
-
     /** Submits a batch after the records that it needs. */
     Submission submit(final CommandBatch commands, final ResultHandler handler) {
         if (!mayNeedHistory(commands)) {
             return ring.submit(commands, handler);
         }
-        final long upTo = history.written();
-        final Found found = find(commands);
-        final List<long[]> records = found.records;
-        if (!found.isWhole || records.size() > (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD) {
+        final FoundRecords found = new FoundRecords(history, commands);
+        final List<long[]> records = found.records();
+        if (!found.isWhole() || records.size() > (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD) {
             return ring.submit(commands, handler);
         }
-        final CommandBatch recall = recall(upTo, records);
+        final CommandBatch recall = found.recall(0);
         return ring.submit(recall, commands, new Behind(recall.count(), handler));
     }
 
@@ -112,6 +101,9 @@ final class Recaller {
         for (int i = 0; i < commands.count(); i++) {
             final int offset = i << CommandFrame.SHIFT;
             final int operation = CommandFrame.operation(buffer, offset);
+            if (AttemptIds.mayNameAttempts(buffer, offset)) {
+                return true;
+            }
             if (Operation.namesRecord(operation) && (Retention.mayBePast(
                 CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), pastNs)
                 || (CommandFrame.namesOther(buffer, offset)
@@ -159,62 +151,24 @@ final class Recaller {
 
     private void repeat(final CommandBatch commands, final ResultHandler handler) {
         try {
-            final long upTo = history.written();
-            final Found found = find(commands);
-            final List<long[]> records = found.records;
-            final int most = found.isWhole ? (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD : 0;
+            final FoundRecords found = new FoundRecords(history, commands);
+            final List<long[]> records = found.records();
+            final int most = found.isWhole() ? (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD : 0;
             int done = 0;
             while (records.size() - done > most) { // these records stay in memory until the rest has been sent
                 final int next = Math.min(records.size(), done + CommandBatch.MAX_COMMANDS / FRAMES_A_RECORD);
-                submitAgain(null, recall(upTo, records.subList(done, next)), new Behind(0, ignored()));
+                submitAgain(null, found.part(done, next), new Behind(0, ignored()));
                 done = next;
             }
-            if (!found.isWhole) {
+            if (!found.isWhole()) {
                 submitAgain(null, commands, new Last(handler));
                 return;
             }
-            final CommandBatch recall = recall(upTo, records.subList(done, records.size()));
+            final CommandBatch recall = found.recall(done);
             submitAgain(recall, commands, new Behind(recall.count(), handler));
         } catch (final Throwable e) { // also an Error: the client waits for its answer
             handler.onUnknown(e);
         }
-    }
-
-    private Found find(final CommandBatch commands) {
-        final List<long[]> records = new ArrayList<>();
-        final Set<Long> found = new HashSet<>();
-        final long[] record = new long[RecordHistory.ROW];
-        final UnsafeBuffer buffer = commands.buffer();
-        for (int i = 0; i < commands.count(); i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            record[0] += history.touch(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset));
-        }
-        boolean isWhole = true;
-        for (int i = 0; i < commands.count(); i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            if (Operation.namesRecord(CommandFrame.operation(buffer, offset))) {
-                isWhole &= find(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), record, found, records);
-                isWhole &= find(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), record, found, records);
-            }
-        }
-        return new Found(records, isWhole);
-    }
-
-    /** Adds the record of an id, if the history has it. Returns false if the history may have lost it. */
-    private boolean find(
-        final long idLo, final long idHi, final long[] record, final Set<Long> found, final List<long[]> records) {
-        final long ordinal = (idLo | idHi) == 0 ? 0 : history.find(idLo, idHi, record);
-        if (ordinal > 0 && found.add(ordinal)) {
-            records.add(record.clone());
-        }
-        return ordinal != RecordHistory.LOST;
-    }
-
-    /** Commands that the node sends before a batch: up to where it has read the history, and the records that it found. */
-    private static CommandBatch recall(final long upTo, final List<long[]> records) {
-        final CommandBatch recall = CommandBatch.recall(FRAMES_A_RECORD * records.size(), upTo);
-        records.forEach(recall::record);
-        return recall;
     }
 
     /** Submits a batch that was accepted before, as soon as there is room. */

@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
@@ -29,7 +30,7 @@ final class FramedLedger implements LedgerUnderTest {
     private final UnsafeBuffer results;
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
-    private final CommandBatch encoding = new CommandBatch(1);
+    private CommandBatch encoding = new CommandBatch(1);
     private long next;
 
     FramedLedger(final LedgerContext context) {
@@ -65,7 +66,7 @@ final class FramedLedger implements LedgerUnderTest {
 
     /** Applies several batches in one window. */
     List<Result> applyTogether(final List<List<Stamped>> batches) {
-        final int count = batches.stream().mapToInt(List::size).sum();
+        final int count = batches.stream().flatMap(List::stream).mapToInt(stamped -> stamped.command().frames()).sum();
         if (count > capacity - 2) {
             throw new IllegalArgumentException("a window of " + count + " commands leaves no frame beside it");
         }
@@ -73,22 +74,30 @@ final class FramedLedger implements LedgerUnderTest {
         resultWindow.wrapRing(results, next, capacity, count);
         int index = 0;
         for (final List<Stamped> batch : batches) {
-            for (int i = 0; i < batch.size(); i++) {
-                encode(batch.get(i), commandWindow.offset(index), i == batch.size() - 1, index == count - 1);
-                index++;
+            final CommandBatch frames = encode(batch);
+            for (int i = 0; i < frames.count(); i++) {
+                final int offset = commandWindow.offset(index++);
+                commands.putBytes(offset, frames.buffer(), i << CommandFrame.SHIFT, CommandFrame.BYTES);
+                CommandFrame.control(commands, offset,
+                    (i == frames.count() - 1 ? CommandFrame.END_OF_BATCH : 0) | (index == count ? CommandFrame.END_OF_ENTRY : 0));
             }
         }
         next += count;
-        return applyWindow(count);
+        return applyWindow(count).stream().filter(result -> result.operation() != Operation.REFERENCE).toList();
     }
 
-    private void encode(final Stamped stamped, final int offset, final boolean endOfBatch, final boolean endOfEntry) {
-        encoding.clear();
-        stamped.command().encode(encoding);
-        commands.putBytes(offset, encoding.buffer(), 0, CommandFrame.BYTES);
-        CommandFrame.stamp(commands, offset, stamped.timestamp(), stamped.sequence());
-        CommandFrame.control(commands, offset,
-            (endOfBatch ? CommandFrame.END_OF_BATCH : 0) | (endOfEntry ? CommandFrame.END_OF_ENTRY : 0));
+    /** References, previous ids and fees take a sequence and a nanosecond each, behind the commands. */
+    private CommandBatch encode(final List<Stamped> batch) {
+        final int frames = batch.stream().mapToInt(stamped -> stamped.command().frames()).sum();
+        encoding = frames > encoding.capacity() ? new CommandBatch(frames) : encoding.clear();
+        batch.forEach(stamped -> stamped.command().encode(encoding));
+        encoding.references(batch.stream().map(Stamped::command).toList());
+        for (int i = 0; i < frames; i++) {
+            final Stamped stamped = batch.get(Math.min(i, batch.size() - 1));
+            final int behind = Math.max(0, i - batch.size() + 1);
+            CommandFrame.stamp(encoding.buffer(), i << CommandFrame.SHIFT, stamped.timestamp() + behind, stamped.sequence() + behind);
+        }
+        return encoding;
     }
 
     private List<Result> applyWindow(final int count) {

@@ -35,7 +35,7 @@ class LedgerTableTest {
         return files().map(file -> DynamicContainer.dynamicContainer(name(file), tables(file).stream().map(this::onBoth)));
     }
 
-    /** All but {@code pages_exhausted}, which depends on what readers have not taken yet; see {@link PagesExhaustedTest}. */
+    /** All but those that need thousands of rows; see {@link PagesExhaustedTest} and {@link OrderLimitsTest}. */
     @Test
     void shouldShowEveryResultOfEveryOperation() {
         final Map<Operation, Set<ResultCode>> shown = new EnumMap<>(Operation.class);
@@ -43,7 +43,9 @@ class LedgerTableTest {
             .forEach(step -> addResults(step, shown));
         shown.remove(Operation.UPGRADE); // no client can send it
         final Map<Operation, Set<ResultCode>> told = RulesPage.read().results();
-        told.values().forEach(codes -> codes.remove(ResultCode.PAGES_EXHAUSTED));
+        told.values().forEach(codes -> codes.removeAll(
+            Set.of(ResultCode.PAGES_EXHAUSTED, ResultCode.LEGS_EXHAUSTED, ResultCode.RULES_EXHAUSTED)));
+        shown.get(Operation.PAY).removeAll(told.get(Operation.TRANSFER));
         assertEquals(lines(told), lines(shown));
     }
 

@@ -54,7 +54,11 @@ final class StateCopy {
     }
 
     Ledger restored(final LedgerContext context, final StateCapture capture) {
-        final Ledger ledger = new Ledger(context);
+        return restored(new Ledger(context), capture);
+    }
+
+    /** Restores a new ledger. */
+    Ledger restored(final Ledger ledger, final StateCapture capture) {
         ledger.size(capture.scalars());
         for (final StateTable table : ledger.tables().list()) {
             table.write(0, words.get(table.number()), 0, table.words());

@@ -1,8 +1,15 @@
 package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.FeeBand;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RuleNames;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -19,6 +26,7 @@ final class ModelDigest {
     private static final int ACCOUNT_DETAILS = 4;
     private static final int CLOSING = 5;
     private static final int VELOCITY = 6;
+    private static final int FEE_RULE = 7;
     private static final int SEQUENCE = 40;
     private static final int TIMESTAMP = 41;
     private static final int BOOK_DATE = 42;
@@ -58,6 +66,25 @@ final class ModelDigest {
         }
         for (final Map.Entry<Long, ModelVelocity> limits : state.velocities().all()) {
             sum += row(state.account(limits.getKey()), limits.getValue());
+        }
+        for (final ModelFeeRules.Version version : state.feeRules().all()) {
+            sum += rows(version);
+        }
+        return sum;
+    }
+
+    private static long rows(final ModelFeeRules.Version version) {
+        final ByteBuffer name = ByteBuffer.wrap(Arrays.copyOf(version.name().getBytes(StandardCharsets.UTF_8), 32))
+            .order(ByteOrder.LITTLE_ENDIAN);
+        long row = version.row();
+        long sum = hash(FEE_RULE, row, RuleNames.key(version.name()), version.number(), version.lines(), name.getLong(), name.getLong(),
+            name.getLong(), name.getLong());
+        for (final Fee fee : version.fees()) {
+            sum += hash(FEE_RULE, ++row, 2 + (fee.rounding().number() << 8) + ((long) fee.code() << 16), fee.creditAccountId(), 0,
+                fee.fixed(), fee.min(), fee.max(), fee.ratePpm() + ((long) fee.of() << 32));
+            for (final FeeBand band : fee.bands()) {
+                sum += hash(FEE_RULE, ++row, 2, 0, band.from(), band.fixed(), band.min(), band.max(), band.ratePpm());
+            }
         }
         return sum;
     }
@@ -99,7 +126,8 @@ final class ModelDigest {
             content.userData128().lo(), content.userData128().hi(), content.userData64(),
             Integer.toUnsignedLong(content.userData32()) | (long) content.timeoutS() << 32,
             pack(content.ledger(), content.code(), content.flags()),
-            how, record.timestamp(), record.sequence(), isBurnt ? record.reason().number() : record.settled());
+            how, record.timestamp(), record.sequence(),
+            isBurnt ? record.reason().number() + ((long) record.declined().details().leg() << 32) + (record.settled() << 40) : record.settled());
     }
 
     private long ordinal(final long accountId) {

@@ -1,11 +1,21 @@
 package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultDetails;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.LedgerContext;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -13,6 +23,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The ledger as the money rules tell it: batches, chains and time, over plain collections.
@@ -33,6 +44,8 @@ public final class ModelLedger implements LedgerUnderTest {
     private final ModelRules rules;
     private long sequence;
     private long timestamp;
+    /** Point of the undo log at which the current chain began. */
+    private int mark;
 
     /**
      * Creates an empty ledger.
@@ -48,15 +61,19 @@ public final class ModelLedger implements LedgerUnderTest {
      * Applies numbered, stamped frames that make up whole batches.
      *
      * @param frames as the ledger gets them
-     * @return one result for each
+     * @return one result for each command; references and details have none
      */
     public List<Result> apply(final FrameWindow frames) {
         final List<Result> results = new ArrayList<>(frames.count());
         final List<Stamped> batch = new ArrayList<>();
         for (int i = 0; i < frames.count(); i++) {
             final int offset = frames.offset(i);
-            batch.add(new Stamped(Command.decode(frames.buffer(), offset),
-                CommandFrame.timestamp(frames.buffer(), offset), CommandFrame.sequence(frames.buffer(), offset)));
+            if (CommandFrame.operation(frames.buffer(), offset) == Operation.REFERENCE.number()) {
+                attach(frames.buffer(), offset, batch);
+            } else {
+                batch.add(new Stamped(Command.decode(frames.buffer(), offset),
+                    CommandFrame.timestamp(frames.buffer(), offset), CommandFrame.sequence(frames.buffer(), offset)));
+            }
             if ((CommandFrame.control(frames.buffer(), offset) & CommandFrame.END_OF_BATCH) != 0) {
                 results.addAll(apply(batch));
                 batch.clear();
@@ -68,9 +85,28 @@ public final class ModelLedger implements LedgerUnderTest {
         return results;
     }
 
+    private static void attach(final UnsafeBuffer buffer, final int offset, final List<Stamped> batch) {
+        final int index = (int) (CommandFrame.sequence(buffer, offset) - ReferenceFrames.distance(buffer, offset) - batch.get(0).sequence());
+        final CommandBuilder builder = batch.get(index).command().toBuilder();
+        switch (DetailFrames.kind(buffer, offset)) {
+            case DetailFrames.PREVIOUS -> builder.previousId(new Id128(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset)));
+            case DetailFrames.LINE -> {
+                final List<Fee> fees = new ArrayList<>(batch.get(index).command().fees());
+                DetailFrames.read(buffer, offset, fees);
+                builder.fees(fees);
+            }
+            default -> builder.merchantReference(ReferenceFrames.text(buffer, offset));
+        }
+        batch.set(index, batch.get(index).with(builder.build()));
+    }
+
+    /** References, previous ids and fees take a sequence and a nanosecond each, behind the commands. */
     @Override
-    public List<Result> apply(final List<Stamped> batch) {
+    public List<Result> apply(final List<Stamped> sent) {
+        final List<Stamped> batch = flagged(sent);
         final List<Result> results = new ArrayList<>(batch.size());
+        rules.beginBatch();
+        boolean wasDry = false;
         int first = 0;
         while (first < batch.size()) {
             int last = first;
@@ -79,26 +115,63 @@ public final class ModelLedger implements LedgerUnderTest {
             }
             final boolean open = last == batch.size();
             final List<Stamped> chain = batch.subList(first, open ? last : last + 1);
-            results.addAll(applyOne(chain, open));
+            final boolean isDry = chain.stream().anyMatch(stamped -> stamped.has(TransferFlags.DRY_RUN));
+            endUnit(wasDry, isDry);
+            results.addAll(isDry ? applyDry(chain, open) : applyOne(chain, open));
+            wasDry = isDry;
             first += chain.size();
         }
+        endUnit(wasDry, false);
+        final int attached = batch.stream().mapToInt(stamped -> stamped.command().frames() - 1).sum();
+        sequence += attached;
+        timestamp += attached;
+        state.expire(timestamp);
+        state.commit();
         return results;
+    }
+
+    /** Gives commands with a reference their flag, and the further legs of such a payment too. */
+    private static List<Stamped> flagged(final List<Stamped> sent) {
+        final List<Stamped> batch = new ArrayList<>(sent);
+        for (int first = 0; first < sent.size(); first++) {
+            final Command head = sent.get(first).command();
+            for (int i = first; !head.merchantReference().isEmpty() && i < sent.size() && (i == first || sent.get(i - 1).isLinked())
+                && sent.get(i).command().id().equals(LegIds.leg(head.id(), i - first + 1)); i++) {
+                final Command leg = sent.get(i).command();
+                batch.set(i, sent.get(i).with(leg.toBuilder().flags(leg.flags() | TransferFlags.HAS_REFERENCE).build()));
+            }
+        }
+        return batch;
+    }
+
+    /** Between two chains or commands: a dry run goes on or is undone, and all else stays. */
+    private void endUnit(final boolean wasDry, final boolean isNextDry) {
+        if (wasDry && isNextDry) {
+            return;
+        }
+        if (wasDry) {
+            state.rollback(0);
+            state.expire(timestamp);
+        }
+        state.commit();
+    }
+
+    private List<Result> applyDry(final List<Stamped> chain, final boolean open) {
+        final List<Stamped> plain = chain.stream()
+            .map(stamped -> stamped.with(stamped.command().toBuilder().flags(stamped.command().flags() & ~TransferFlags.DRY_RUN).build())).toList();
+        return applyOne(plain, open || last(chain).command().operation().isOfNodes()).stream().map(result -> {
+            final ResultDetails real = result.details();
+            return result.with(new ResultDetails(real.leg(), real.legs(), false, real.rule(), real.ruleVersion(), real.fees(), true));
+        }).toList();
     }
 
     private List<Result> applyOne(final List<Stamped> chain, final boolean open) {
         for (final Stamped stamped : chain) {
             requireNext(stamped);
         }
-        final List<Result> results;
-        if (open) {
-            results = applyOpenChain(chain);
-        } else if (chain.size() == 1) {
-            results = List.of(applyAlone(chain.get(0)));
-        } else {
-            results = applyChain(chain);
-        }
-        state.commit();
-        return results;
+        state.expire(chain.get(0).timestamp());
+        mark = state.mark();
+        return open ? applyOpenChain(chain) : chain.size() == 1 ? applyAlone(chain) : applyChain(chain);
     }
 
     private void requireNext(final Stamped stamped) {
@@ -119,21 +192,26 @@ public final class ModelLedger implements LedgerUnderTest {
         timestamp = next.timestamp() - 1;
     }
 
-    private Result applyAlone(final Stamped stamped) {
-        final Result result = applyInOrder(stamped);
-        burnIfTransient(stamped, result);
-        return result;
+    private List<Result> applyAlone(final List<Stamped> chain) {
+        final Stamped stamped = chain.get(0);
+        final Result result = applyInOrder(chain, 0);
+        if (result.code() == ResultCode.OK || result.code().isTransient()) {
+            rules.attempts().follow(stamped.command(), stamped);
+        }
+        if (result.code().isTransient()) {
+            state.burn(stamped, result, result.details().leg());
+        }
+        return List.of(result);
     }
 
-    private Result applyInOrder(final Stamped stamped) {
-        state.expire(stamped.timestamp());
-        return rules.judge(stamped);
+    private Result applyInOrder(final List<Stamped> chain, final int index) {
+        state.expire(chain.get(index).timestamp());
+        return rules.judge(chain, index);
     }
 
     // Chains
 
     private List<Result> applyChain(final List<Stamped> chain) {
-        state.expire(chain.get(0).timestamp());
         final int judged = last(chain).isRead() ? chain.size() - 1 : chain.size();
         final Map<Integer, Result> seen = new LinkedHashMap<>();
         for (int i = 0; i < judged; i++) {
@@ -150,7 +228,7 @@ public final class ModelLedger implements LedgerUnderTest {
             final int breaker = seen.keySet().stream()
                 .filter(index -> seen.get(index).code() == ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT).findFirst()
                 .orElse(seen.keySet().iterator().next());
-            return broken(chain, breaker, seen.get(breaker));
+            return broken(chain, breaker, seen.get(breaker), 0);
         }
         return applyInOrder(chain);
     }
@@ -161,7 +239,7 @@ public final class ModelLedger implements LedgerUnderTest {
             state.expire(stamped.timestamp());
         }
         if (last(chain).isRead()) {
-            results.add(rules.judge(last(chain)));
+            results.add(rules.judge(chain, chain.size() - 1));
         }
         return results;
     }
@@ -169,12 +247,13 @@ public final class ModelLedger implements LedgerUnderTest {
     private List<Result> applyInOrder(final List<Stamped> chain) {
         final List<Result> results = new ArrayList<>(chain.size());
         for (int i = 0; i < chain.size(); i++) {
-            final Result result = applyInOrder(chain.get(i));
+            final Result result = applyInOrder(chain, i);
             if (breaks(chain.get(i), result)) {
-                return broken(chain, i, result);
+                return broken(chain, i, result.code() == ResultCode.EXISTS ? result.with(ResultDetails.NONE) : result, chain.size());
             }
             results.add(result);
         }
+        chain.forEach(stamped -> rules.attempts().follow(stamped.command(), last(chain)));
         return results;
     }
 
@@ -183,13 +262,13 @@ public final class ModelLedger implements LedgerUnderTest {
         int breaker = last;
         Result reason = last(chain).decline(ResultCode.LINKED_EVENT_CHAIN_OPEN);
         for (int i = 0; i < last && breaker == last; i++) {
-            final Result result = applyInOrder(chain.get(i));
+            final Result result = applyInOrder(chain, i);
             if (breaks(chain.get(i), result)) {
                 breaker = i;
-                reason = result;
+                reason = result.code() == ResultCode.EXISTS ? result.with(ResultDetails.NONE) : result;
             }
         }
-        final List<Result> results = broken(chain, breaker, reason);
+        final List<Result> results = broken(chain, breaker, reason, last);
         results.set(last, last(chain).decline(ResultCode.LINKED_EVENT_CHAIN_OPEN));
         return results;
     }
@@ -198,23 +277,59 @@ public final class ModelLedger implements LedgerUnderTest {
         return !stamped.isRead() && result.code() != ResultCode.OK;
     }
 
-    private List<Result> broken(final List<Stamped> chain, final int breaker, final Result reason) {
-        state.rollback();
-        burnIfTransient(chain.get(breaker), reason);
+    /** Ends a chain that has failed. Payments are looked for among a number of its commands, those that could be judged. */
+    private List<Result> broken(final List<Stamped> chain, final int breaker, final Result reason, final int judged) {
+        state.rollback(mark);
+        int first = 0;
+        while (first + legs(chain, first, judged) <= breaker) {
+            first += legs(chain, first, judged);
+        }
+        final int legs = legs(chain, first, judged);
+        burn(chain.get(first), chain.get(breaker), legs == 1 ? reason.details().leg() : breaker - first + 1, reason);
         state.expire(last(chain).timestamp());
         final List<Result> results = new ArrayList<>(chain.size());
         for (final Stamped stamped : chain) {
             results.add(stamped.decline(ResultCode.LINKED_EVENT_FAILED));
         }
+        final int leg = reason.details().leg();
         final boolean isUndone = reason.code() == ResultCode.EXISTS && reason.sequence() >= chain.get(0).sequence();
-        results.set(breaker, isUndone && state.rules() >= 3 ? chain.get(breaker).decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : reason);
+        if (reason.code() == ResultCode.ID_ALREADY_FAILED && breaker == first && leg > 1 && leg <= legs) {
+            final Stamped declined = chain.get(first + leg - 1);
+            results.set(first + leg - 1, declined.alreadyFailed(firstTime(declined, reason)));
+        } else {
+            results.set(breaker, isUndone && state.rules() >= 3 ? chain.get(breaker).decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : reason);
+        }
         return results;
     }
 
-    private void burnIfTransient(final Stamped stamped, final Result result) {
-        if (result.code().isTransient()) {
-            state.burn(stamped, result);
+    /** Number of commands from an index on that are one payment. */
+    private int legs(final List<Stamped> chain, final int first, final int judged) {
+        int legs = 0;
+        while (state.rules() >= 3 && first + legs < judged && Payment.isLeg(chain.get(first + legs).command().operation())
+            && chain.get(first + legs).command().id().equals(LegIds.leg(chain.get(first).command().id(), legs + 1))) {
+            legs++;
         }
+        return Math.max(1, legs);
+    }
+
+    private void burn(final Stamped firstLeg, final Stamped breaker, final int leg, final Result result) {
+        final boolean isLater = breaker.sequence() != firstLeg.sequence();
+        if (!result.code().isTransient() && !(isLater && result.reason() != null)) {
+            return;
+        }
+        rules.attempts().follow(firstLeg.command(), firstLeg);
+        if (result.code().isTransient()) {
+            rules.attempts().follow(breaker.command(), firstLeg);
+        }
+        state.burn(firstLeg, result.code().isTransient() ? result : firstTime(breaker, result), leg);
+        if (isLater && result.code().isTransient()) {
+            state.burn(breaker, result, 0);
+        }
+    }
+
+    /** The decline that an {@code id_already_failed} repeats. */
+    private static Result firstTime(final Stamped stamped, final Result again) {
+        return stamped.decline(again.reason(), again.amount(), again.figures()).with(again.details());
     }
 
     private static Stamped last(final List<Stamped> chain) {

@@ -2,16 +2,11 @@ package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.HoldStatus;
-import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import java.math.BigInteger;
-import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * Rules of {@code transfer} and {@code hold}, after those of the id. Each method is one part of the precedence list.
@@ -31,7 +26,7 @@ final class ModelPostings {
         final Command command = stamped.command();
         final ModelAccount debit = state.account(command.debitAccountId());
         final ModelAccount credit = state.account(command.creditAccountId());
-        final ResultCode wrong = ModelChecks.first(shape(command), tooEarly(stamped), missing(debit, credit));
+        final ResultCode wrong = ModelChecks.first(shape(command), missing(debit, credit));
         if (wrong != null) {
             return stamped.decline(wrong);
         }
@@ -52,7 +47,7 @@ final class ModelPostings {
         return tooMuch != null ? stamped.decline(tooMuch) : post(stamped, amount);
     }
 
-    private static ResultCode shape(final Command command) {
+    static ResultCode shape(final Command command) {
         if (command.debitAccountId() == 0) {
             return ResultCode.DEBIT_ACCOUNT_ID_MUST_NOT_BE_ZERO;
         }
@@ -72,18 +67,6 @@ final class ModelPostings {
             return ResultCode.LEDGER_MUST_NOT_BE_ZERO;
         }
         return command.code() == 0 ? ResultCode.CODE_MUST_NOT_BE_ZERO : null;
-    }
-
-    /** Another attempt must wait until the one before it has a burnt id, or a leg with one. */
-    private ResultCode tooEarly(final Stamped stamped) {
-        final Id128 previous = stamped.command().reference();
-        if (previous.equals(Id128.ZERO)) {
-            return null;
-        }
-        final ModelRecord known = IntStream.rangeClosed(1, Payment.MAX_LEGS)
-            .mapToObj(leg -> state.records().known(LegIds.leg(previous, leg), stamped.timestamp()))
-            .filter(Objects::nonNull).findFirst().orElse(null);
-        return known != null && known.has(ModelRecord.BURNT) ? null : ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
     }
 
     private static ResultCode missing(final ModelAccount debit, final ModelAccount credit) {

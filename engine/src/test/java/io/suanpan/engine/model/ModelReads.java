@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultDetails;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TrialBalanceRecord;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class ModelReads {
         return switch (stamped.command().operation()) {
             case LOOKUP_TRANSFER -> lookupTransfer(stamped);
             case TRIAL_BALANCE -> trialBalance(stamped);
+            case LOOKUP_RULE -> state.feeRules().lookup(stamped);
             default -> readAccount(stamped);
         };
     }
@@ -50,7 +52,18 @@ final class ModelReads {
 
     private Result lookupTransfer(final Stamped stamped) {
         final ModelRecord record = state.records().known(stamped.command().id(), stamped.timestamp());
-        return record == null ? stamped.decline(ResultCode.NOT_FOUND) : stamped.found(record, remaining(record));
+        return record == null ? stamped.decline(ResultCode.NOT_FOUND) : withLegs(stamped.found(record, remaining(record)), stamped);
+    }
+
+    /** Adds the legs of the id of a command, if it has several or a rule. */
+    Result withLegs(final Result result, final Stamped stamped) {
+        final List<ModelRecord> legs = List.copyOf(ModelOrders.legs(state, stamped.command().id(), stamped.timestamp()).values());
+        if (state.rules() < 3 || legs.isEmpty() || (legs.size() == 1 && legs.get(0).rule() == 0)) {
+            return result;
+        }
+        final ModelFeeRules.Version rule = legs.get(0).rule() == 0 ? null : state.feeRules().at(legs.get(0).rule());
+        return result.with(new ResultDetails(0, legs.stream().map(leg -> leg.toRecord(remaining(leg))).toList(), false,
+            rule == null ? "" : rule.name(), rule == null ? 0 : rule.number(), List.of(), false));
     }
 
     private long remaining(final ModelRecord record) {

@@ -20,7 +20,8 @@ import io.suanpan.engine.command.TransferRecord;
  * @param status    of a hold, otherwise null
  * @param reversed  of a reverse, otherwise null
  * @param marks     {@link #BURNT}, {@link #TOMBSTONE} and how a record came to its content
- * @param settled   of a finished hold all that was ever held; of a transfer or capture what was refunded; minor units
+ * @param settled   of a finished hold all that was ever held; of a transfer or capture what was refunded; minor units. Of a burnt
+ *                  id 1 if it has its next attempt
  * @param bookDate  epoch day that was current; 0 before the first cut
  * @param timestamp of the command
  * @param sequence  of the command
@@ -63,6 +64,21 @@ record ModelRecord(
     ModelRecord refunded(final long amount) {
         return new ModelRecord(serial, content, status, reversed, marks, Math.addExact(settled, amount), bookDate, timestamp,
             sequence, declined, debited, credited);
+    }
+
+    /** The same record of a payment that has used the version of a fee rule in a row. */
+    ModelRecord byRule(final int row) {
+        return new ModelRecord(serial, content.toBuilder().timeoutS(row).build(), status, reversed, marks, settled, bookDate, timestamp,
+            sequence, declined, debited, credited);
+    }
+
+    /** Row of the version of the fee rule; 0 = none. */
+    int rule() {
+        return isPosting() ? content.timeoutS() : 0;
+    }
+
+    boolean hasFlag(final int flag) {
+        return (content.flags() & flag) != 0;
     }
 
     Id128 id() {
@@ -117,7 +133,7 @@ record ModelRecord(
         return new TransferRecord(content.id(), content.operation(), status, reversed,
             namesAccounts ? content.debitAccountId() : 0, namesAccounts ? content.creditAccountId() : 0, amount(), remaining,
             content.reference(), content.userData128(),
-            content.userData64(), content.userData32(), content.timeoutS(), content.overcaptureBps(), content.ledger(),
-            content.code(), content.flags(), bookDate, timestamp, sequence);
+            content.userData64(), content.userData32(), kind() == Operation.HOLD ? content.timeoutS() : 0, content.overcaptureBps(),
+            content.ledger(), content.code(), content.flags(), bookDate, timestamp, sequence);
     }
 }

@@ -51,12 +51,16 @@ final class ModelRepeat {
         return repeat.code() != opening.code() ? EXISTS_WITH_DIFFERENT_CODE : EXISTS;
     }
 
-    static ResultCode compare(final Command repeat, final ModelRecord first) {
+    static ResultCode compare(final Command repeat, final ModelRecord first, final ModelFeeRules rules) {
         if (first.has(ModelRecord.TOMBSTONE)) {
             return ALREADY_REVERSED;
         }
-        if (repeat.operation() != first.kind() || repeat.flags() != first.content().flags()) {
+        final Operation operation = first.kind() == Operation.TRANSFER && first.rule() != 0 ? Operation.PAY : first.kind();
+        if (repeat.operation() != operation || repeat.flags() != (first.content().flags() & ~TransferFlags.MORE_LEGS)) {
             return EXISTS_WITH_DIFFERENT_FLAGS;
+        }
+        if (first.rule() == 0 ? !repeat.rule().isEmpty() : !rules.at(first.rule()).isNamed(repeat.rule())) {
+            return ResultCode.EXISTS_WITH_DIFFERENT_RULE;
         }
         return switch (repeat.operation()) {
             case REFUND, REVERSE -> compareReturn(repeat, first);
@@ -78,11 +82,11 @@ final class ModelRepeat {
 
     private static ResultCode comparePosting(final Command repeat, final ModelRecord first) {
         final Command content = first.content();
-        final boolean inherits = repeat.operation() != Operation.TRANSFER && repeat.operation() != Operation.HOLD;
+        final boolean inherits = !ModelAttempts.isPayment(repeat);
         if (inherits && !repeat.reference().equals(content.reference())) {
             return EXISTS_WITH_DIFFERENT_HOLD_ID;
         }
-        if (repeat.timeoutS() != content.timeoutS()) {
+        if (first.rule() == 0 && repeat.timeoutS() != content.timeoutS()) {
             return EXISTS_WITH_DIFFERENT_TIMEOUT;
         }
         if (!same(inherits, repeat.debitAccountId(), content.debitAccountId())) {

@@ -80,6 +80,14 @@ final class ModelReturns {
         };
     }
 
+    /** Reverses a leg whose hold was released or has expired. */
+    Result reverseNothing(final Stamped stamped, final Command held) {
+        state.books().move(held.debitAccountId(), held.creditAccountId(), 0, 0);
+        state.insert(stamped, stamped.command().toBuilder().debitAccountId(held.debitAccountId()).creditAccountId(held.creditAccountId())
+            .ledger(held.ledger()).code(held.code()).build(), Reversed.HOLD);
+        return stamped.reversed(Reversed.HOLD, 0, state.account(held.debitAccountId()), state.account(held.creditAccountId()));
+    }
+
     private Result entomb(final Stamped stamped, final boolean bars) {
         state.insert(stamped, stamped.command(), Reversed.TOMBSTONE);
         if (bars) {

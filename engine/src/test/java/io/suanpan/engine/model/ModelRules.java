@@ -5,8 +5,10 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import java.util.List;
 
 /** Judges one command in the current state, and applies it if it passes. Other classes handle expiries and chains. */
 final class ModelRules {
@@ -18,6 +20,8 @@ final class ModelRules {
     private final ModelReturns returns;
     private final ModelReads reads;
     private final ModelFigures figures;
+    private final ModelAttempts attempts;
+    private final ModelOrders orders;
 
     ModelRules(final ModelState state) {
         this.state = state;
@@ -26,9 +30,21 @@ final class ModelRules {
         this.returns = new ModelReturns(state);
         this.reads = new ModelReads(state);
         this.figures = new ModelFigures(state);
+        this.attempts = new ModelAttempts(state);
+        this.orders = new ModelOrders(state, returns, this::plain);
     }
 
-    Result judge(final Stamped stamped) {
+    ModelAttempts attempts() {
+        return attempts;
+    }
+
+    void beginBatch() {
+        orders.beginBatch();
+    }
+
+    /** Judges the command at an index of its chain. */
+    Result judge(final List<Stamped> chain, final int index) {
+        final Stamped stamped = chain.get(index);
         return switch (stamped.command().operation()) {
             case OPEN_ACCOUNT -> openAccount(stamped);
             case SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY -> control(stamped);
@@ -43,7 +59,10 @@ final class ModelRules {
                 state.enlarge(stamped.command().sizes());
                 yield stamped.done();
             }
-            case TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE -> transferLike(stamped);
+            case TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, PAY -> transferLike(stamped,
+                index == 0 ? null : chain.get(index - 1).command(), index + 1 == chain.size() ? null : chain.get(index + 1).command());
+            case SET_RULE -> stamped.command().fees().stream().allMatch(fee -> state.account(fee.creditAccountId()) != null)
+                ? state.feeRules().set(stamped) : stamped.decline(ResultCode.ACCOUNT_NOT_FOUND);
             default -> reads.read(stamped);
         };
     }
@@ -69,10 +88,10 @@ final class ModelRules {
         if (record.has(ModelRecord.BURNT)) {
             return stamped.alreadyFailed(record.declined());
         }
-        final ResultCode code = ModelRepeat.compare(command, record);
+        final ResultCode code = ModelRepeat.compare(command, record, state.feeRules());
         return code == ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT
             ? stamped.decline(code, command.amount(), new Figures(record.content().amount(), 0))
-            : answer(stamped, code, stamped.exists(record));
+            : answer(stamped, code, Payment.isLeg(command.operation()) ? stamped.exists(record) : reads.withLegs(stamped.exists(record), stamped));
     }
 
     private static Result answer(final Stamped stamped, final ResultCode code, final Result exists) {
@@ -160,7 +179,7 @@ final class ModelRules {
         return new Stamped(next, stamped.timestamp(), stamped.sequence()).done();
     }
 
-    private Result transferLike(final Stamped stamped) {
+    private Result transferLike(final Stamped stamped, final Command before, final Command after) {
         final Command command = stamped.command();
         if (command.id().equals(Id128.ZERO)) {
             return stamped.decline(ResultCode.ID_MUST_NOT_BE_ZERO);
@@ -175,7 +194,16 @@ final class ModelRules {
         if (state.records().isOutOfTime(command.id(), stamped.timestamp())) {
             return stamped.decline(ResultCode.ID_EXPIRED);
         }
-        return figures.added(stamped, switch (command.operation()) {
+        final Result ofAttempts = attempts.judge(stamped, before);
+        if (ofAttempts != null) {
+            return ofAttempts;
+        }
+        final Result result = orders.judge(stamped, after);
+        return result.code() == ResultCode.OK && !Payment.isLeg(command.operation()) ? reads.withLegs(result, stamped) : result;
+    }
+
+    private Result plain(final Stamped stamped) {
+        return figures.added(stamped, switch (stamped.command().operation()) {
             case TRANSFER, HOLD -> postings.judge(stamped);
             case REFUND, REVERSE -> returns.judge(stamped);
             default -> settlements.judge(stamped);

@@ -2,9 +2,10 @@ package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.RulesVersion;
@@ -18,12 +19,13 @@ final class ModelState {
     private final ModelBooks books;
     private final ModelRecords records;
     private final ModelVelocities velocities;
+    private final ModelFeeRules feeRules = new ModelFeeRules(undo);
     private long rules = RulesVersion.NEWEST.number();
 
     ModelState(final LedgerContext context) {
         books = new ModelBooks(context, undo);
         records = new ModelRecords(context, undo);
-        velocities = new ModelVelocities(context, undo);
+        velocities = new ModelVelocities(context, undo, () -> rules >= 3);
     }
 
     /** Raises the sizes of tables; a smaller one than now has no effect. */
@@ -54,6 +56,10 @@ final class ModelState {
         return velocities;
     }
 
+    ModelFeeRules feeRules() {
+        return feeRules;
+    }
+
     ModelAccount account(final long id) {
         return books.account(id);
     }
@@ -66,8 +72,12 @@ final class ModelState {
         undo.commit();
     }
 
-    void rollback() {
-        undo.rollback();
+    int mark() {
+        return undo.mark();
+    }
+
+    void rollback(final int mark) {
+        undo.rollback(mark);
     }
 
     // Records
@@ -100,10 +110,11 @@ final class ModelState {
     }
 
     /** Remembers that a command's id was declined for a reason that could have passed, but not which attempt was before it. */
-    void burn(final Stamped stamped, final Result declined) {
+    void burn(final Stamped stamped, final Result declined, final int leg) {
         final Command command = stamped.command();
-        insertBareId(stamped, Payment.isLeg(command.operation()) ? command.toBuilder().reference(Id128.ZERO).build() : command,
-            ModelRecord.BURNT, declined);
+        final CommandBuilder content = command.as(command.operation() == Operation.PAY ? Operation.TRANSFER : command.operation());
+        insertBareId(stamped, (ModelAttempts.isPayment(command) ? content.reference(Id128.ZERO) : content).build(), ModelRecord.BURNT,
+            declined.with(ModelOrders.atLeg(leg)));
     }
 
     /** Remembers that an id was reversed before it came. */
@@ -113,7 +124,7 @@ final class ModelState {
             ModelRecord.TOMBSTONE, null);
     }
 
-    private void insertBareId(final Stamped stamped, final Command content, final int mark, final Result declined) {
+    void insertBareId(final Stamped stamped, final Command content, final int mark, final Result declined) {
         records.insert(new ModelRecord(records.remembered().nextSerial(), content, null, null, mark, 0, bookDate(),
             stamped.timestamp(), stamped.sequence(), declined, null, null));
     }

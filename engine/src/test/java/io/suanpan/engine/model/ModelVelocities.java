@@ -8,14 +8,17 @@ import io.suanpan.engine.ledger.LedgerContext;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** Velocity limits by account. A declined command changes nothing: its limits are read as of the current book date. */
 final class ModelVelocities {
     private final UndoLog undo;
     private final Map<Long, ModelVelocity> limits = new TreeMap<>();
+    private final BooleanSupplier leavesZero;
     private int most;
 
-    ModelVelocities(final LedgerContext context, final UndoLog undo) {
+    ModelVelocities(final LedgerContext context, final UndoLog undo, final BooleanSupplier leavesZero) {
+        this.leavesZero = leavesZero;
         this.most = context.velocities();
         this.undo = undo;
     }
@@ -44,14 +47,15 @@ final class ModelVelocities {
     /** Limit that a debit would break, or null. */
     ResultCode exceeded(final long accountId, final long amount, final int count, final int today) {
         final ModelVelocity velocity = limits.get(accountId);
-        return velocity == null ? null : velocity.on(today).exceeded(amount, count);
+        return velocity == null ? null : velocity.on(today).exceeded(amount, count, leavesZero.getAsBoolean());
     }
 
     /** Figures of a debit that one of the limits has declined. */
     Figures figures(final long accountId, final ResultCode code, final int today) {
         final ModelVelocity velocity = limits.get(accountId).on(today);
+        final long left = velocity.maxAmount() - velocity.usedAmount();
         return code == ResultCode.EXCEEDS_VELOCITY_COUNT
-            ? new Figures(0, velocity.maxCount()) : new Figures(velocity.maxAmount() - velocity.usedAmount(), velocity.maxAmount());
+            ? new Figures(0, velocity.maxCount()) : new Figures(leavesZero.getAsBoolean() ? Math.max(0, left) : left, velocity.maxAmount());
     }
 
     void use(final long accountId, final long amount, final int count, final int today) {

@@ -25,8 +25,9 @@ record ModelVelocity(long maxAmount, long maxCount, long usedAmount, long usedCo
     }
 
     /** Limit that a debit would break, or null. */
-    ResultCode exceeded(final long amount, final int count) {
-        if (maxAmount != 0 && sum(usedAmount, amount).compareTo(BigInteger.valueOf(maxAmount)) > 0) {
+    ResultCode exceeded(final long amount, final int count, final boolean acceptsZero) {
+        if (maxAmount != 0 && !(acceptsZero && amount == 0)
+            && sum(usedAmount, amount).compareTo(BigInteger.valueOf(maxAmount)) > 0) {
             return ResultCode.EXCEEDS_VELOCITY_AMOUNT;
         }
         return count != 0 && maxCount != 0 && usedCount + count > maxCount ? ResultCode.EXCEEDS_VELOCITY_COUNT : null;

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultDetails;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.TransferFlags;
 
@@ -35,6 +36,15 @@ public record Stamped(Command command, long timestamp, long sequence) {
         return command.operation().isRead();
     }
 
+    /** Another command at the same time. */
+    Stamped with(final Command other) {
+        return new Stamped(other, timestamp, sequence);
+    }
+
+    boolean has(final int flag) {
+        return (command.flags() & flag) != 0;
+    }
+
     Result decline(final ResultCode code) {
         return decline(code, 0, null);
     }
@@ -48,7 +58,7 @@ public record Stamped(Command command, long timestamp, long sequence) {
     /** Declined again, with the reason and the figures of the first time. */
     Result alreadyFailed(final Result first) {
         return new Result(command.operation(), ResultCode.ID_ALREADY_FAILED, sequence, timestamp, false, command.id(),
-            first.amount(), null, null, null, null, null, null, null, first.code(), null, null, first.figures());
+            first.amount(), null, null, null, null, null, null, null, first.code(), null, null, first.figures(), first.details());
     }
 
     /** Done, and there is nothing to tell. */
@@ -94,7 +104,8 @@ public record Stamped(Command command, long timestamp, long sequence) {
             : record.has(ModelRecord.TOMBSTONE) ? ResultCode.ALREADY_REVERSED : ResultCode.OK;
         return new Result(command.operation(), code, sequence, timestamp, false, command.id(), 0, null, null,
             null, record.toRecord(remaining), null, null, null, record.reason(), null, null,
-            record.declined() == null ? null : record.declined().figures());
+            record.declined() == null ? null : record.declined().figures(),
+            record.declined() == null ? ResultDetails.NONE : record.declined().details());
     }
 
     Result found(final ClosingBalances closing) {

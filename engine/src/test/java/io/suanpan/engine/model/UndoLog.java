@@ -34,8 +34,13 @@ final class UndoLog {
         undo.clear();
     }
 
-    void rollback() {
-        while (!undo.isEmpty()) {
+    /** Point to which {@link #rollback} can return. */
+    int mark() {
+        return undo.size();
+    }
+
+    void rollback(final int mark) {
+        while (undo.size() > mark) {
             undo.pop().run();
         }
     }

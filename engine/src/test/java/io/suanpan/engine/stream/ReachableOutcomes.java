@@ -129,6 +129,9 @@ final class ReachableOutcomes {
         if (operation == Operation.RECALL || operation == Operation.RECORD || operation == Operation.REFERENCE) {
             return EnumSet.noneOf(ResultCode.class); // parts of other commands
         }
+        if (operation == Operation.PAY || operation.layout() == Operation.Layout.RULE) {
+            return EnumSet.noneOf(ResultCode.class); // only an OrderStream has them
+        }
         if (operation == Operation.UPGRADE) {
             return EnumSet.noneOf(ResultCode.class); // no client can send it, so no stream has it
         }

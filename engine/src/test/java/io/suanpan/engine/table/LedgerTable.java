@@ -53,9 +53,10 @@ public record LedgerTable(String name, String place, LedgerContext context, List
      * @param amount   expected amount; null = not checked
      * @param reversed kind of object that a reversal must undo; null = not checked
      * @param figures  expected figures of a decline; null = not checked
+     * @param leg      expected number of the declined leg; null = not checked
      */
     public record Row(
-        String place, String text, Command command, ResultCode code, Long amount, Reversed reversed, Figures figures) {}
+        String place, String text, Command command, ResultCode code, Long amount, Reversed reversed, Figures figures, Integer leg) {}
 
     /**
      * Reads a record with a normal read command, and compares some of its fields.

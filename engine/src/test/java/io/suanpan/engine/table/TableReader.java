@@ -28,11 +28,12 @@ import java.util.Map;
  * batch / end                       the rows between go in as one batch
  * repeat A..B / again               the lines between once for each number, which stands for {n} in them
  * OP CELL... NAME=VALUE... RESULT   a command; RESULT is CODE, CODE:AMOUNT, of a reversal CODE:AMOUNT:REVERSED, or of an
- *                                   amount that is declined CODE:AMOUNT:AVAILABLE:LIMIT
+ *                                   amount that is declined CODE:AMOUNT:AVAILABLE:LIMIT; &#64;N behind it is the declined leg
  * balances ID VERSION DP DPO CP CPO looks at an account's balances
  * closing ID DATE DP DPO CP CPO     looks at an account's balances at the close of a book date
  * account ID NAME=VALUE...          looks at components of AccountRecord
  * record ID NAME=VALUE...           looks at components of TransferRecord; what was refunded is written refunded
+ * record ID legs=AMOUNT/REFUNDED,... looks at the legs of a payment; other components are those of ResultDetails
  * record ID reason=CODE NAME=VALUE... looks at a declined transfer
  * transfers ID NAME=VALUE... : ROW... TRUNCATED   looks at a page; ROW is ID or ID[NAME=VALUE,...]
  * history ID NAME=VALUE... : ROW... TRUNCATED     looks at a page; ROW is ID/DP/DPO/CP/CPO
@@ -218,11 +219,12 @@ public final class TableReader {
     }
 
     private LedgerTable.Row row(final Command command, final String result) {
-        final String[] parts = result.split(":", -1);
+        final String[] parts = result.replaceAll("@.*", "").split(":", -1);
         return new LedgerTable.Row(place(), text, command, ResultCode.valueOf(parts[0].toUpperCase(Locale.ROOT)),
             parts.length < 2 ? null : TableValues.number(parts[1]),
             parts.length != 3 ? null : Reversed.valueOf(parts[2].toUpperCase(Locale.ROOT)),
-            parts.length < 4 ? null : new Figures(TableValues.number(parts[2]), TableValues.number(parts[3])));
+            parts.length < 4 ? null : new Figures(TableValues.number(parts[2]), TableValues.number(parts[3])),
+            result.contains("@") ? Integer.valueOf(result.replaceAll(".*@", "")) : null);
     }
 
     private void add(final LedgerTable.Row row) {

@@ -3,11 +3,14 @@ package io.suanpan.engine.table;
 import io.suanpan.engine.command.AccountRecord;
 import io.suanpan.engine.command.BalanceRecord;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultDetails;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.model.LedgerUnderTest;
@@ -21,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs one table on one ledger, and collects all differences with their places.
@@ -43,6 +48,9 @@ public final class TableRun {
     private final Map<Long, Result> postings = new HashMap<>();
     /** Results that have burnt an id. */
     private final Map<Id128, Result> burnt = new HashMap<>();
+    private final CommandBatch frame = new CommandBatch(1);
+    private RulesVersion version = RulesVersion.NEWEST;
+    private Result lastBurnt;
     private long clock;
 
     private TableRun(final LedgerUnderTest ledger) {
@@ -66,7 +74,8 @@ public final class TableRun {
 
     private void step(final LedgerTable.Step step) {
         if (step instanceof LedgerTable.Rules rules) {
-            ledger.rules(rules.first());
+            version = rules.first();
+            ledger.rules(version);
         } else if (step instanceof LedgerTable.Clock moved) {
             clock = moved.relative() ? ledger.timestamp() + moved.ns() : moved.ns();
         } else if (step instanceof LedgerTable.Batch batch) {
@@ -84,7 +93,16 @@ public final class TableRun {
         final List<Stamped> batch = stamp(rows.stream().map(LedgerTable.Row::command).toList());
         final List<Result> results = ledger.apply(batch);
         for (int i = 0; i < rows.size(); i++) {
-            compare(rows.get(i), batch.get(i), results.get(i));
+            final Result result = results.get(i);
+            if (rows.get(i).leg() != null) {
+                expect(rows.get(i).place(), rows.get(i).text(), "leg", rows.get(i).leg(), result.details().leg());
+            }
+            // Leg 1 has the time of its command only if it is made last.
+            final boolean isFirstEarlier = result.code() == ResultCode.OK && !batch.get(i).isRead() && result.operation() != Operation.REFUND
+                && result.operation() != Operation.REVERSE;
+            final long earlierNs = isFirstEarlier ? Math.max(0, result.details().legs().size() - 1) : 0;
+            compare(rows.get(i), new Stamped(batch.get(i).command(), batch.get(i).timestamp() - earlierNs, batch.get(i).sequence()),
+                result.with(ResultDetails.NONE));
         }
     }
 
@@ -92,7 +110,10 @@ public final class TableRun {
         final List<Stamped> batch = new ArrayList<>();
         long timestamp = ledger.timestamp();
         for (final Command command : commands) {
-            timestamp = Math.max(clock, timestamp + 1);
+            frame.clear();
+            command.encode(frame);
+            timestamp = Math.max(clock, timestamp + (version.has(RuleChange.ORDERS) ? CommandFrame.mostLegs(frame.buffer(), 0) : 1));
+            version = command.operation() == Operation.UPGRADE && command.id().lo() > version.number() ? RulesVersion.of(command.id().lo()) : version;
             batch.add(new Stamped(command, timestamp, ledger.sequence() + 1 + batch.size()));
         }
         return batch;
@@ -118,13 +139,14 @@ public final class TableRun {
         }
         if (result.code().isTransient()) {
             burnt.put(result.id(), result);
+            lastBurnt = result;
         }
     }
 
     /** A decline has nothing but its code, unless it is about an amount. A retry gets the figures of the first time. */
     private void expectDecline(final LedgerTable.Row row, final Stamped stamped, final Result result) {
         final boolean isRetry = result.code() == ResultCode.ID_ALREADY_FAILED;
-        final Result first = isRetry ? burnt.get(result.id()) : result;
+        final Result first = isRetry ? burnt.getOrDefault(result.id(), lastBurnt) : result; // a payment, or its other form
         expect(row.place(), row.text(), "decline", plain(stamped, result.code(), null, isRetry ? first.code() : null, first), result);
         expect(row.place(), row.text(), "figures present", BY_AMOUNT.contains(first.code()), result.figures() != null);
         if (row.figures() != null) {
@@ -146,7 +168,8 @@ public final class TableRun {
             firstAccounts.put(result.id(), result);
         }
         if (operation.layout() != Operation.Layout.TRANSFER) {
-            expect(row.place(), row.text(), "done", plain(stamped, ResultCode.OK, null, null, null), result);
+            expect(row.place(), row.text(), "done",
+                plain(stamped, ResultCode.OK, null, null, operation == Operation.SET_RULE ? result : null), result);
             return;
         }
         firstTransfers.put(result.id(), result);
@@ -199,7 +222,14 @@ public final class TableRun {
         final List<Record> values = result.account() != null ? List.of(result.account(), result.account().balances())
             : result.figures() != null ? List.of(result.transfer(), result, result.figures())
             : result.transfer() != null ? List.of(result.transfer(), result) : List.of(result.closing());
-        look.expected().forEach((name, expected) -> compare(look.place(), look.text(), values, name, expected));
+        look.expected().forEach((name, expected) -> {
+            if (name.equals("legs")) {
+                expect(look.place(), look.text(), name, expected,
+                    result.details().legs().stream().map(leg -> leg.amount() + "/" + leg.remaining()).collect(Collectors.joining(",")));
+            } else {
+                compare(look.place(), look.text(), Stream.concat(values.stream(), Stream.of(result.details())).toList(), name, expected);
+            }
+        });
     }
 
     private Result read(final String place, final String text, final Command command, final ResultCode code) {

@@ -2,12 +2,17 @@ package io.suanpan.engine.table;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.FeeBand;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
+import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.Rounding;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -17,14 +22,18 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Values as tables write them, by the type of the record component that they stand for.
  *
  * <p>Numbers: decimal, {@code max} (2^63-1), {@code max-N}, {@code 2^63} (the first account id that is out of range),
  * {@code all}. Ids: a number, a UUID, {@code MAX} (all ones), {@code v7:MS:N} (a UUIDv7 of that millisecond).
+ * {@code entry@A@2} is the id that follows from an operation, a reference and an attempt; {@code ID.3} that of leg 3.
+ * Fees are joined by commas: ACCOUNT/PPM, then any of /fixed:N /min:N /max:N /of:N /from:N:PPM /ROUNDING.
  * Flags: names joined by {@code |}, or {@code none}. Book dates: {@code 2026-11-24}, {@code now}, or an epoch day.
  */
 final class TableValues {
@@ -60,6 +69,9 @@ final class TableValues {
         if (type == String.class) {
             return isLeftOut(text) ? "" : text;
         }
+        if (type == List.class) {
+            return isLeftOut(text) ? List.of() : Arrays.stream(text.split(",", -1)).map(TableValues::fee).toList();
+        }
         if (type == TableRows.class) {
             return TableRows.NONE; // only operators enlarge tables
         }
@@ -67,6 +79,24 @@ final class TableValues {
             return named(type, text);
         }
         throw new IllegalArgumentException("no column can be a " + type + ": " + component.getName());
+    }
+
+    private static Fee fee(final String text) {
+        final String[] parts = text.split("/", -1);
+        Fee fee = Fee.to(number(parts[0]), 2).withRatePpm(Integer.parseInt(parts[1]));
+        for (final String part : Arrays.asList(parts).subList(2, parts.length)) {
+            final String[] words = part.split(":", -1);
+            fee = switch (words[0]) {
+                case "fixed" -> fee.withFixed(number(words[1]));
+                case "min" -> fee.withMin(number(words[1]));
+                case "max" -> fee.withMax(number(words[1]));
+                case "of" -> fee.asShareOf(Integer.parseInt(words[1]));
+                case "from" -> fee.withBands(Stream.concat(fee.bands().stream(),
+                    Stream.of(new FeeBand(number(words[1]), 0, Integer.parseInt(words[2]), 0, 0))).toList());
+                default -> fee.withRounding(Rounding.valueOf(part.toUpperCase(Locale.ROOT)));
+            };
+        }
+        return fee;
     }
 
     private static Object named(final Class<?> type, final String text) {
@@ -96,6 +126,13 @@ final class TableValues {
     }
 
     static Id128 id(final String text) {
+        if (text.indexOf('.') > 0) {
+            return LegIds.leg(id(text.substring(0, text.indexOf('.'))), Integer.parseInt(text.substring(text.indexOf('.') + 1)));
+        }
+        if (text.indexOf('@') > 0) {
+            final String[] parts = text.split("@", -1);
+            return ReferenceIds.id(parts[0], parts[1], Integer.parseInt(parts[2]));
+        }
         if (text.equals("MAX")) {
             return Id128.MAX;
         }
@@ -123,7 +160,7 @@ final class TableValues {
             case TRANSFER, LOOKUP, RECORD, SIZES, REFERENCE, RULE -> TransferFlags.class;
             case BOOK -> PageFlags.class;
         };
-        return Arrays.stream(text.split("\\|")).mapToInt(name -> flag(name, flags)).sum();
+        return Arrays.stream(text.split("\\|")).mapToInt(name -> flag(name, name.equals("dry_run") ? TransferFlags.class : flags)).sum();
     }
 
     private static int flag(final String name, final Class<?> flags) {

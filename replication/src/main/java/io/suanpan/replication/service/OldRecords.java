@@ -6,6 +6,8 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.rules.NamedRecords;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.replication.wire.IngressMessage;
@@ -45,7 +47,13 @@ final class OldRecords {
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
     private final long[] record = new long[RecordHistory.ROW];
+    private final NamedRecords named = new NamedRecords();
+    private final NamedRecords.Visitor probe = this::probe;
+    private final NamedRecords.Visitor reader = this::addRecord;
+    private final FrameWindow message = new FrameWindow(CommandFrame.BYTES);
+
     private UnsafeBuffer results;
+    private boolean isNeeded;
 
     OldRecords(final Recalls recalls, final EntryHandler handler) {
         this.recalls = recalls;
@@ -56,19 +64,18 @@ final class OldRecords {
 
     /** Whether some of the commands may need old records. */
     boolean mayBeNeeded(final UnsafeBuffer commands, final int count) {
-        for (int i = 0; i < count; i++) {
-            if (mayNeed(commands, i << CommandFrame.SHIFT)) {
-                return true;
-            }
+        isNeeded = false;
+        named.begin(recalls.rules(), probe);
+        message.wrap(commands, recalls.upTo() == 0 ? 0 : count); // 0 = all records are in memory
+        for (int i = 0; i < message.count() && !isNeeded; i++) {
+            named.visit(message, i);
         }
-        return false;
+        return isNeeded;
     }
 
-    private boolean mayNeed(final UnsafeBuffer commands, final int offset) {
-        return Operation.namesRecord(CommandFrame.operation(commands, offset))
-            && (recalls.mayBeNeeded(CommandFrame.idLo(commands, offset), CommandFrame.idHi(commands, offset))
-                || (CommandFrame.namesOther(commands, offset) && recalls.mayBeNeeded(
-                    CommandFrame.referenceLo(commands, offset), CommandFrame.referenceHi(commands, offset))));
+    private int probe(final long idLo, final long idHi) {
+        isNeeded |= recalls.mayBeNeeded(idLo, idHi);
+        return recalls.link(idLo, idHi);
     }
 
     /**
@@ -108,20 +115,14 @@ final class OldRecords {
     }
 
     private void add(final UnsafeBuffer commands, final int first, final int end, final long upTo) {
-        boolean isRecalled = false;
+        isNeeded = false;
+        named.begin(recalls.rules(), reader);
         for (int i = first; i < end; i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            if (mayNeed(commands, offset)) {
-                isRecalled = true;
-                addRecord(CommandFrame.idLo(commands, offset), CommandFrame.idHi(commands, offset));
-                if (CommandFrame.namesOther(commands, offset)) {
-                    addRecord(CommandFrame.referenceLo(commands, offset), CommandFrame.referenceHi(commands, offset));
-                }
-            }
+            named.visit(message.wrap(commands, end), i);
         }
         reserve(end - first + 1);
-        if (isRecalled) {
-            entry.lookup(Operation.RECALL).idLo(upTo);
+        if (isNeeded || named.areLegsMissing()) {
+            entry.lookup(Operation.RECALL).idLo(upTo).idHi(named.areLegsMissing() ? 1 : 0);
         }
         for (int i = first; i < end; i++) {
             origins[entry.count()] = i;
@@ -132,12 +133,18 @@ final class OldRecords {
     }
 
     /** Adds the record of an id as a separate batch, if the history has one. */
-    private void addRecord(final long idLo, final long idHi) {
-        if (recalls.mayBeNeeded(idLo, idHi) && recalls.find(idLo, idHi, record)) {
-            reserve(2);
-            entry.record(record);
-            endBatch();
+    private int addRecord(final long idLo, final long idHi) {
+        if (!recalls.mayBeNeeded(idLo, idHi)) {
+            return recalls.link(idLo, idHi);
         }
+        isNeeded = true;
+        if (!recalls.find(idLo, idHi, record)) {
+            return RecordRows.LAST;
+        }
+        reserve(2);
+        entry.record(record);
+        endBatch();
+        return RecordRows.link(record, 0);
     }
 
     private void endBatch() {

@@ -1,13 +1,16 @@
 package io.suanpan.engine.ledger.answers;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RuleNames;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.ClosingTable;
+import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.GroupTable;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.PageSelection;
@@ -20,6 +23,7 @@ public final class BookReads {
     private static final int ACCOUNT_TRANSFERS = Operation.ACCOUNT_TRANSFERS.number();
     private static final int ACCOUNT_BALANCES = Operation.ACCOUNT_BALANCES.number();
     private static final int BALANCES_AT = Operation.BALANCES_AT.number();
+    private static final int LOOKUP_RULE = Operation.LOOKUP_RULE.number();
 
     private final Books books;
     private final ResultWriter writer;
@@ -44,6 +48,8 @@ public final class BookReads {
             code = statement(commands, command, results, result, rows);
         } else if (operation == BALANCES_AT) {
             code = balancesAt(commands, command, results, result);
+        } else if (operation == LOOKUP_RULE) {
+            code = rule(commands, command, results, result, rows);
         } else {
             code = trialBalance(commands, command, results, result, rows);
         }
@@ -182,6 +188,31 @@ public final class BookReads {
         }
         rows.take(count);
         bookWriter.page(commands, command, results, result, first, count, 0);
+        return ResultCode.OK;
+    }
+
+    private ResultCode rule(
+        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final RowMemory rows) {
+        final FeeRules rules = books.feeRules;
+        final long version = Field.VERSION.lo(commands, command);
+        int rule = rules.newest(RuleNames.key(commands, command + RuleNames.NAME));
+        while (rule != FeeRules.NONE && version != 0 && rules.version(rule) != version) {
+            rule = rules.previous(rule);
+        }
+        if (rule == FeeRules.NONE) {
+            return ResultCode.NOT_FOUND;
+        }
+        final int count = rules.lines(rule);
+        if (count > rows.free()) {
+            return ResultCode.PAGES_EXHAUSTED;
+        }
+        final long first = rows.next();
+        for (int line = 0; line < count; line++) {
+            bookWriter.feeRow(rows.buffer(), rows.offset(first + line), rules.lineAt(rule, line));
+        }
+        rows.take(count);
+        bookWriter.page(commands, command, results, result, first, count, 0);
+        bookWriter.version(rules.version(rule));
         return ResultCode.OK;
     }
 }

@@ -1,8 +1,11 @@
 package io.suanpan.engine.ledger.answers;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.GroupTable;
 import io.suanpan.engine.ledger.books.PageSelection;
@@ -11,6 +14,7 @@ import io.suanpan.engine.sbe.BalanceRowEncoder;
 import io.suanpan.engine.sbe.ClosingResultEncoder;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.PageResultEncoder;
+import io.suanpan.engine.sbe.ReferenceCommandEncoder;
 import io.suanpan.engine.sbe.TrialBalanceRowEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,6 +29,7 @@ public final class BookWriter {
     private final PageResultEncoder page = new PageResultEncoder();
     private final BalanceRowEncoder balanceRow = new BalanceRowEncoder();
     private final TrialBalanceRowEncoder trialBalanceRow = new TrialBalanceRowEncoder();
+    private final ReferenceCommandEncoder line = new ReferenceCommandEncoder();
 
     public BookWriter(final Books books) {
         this.books = books;
@@ -64,7 +69,7 @@ public final class BookWriter {
             .fromTimestamp(CommandFrame.fromTimestamp(commands, command))
             .toTimestamp(CommandFrame.toTimestamp(commands, command))
             .rowLimit(rowLimit(commands, command))
-            .flags(CommandFrame.flags(commands, command));
+            .flags(CommandFrame.flags(commands, command) & ~TransferFlags.DRY_RUN);
     }
 
     /** Most rows of a page. */
@@ -72,11 +77,23 @@ public final class BookWriter {
         return (int) Math.min(RowMemory.MAX_PAGE, Integer.toUnsignedLong(CommandFrame.rowLimit(commands, command)));
     }
 
+    /** Adds to the page that was written last the version of its fee rule. */
+    void version(final int version) {
+        page.rowLimit(version).fromTimestamp(0).toTimestamp(0);
+    }
+
     /** Adds to the page that was written last what a history needs to continue it. */
     void older(final int account, final PageSelection selection) {
         page.accountOrdinal(account)
             .olderDebit(Math.max(0, selection.older(Postings.DEBIT)))
             .olderCredit(Math.max(0, selection.older(Postings.CREDIT)));
+    }
+
+    /** Line of a fee rule, as the frame that has set it. */
+    void feeRow(final UnsafeBuffer rows, final int row, final int at) {
+        rows.setMemory(row, RowMemory.ROW_BYTES, (byte) 0);
+        line.wrapAndApplyHeader(rows, row, header).operation((short) Operation.REFERENCE.number());
+        DetailFrames.line(rows, row, books.feeRules.words, at);
     }
 
     /** Balances after a transfer, behind its frame. */

@@ -3,9 +3,11 @@ package io.suanpan.engine.ledger.answers;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
-import io.suanpan.engine.ledger.rules.Idempotency;
+import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.log.RecordHistory;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -16,14 +18,16 @@ public final class Reads {
     private final Lookups lookups;
     private final BookReads bookReads;
 
-    public Reads(final Books books, final Idempotency idempotency, final ResultWriter writer) {
-        lookups = new Lookups(books, idempotency, writer);
+    private RecordHistory history;
+
+    public Reads(final Books books, final LegWalk walk, final ResultWriter writer, final LegRows legRows) {
+        lookups = new Lookups(books, walk, writer, legRows);
         bookReads = new BookReads(books, writer);
     }
 
     /** Sets the history, where reads that are in no order of commands find old transfers. */
     public void history(final RecordHistory value) {
-        lookups.history(value);
+        history = value;
     }
 
     /** Answers reads that are in no order of commands, as of the one that was applied last. */
@@ -32,9 +36,12 @@ public final class Reads {
         for (int i = 0; i < frames.count(); i++) {
             CommandFrame.stamp(frames.buffer(), frames.offset(i), timestamp, sequence);
             if (CommandFrame.operation(frames.buffer(), frames.offset(i)) <= LOOKUP_TRANSFER) {
-                lookups.readAny(frames.buffer(), frames.offset(i), results.buffer(), results.offset(i));
+                lookups.read(frames.buffer(), frames.offset(i), results.buffer(), results.offset(i), rows, history);
             } else {
                 bookReads.read(frames.buffer(), frames.offset(i), results.buffer(), results.offset(i), rows);
+            }
+            if ((CommandFrame.flags(frames.buffer(), frames.offset(i)) & TransferFlags.DRY_RUN) != 0) {
+                ResultFrame.mark(results.buffer(), results.offset(i), ResultFrame.DRY_RUN);
             }
         }
     }
@@ -48,7 +55,7 @@ public final class Reads {
     public void read(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final RowMemory rows) {
         if (CommandFrame.operation(commands, command) <= LOOKUP_TRANSFER) {
-            lookups.read(commands, command, results, result);
+            lookups.read(commands, command, results, result, rows, null);
         } else {
             bookReads.read(commands, command, results, result, rows);
         }

@@ -7,6 +7,8 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FeeRules;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.sbe.AccountResultEncoder;
@@ -58,7 +60,7 @@ public final class ResultWriter {
         final int credit = ruling.creditRow;
         start(commands, command, results, result, ResultCode.OK, ResultFrame.BALANCES)
             .sequence(CommandFrame.sequence(commands, command))
-            .timestamp(CommandFrame.timestamp(commands, command))
+            .timestamp(CommandFrame.timestamp(commands, command) - ruling.earlierNs)
             .amount(ruling.amount)
             .debitAccountId(rows[debit + AccountTable.ID])
             .debitVersion(rows[debit + AccountTable.VERSION])
@@ -77,9 +79,9 @@ public final class ResultWriter {
             .creditAvailable(books.accounts.available(credit));
     }
 
-    /** Adds to the decline that was written last why its id is burnt (0 = it is not), and the figures of a declined amount. */
-    public void why(final UnsafeBuffer results, final int result, final int reason) {
-        posting.reason(reason);
+    /** Adds to the decline that was written last why its id is burnt, its leg, and the figures of a declined amount. */
+    public void why(final UnsafeBuffer results, final int result) {
+        posting.reason(ruling.reason).leg((short) ruling.leg);
         if (ruling.isByAmount()) {
             decline.wrapAndApplyHeader(results, result, header)
                 .amount(ruling.amount).available(ruling.available).ruleLimit(ruling.limit);
@@ -94,6 +96,12 @@ public final class ResultWriter {
         start(commands, command, results, result, code, 0)
             .sequence(CommandFrame.sequence(commands, command))
             .timestamp(CommandFrame.timestamp(commands, command));
+    }
+
+    /** Writes the version that {@code set_rule} has set. */
+    public void ruleSet(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        plain(commands, command, results, result, ResultCode.OK);
+        posting.amount(ruling.amount);
     }
 
     /** Writes the digest that the next checkpoint must name. */
@@ -168,7 +176,7 @@ public final class ResultWriter {
             return;
         }
         ruling.load(records, record);
-        transfer.resultCode(ResultCode.DECLINED.number()).reason(records.reason(at)).available(ruling.available);
+        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg).available(ruling.available);
         if (ruling.isByAmount()) {
             transfer.amount(ruling.amount).ruleLimit(ruling.limit);
         }
@@ -178,14 +186,7 @@ public final class ResultWriter {
         }
     }
 
-    /** A whole transfer with its live status. */
-    public void transfer(
-        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
-        final int record) {
-        transfer(commands, command, results, result, books.records, record);
-    }
-
-    /** A transfer of any table of records. */
+    /** A whole transfer of any table of records, with its live status. */
     void transfer(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
         final RecordTable records, final int record) {
@@ -199,6 +200,7 @@ public final class ResultWriter {
     void row(final UnsafeBuffer results, final int result, final RecordTable records, final int record) {
         final long[] words = records.words;
         final int at = records.at(record);
+        final int rule = RecordRows.rule(words, at);
         clear(results, result);
         transfer.wrapAndApplyHeader(results, result, header)
             .idLo(words[at + RecordTable.ID_LO])
@@ -212,7 +214,7 @@ public final class ResultWriter {
             .userData128Hi(words[at + RecordTable.USER_DATA_128_HI])
             .userData64(words[at + RecordTable.USER_DATA_64])
             .userData32(records.userData32(at) & 0xFFFF_FFFFL)
-            .timeoutS(records.timeoutS(at) & 0xFFFF_FFFFL)
+            .timeoutS(rule == FeeRules.NONE ? records.timeoutS(at) & 0xFFFF_FFFFL : books.feeRules.version(rule))
             .ledger(records.ledger(at) & 0xFFFF_FFFFL)
             .code(records.code(at))
             .flags(records.flags(at))

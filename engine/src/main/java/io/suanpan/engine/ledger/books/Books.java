@@ -26,6 +26,7 @@ public final class Books {
     public final RecordBooks recordBooks;
     public final HoldBooks holdBooks;
     public final VelocityBooks velocityBooks;
+    public final FeeRules feeRules;
     public final PostingFeed feed;
     public final BookDates dates;
     public final ClosingTable closings;
@@ -33,13 +34,13 @@ public final class Books {
     public final FormatOneBooks formatOne;
     private final StateDigest digest = new StateDigest();
     private final UndoLog undo = new UndoLog();
+    private final long[] sumAtBegin = new long[UndoLog.MOST_OPEN];
+    private final int[] unindexedAtBegin = new int[UndoLog.MOST_OPEN];
     private BookSizes withoutHistory;
     private BookSizes sizes;
     private TableRows tableRows;
     private RulesVersion rules = RulesVersion.NEWEST;
 
-    private long sumAtBegin;
-    private int unindexedAtBegin;
 
     public Books(final BookSizes sizes, final BookSizes withoutHistory, final PostingListener listener) {
         this.sizes = sizes;
@@ -60,6 +61,7 @@ public final class Books {
         recordBooks = new RecordBooks(sizes, records, holds, ids, retention, digest, undo);
         holdBooks = new HoldBooks(holds, expiries, records, recordBooks, digest, undo);
         velocityBooks = new VelocityBooks(velocities, digest, undo);
+        feeRules = new FeeRules(digest, undo);
         feed = new PostingFeed(accounts, records, listener);
         formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
@@ -303,19 +305,20 @@ public final class Books {
 
     // Chains
 
-    /** Starts recording changes, so that they can be undone. */
+    /** Starts recording changes, so that they can be undone. Calls can be nested. */
     public void begin() {
-        undo.begin();
-        sumAtBegin = digest.sum();
-        recordBooks.begin();
-        unindexedAtBegin = postings.unindexed();
-        feed.begin();
+        final int depth = undo.begin();
+        sumAtBegin[depth] = digest.sum();
+        recordBooks.begin(depth);
+        unindexedAtBegin[depth] = postings.unindexed();
+        feed.begin(depth);
     }
 
     /** Keeps the changes since {@link #begin}. */
     public void commit() {
-        undo.end();
-        feed.commit();
+        if (undo.end() == 0) {
+            feed.commit();
+        }
     }
 
     /** Undoes the changes since {@link #begin}. */
@@ -324,11 +327,11 @@ public final class Books {
             final long note = undo.pop();
             takeBack((int) (note >>> 32), (int) note);
         }
-        undo.end();
-        digest.sum(sumAtBegin);
-        recordBooks.rollback();
-        postings.restore(unindexedAtBegin);
-        feed.rollback();
+        final int depth = undo.end();
+        digest.sum(sumAtBegin[depth]);
+        recordBooks.rollback(depth);
+        postings.restore(unindexedAtBegin[depth]);
+        feed.rollback(depth);
     }
 
     private void takeBack(final int kind, final int record) {
@@ -351,6 +354,7 @@ public final class Books {
             case UndoLog.CLOSING_ROW -> closings.takeBack(record);
             case UndoLog.GROUP_DAYS -> groups.takeBackDays(record);
             case UndoLog.GROUP_CLOSING -> groups.takeBackClosing(record);
+            case UndoLog.RULE_ADDED -> feeRules.takeBack(record);
             case UndoLog.CUT -> dates.takeBack(record);
             case UndoLog.RECORD_BALANCES ->
                 undo.popInto(records.balances, records.balancesAt(record), RecordTable.BALANCES);

@@ -24,6 +24,7 @@ public final class PostingFeed {
     private final RecordTable records;
     private final PostingListener listener;
     private final List<Posting> chain = new ArrayList<>();
+    private final int[] sizeAtBegin = new int[UndoLog.MOST_OPEN];
     private FrameWindow commands;
     private Map<Long, String> references = Map.of();
     private boolean inChain;
@@ -59,7 +60,8 @@ public final class PostingFeed {
         }
     }
 
-    public void begin() {
+    public void begin(final int depth) {
+        sizeAtBegin[depth] = chain.size();
         inChain = true;
     }
 
@@ -71,9 +73,11 @@ public final class PostingFeed {
         }
     }
 
-    public void rollback() {
-        inChain = false;
-        chain.clear();
+    public void rollback(final int depth) {
+        inChain = depth > 0;
+        while (chain.size() > sizeAtBegin[depth]) {
+            chain.remove(chain.size() - 1);
+        }
     }
 
     private void add(final Posting posting) {

@@ -3,7 +3,6 @@ package io.suanpan.engine.ledger.books;
 import static io.suanpan.engine.ledger.books.AccountTable.HEADS;
 import static io.suanpan.engine.ledger.books.AccountTable.INDEX_HEADS;
 import static io.suanpan.engine.ledger.books.RecordTable.LINKS;
-import static io.suanpan.engine.ledger.books.RecordTable.SEQUENCE;
 import static io.suanpan.engine.ledger.books.RecordTable.TIMESTAMP;
 
 /**
@@ -245,7 +244,7 @@ public final class Postings {
             }
             visited++;
             link = (int) (records.words[at + LINKS] >>> (side * Integer.SIZE));
-            record = linked(link, side, row, records.words[at + SEQUENCE]);
+            record = linked(link, side, row, timestamp);
         }
         selection.older(side, ordinal(link, oldest()));
     }
@@ -275,7 +274,8 @@ public final class Postings {
         final int record = records.rowOf(records.inserted() - younger);
         final int at = records.at(record);
         final int ordinal = side == DEBIT ? records.debitOrdinal(at) : records.creditOrdinal(at);
-        return records.words[at + SEQUENCE] < before && ordinal == AccountTable.ordinal(row) && !RecordTable.isAgain(records.words, at)
+        return records.words[at + TIMESTAMP] < before && ordinal == AccountTable.ordinal(row)
+            && !RecordTable.isAgain(records.words, at)
             ? record : NONE;
     }
 

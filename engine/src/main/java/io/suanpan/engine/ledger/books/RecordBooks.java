@@ -37,11 +37,11 @@ public final class RecordBooks {
     private long gone;
     /** Receives holds that end when the ring has forgotten them; null = nobody needs them. */
     private List<long[]> forgottenHolds;
-    private long insertedAtBegin;
-    private int sizeAtBegin;
-    private long horizonAtBegin;
-    private long goneAtBegin;
-    private int forgottenHoldsAtBegin;
+    private final long[] insertedAtBegin = new long[UndoLog.MOST_OPEN];
+    private final int[] sizeAtBegin = new int[UndoLog.MOST_OPEN];
+    private final long[] horizonAtBegin = new long[UndoLog.MOST_OPEN];
+    private final long[] goneAtBegin = new long[UndoLog.MOST_OPEN];
+    private final int[] forgottenHoldsAtBegin = new int[UndoLog.MOST_OPEN];
 
     RecordBooks(
         final BookSizes sizes, final RecordTable records, final HoldTable holds, final IdIndex ids, final Retention retention,
@@ -132,8 +132,17 @@ public final class RecordBooks {
         retention.onRecord(records.words, at);
     }
 
+    /** Notes that a burnt id has its next attempt. */
+    public void markFollowed(final int record) {
+        addUse(record, RecordRows.FOLLOWED);
+    }
+
     /** Adds an amount to the refunded amount of a posting. */
     public void refund(final int record, final long amount) {
+        addUse(record, amount);
+    }
+
+    private void addUse(final int record, final long amount) {
         final int at = records.at(record);
         noteRow(record);
         digest.leave(StateDigest.record(records.words, at));
@@ -306,20 +315,20 @@ public final class RecordBooks {
         }
     }
 
-    void begin() {
-        insertedAtBegin = records.inserted();
-        sizeAtBegin = records.size();
-        horizonAtBegin = retention.horizon();
-        goneAtBegin = gone;
-        forgottenHoldsAtBegin = forgottenHolds == null ? 0 : forgottenHolds.size();
+    void begin(final int depth) {
+        insertedAtBegin[depth] = records.inserted();
+        sizeAtBegin[depth] = records.size();
+        horizonAtBegin[depth] = retention.horizon();
+        goneAtBegin[depth] = gone;
+        forgottenHoldsAtBegin[depth] = forgottenHolds == null ? 0 : forgottenHolds.size();
     }
 
-    void rollback() {
-        records.restore(insertedAtBegin, sizeAtBegin);
-        retention.restore(horizonAtBegin);
-        gone = goneAtBegin;
+    void rollback(final int depth) {
+        records.restore(insertedAtBegin[depth], sizeAtBegin[depth]);
+        retention.restore(horizonAtBegin[depth]);
+        gone = goneAtBegin[depth];
         if (forgottenHolds != null) {
-            forgottenHolds.subList(forgottenHoldsAtBegin, forgottenHolds.size()).clear();
+            forgottenHolds.subList(forgottenHoldsAtBegin[depth], forgottenHolds.size()).clear();
         }
     }
 }

@@ -30,7 +30,7 @@ public final class RecordTable {
     public static final int USER_DATA_128_LO = 6;
     public static final int USER_DATA_128_HI = 7;
     public static final int USER_DATA_64 = 8;
-    /** user_data_32 in bits 0 to 31, timeout in 32 to 63. */
+    /** user_data_32 in bits 0 to 31; in 32 to 63 the timeout of a hold, or the {@link FeeRules fee rule} of a posting. */
     public static final int USER_DATA_32_TIMEOUT = 9;
     /** Ledger in bits 0 to 31, code in 32 to 47, flags in 48 to 63. */
     public static final int TERMS = 10;
@@ -44,7 +44,7 @@ public final class RecordTable {
     public static final int HOLD_SLOT = REFUNDED;
     /** Initial amount of an ended hold, plus all increments. In the same word as {@link #REFUNDED}. */
     public static final int HELD = REFUNDED;
-    /** Result code of a burnt id. In the same word as {@link #REFUNDED}. */
+    /** Result code of a burnt id, and from bit 32 on what {@link RecordRows} reads. In the same word as {@link #REFUNDED}. */
     public static final int REASON = REFUNDED;
     /**
      * Links to the debit before this one of the debited account (bits 0 to 31) and to the credit before this one of the credited

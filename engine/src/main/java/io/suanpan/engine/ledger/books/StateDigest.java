@@ -17,6 +17,7 @@ public final class StateDigest {
     public static final int ACCOUNT_DETAILS = 4;
     public static final int CLOSING = 5;
     public static final int VELOCITY = 6;
+    public static final int FEE_RULE = 7;
 
     private static final long K0 = Mixing.key(0);
     private static final long K1 = Mixing.key(1);
@@ -127,5 +128,11 @@ public final class StateDigest {
     public static long velocity(final long[] words, final int at) {
         return Mixing.mix(VELOCITY * K0 + words[at] * K1 + words[at + 1] * K2 + words[at + 2] * K3 + words[at + 3] * K4
             + words[at + 4] * K5 + words[at + 5] * K6);
+    }
+
+    /** Hash of a row of the fee rules, with its number. */
+    public static long feeRule(final int row, final long[] words, final int at) {
+        return Mixing.mix(FEE_RULE * K0 + row * K1 + words[at] * K2 + words[at + 1] * K3 + words[at + 2] * K4 + words[at + 3] * K5
+            + words[at + 4] * K6 + words[at + 5] * K7 + words[at + 6] * K8);
     }
 }

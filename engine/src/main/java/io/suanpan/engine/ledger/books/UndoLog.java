@@ -54,11 +54,18 @@ public final class UndoLog {
     public static final int CUT = 24;
     /** A new record, with the balances that stood in its place before. */
     public static final int RECORD_BALANCES = 25;
+    /** The version of a fee rule that was added last. */
+    public static final int RULE_ADDED = 26;
+
+    /** Most units of work inside each other: a dry run, a chain in it, and the legs of one of its commands. */
+    static final int MOST_OPEN = 3;
 
     private static final int INITIAL_WORDS = 1 << 16;
 
     private long[] words = new long[INITIAL_WORDS];
     private int size;
+    private final int[] sizeAtBegin = new int[MOST_OPEN];
+    private int open;
     private boolean inChain;
     private StateCapture capture;
     /** Either of both. */
@@ -69,16 +76,22 @@ public final class UndoLog {
         return wanted;
     }
 
-    public void begin() {
+    /** Opens a unit of work, which may be inside another. Returns its depth, from 0. */
+    public int begin() {
         inChain = true;
         wanted = true;
-        size = 0;
+        sizeAtBegin[open] = size;
+        return open++;
     }
 
-    public void end() {
-        inChain = false;
-        wanted = capture != null;
-        size = 0;
+    /** Closes the innermost unit of work. The one around it can still undo its changes. Returns its depth. */
+    public int end() {
+        if (--open == 0) {
+            inChain = false;
+            wanted = capture != null;
+            size = 0;
+        }
+        return open;
     }
 
     /** From here on a capture gets its images; null = no more. No chain may be open. */
@@ -105,8 +118,9 @@ public final class UndoLog {
         }
     }
 
+    /** Whether the innermost unit of work has no notes. */
     public boolean isEmpty() {
-        return size == 0;
+        return size == sizeAtBegin[open - 1];
     }
 
     /** Records a change that needs only the number of a record. */

@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.GroupTable;
@@ -67,7 +68,7 @@ public final class AccountRules {
 
     /** Compares with the account as it is now. */
     private ResultCode compare(final UnsafeBuffer buffer, final int offset, final int row) {
-        if (accounts.flags(row) != CommandFrame.flags(buffer, offset)) {
+        if (accounts.flags(row) != flags(buffer, offset)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         final long[] details = accounts.details;
@@ -91,7 +92,7 @@ public final class AccountRules {
 
     private void open(final UnsafeBuffer buffer, final int offset, final int group) {
         final int row = books.openAccount(CommandFrame.idLo(buffer, offset));
-        accounts.rows[row + AccountTable.TERMS] = AccountTable.terms(CommandFrame.flags(buffer, offset), group, books.bookDate());
+        accounts.rows[row + AccountTable.TERMS] = AccountTable.terms(flags(buffer, offset), group, books.bookDate());
         final long[] details = accounts.details;
         details[row + AccountTable.USER_DATA_128_LO] = CommandFrame.userData128Lo(buffer, offset);
         details[row + AccountTable.USER_DATA_128_HI] = CommandFrame.userData128Hi(buffer, offset);
@@ -101,5 +102,9 @@ public final class AccountRules {
         details[row + AccountTable.SEQUENCE] = CommandFrame.sequence(buffer, offset);
         accounts.creditLimit(row, CommandFrame.creditLimit(buffer, offset));
         books.accountOpened(row);
+    }
+
+    private static int flags(final UnsafeBuffer buffer, final int offset) {
+        return CommandFrame.flags(buffer, offset) & ~TransferFlags.DRY_RUN;
     }
 }

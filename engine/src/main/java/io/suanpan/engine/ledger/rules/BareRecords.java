@@ -2,11 +2,12 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -16,12 +17,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Neither has accounts in {@link RecordTable#ACCOUNTS}: it is in no statement.
  */
 public final class BareRecords {
-    private static final int HOLD = Operation.HOLD.number();
+    private static final int TRANSFER = Operation.TRANSFER.number();
+    private static final long KIND_BITS = RecordTable.kindWord(0, 31, 0, 0, 0);
 
     private final Books books;
     private final Idempotency idempotency;
     private final RecordWriter writer;
     private final Ruling ruling;
+    private final long[] copy = new long[RecordTable.ROW + RecordTable.BALANCES];
 
     public BareRecords(final Books books, final Idempotency idempotency, final RecordWriter writer, final Ruling ruling) {
         this.books = books;
@@ -34,8 +37,11 @@ public final class BareRecords {
      * Burns the id of the command that was judged last: as new, and declined for a reason that could have passed. So a retry
      * never becomes an approval. After a chain was undone the id may be known again: if the chain itself had pushed its record
      * out. The younger record then counts; of a hold that is live again, once it has ended.
+     *
+     * @param reason number of the result code
+     * @param leg    leg of its payment that was declined; 0 = it has only one
      */
-    public void burn(final UnsafeBuffer buffer, final int offset, final ResultCode reason) {
+    public void burn(final UnsafeBuffer buffer, final int offset, final int reason, final int leg) {
         final long idLo = CommandFrame.idLo(buffer, offset);
         final long idHi = CommandFrame.idHi(buffer, offset);
         final int former = books.recordBooks.find(idLo, idHi);
@@ -45,12 +51,42 @@ public final class BareRecords {
         final int record = write(buffer, offset, RecordTable.BURNT);
         final int at = books.records.at(record);
         final long[] words = books.records.words;
-        words[at + RecordTable.REASON] = reason.number();
-        if (CommandFrame.operation(buffer, offset) <= HOLD) {
+        words[at + RecordTable.REASON] = RecordTable.pair(reason, leg);
+        if (CommandFrame.ruleKey(buffer, offset) != 0) {
+            words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(CommandFrame.userData32(buffer, offset), 0);
+        }
+        if (CommandFrame.operation(buffer, offset) == Operation.PAY.number()) {
+            words[at + RecordTable.KIND] = (words[at + RecordTable.KIND] & ~KIND_BITS) | RecordTable.kindWord(0, TRANSFER, 0, 0, 0);
+        }
+        if (CommandFrame.isPayment(buffer, offset)) {
             words[at + RecordTable.ASKED_DEBIT] = CommandFrame.debitAccountId(buffer, offset);
             words[at + RecordTable.ASKED_CREDIT] = CommandFrame.creditAccountId(buffer, offset);
         }
         ruling.store(books.records, record);
+        enter(record);
+    }
+
+    /**
+     * Burns the id of a payment of which older rules have burnt only a later leg, when its next attempt has come. The record is a copy
+     * of that leg's, with the time and the sequence of a command that is applied now.
+     */
+    void burnFollowed(final long idLo, final long idHi, final int legRecord, final int leg, final UnsafeBuffer buffer, final int offset) {
+        final RecordTable records = books.records;
+        idempotency.claim(Mixing.mix(idLo, idHi), idLo, idHi, CommandFrame.timestamp(buffer, offset));
+        System.arraycopy(records.words, records.at(legRecord), copy, 0, RecordTable.ROW);
+        System.arraycopy(records.balances, records.balancesAt(legRecord), copy, RecordTable.ROW, RecordTable.BALANCES);
+        copy[RecordTable.ID_LO] = idLo;
+        copy[RecordTable.ID_HI] = idHi;
+        copy[RecordTable.TERMS] &= ~RecordTable.terms(0, 0, TransferFlags.HAS_REFERENCE);
+        copy[RecordTable.KIND] = RecordTable.kindWord(books.bookDate(), records.kind(records.at(legRecord)), 0, RecordTable.BURNT,
+            records.overcaptureBps(records.at(legRecord)));
+        copy[RecordTable.TIMESTAMP] = CommandFrame.timestamp(buffer, offset);
+        copy[RecordTable.SEQUENCE] = CommandFrame.sequence(buffer, offset);
+        copy[RecordTable.REASON] = RecordTable.pair((int) copy[RecordTable.REASON], leg) | RecordRows.FOLLOWED;
+        copy[RecordTable.LINKS] = 0;
+        final int record = books.recordBooks.newRecord();
+        System.arraycopy(copy, 0, records.words, records.at(record), RecordTable.ROW);
+        System.arraycopy(copy, RecordTable.ROW, records.balances, records.balancesAt(record), RecordTable.BALANCES);
         enter(record);
     }
 

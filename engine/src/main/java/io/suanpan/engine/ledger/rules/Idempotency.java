@@ -3,14 +3,14 @@ package io.suanpan.engine.ledger.rules;
 import static io.suanpan.engine.command.CommandFrame.ALL;
 
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -20,6 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Idempotency {
     private static final int BALANCING = TransferFlags.BALANCING_DEBIT | TransferFlags.BALANCING_CREDIT;
+    private static final int NOT_COMPARED = TransferFlags.MORE_LEGS | TransferFlags.DRY_RUN;
+    private static final int TRANSFER = Operation.TRANSFER.number();
+    private static final int PAY = Operation.PAY.number();
     private static final int HOLD = Operation.HOLD.number();
     private static final int INCREMENT = Operation.INCREMENT.number();
     private static final int REVERSE = Operation.REVERSE.number();
@@ -51,23 +54,6 @@ public final class Idempotency {
         return record;
     }
 
-    /**
-     * Whether the attempt that a payment names as the one before it was declined for good. A payment with legs burns the id
-     * of the leg that was declined. The first leg that is known decides: one that was made has a first leg. Searches the
-     * memory up to {@link Payment#MAX_LEGS} times, if that attempt never arrived.
-     */
-    boolean isPreviousDeclined(final UnsafeBuffer buffer, final int offset) {
-        final long lo = CommandFrame.referenceLo(buffer, offset);
-        final long hi = CommandFrame.referenceHi(buffer, offset);
-        for (int leg = 1; leg <= Payment.MAX_LEGS; leg++) {
-            final int record = known(LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg), CommandFrame.timestamp(buffer, offset));
-            if (record != IdIndex.NONE) {
-                return books.records.isBurnt(books.records.at(record));
-            }
-        }
-        return false;
-    }
-
     /** Compares a transfer-like command with the record of its id. */
     public ResultCode compare(final UnsafeBuffer buffer, final int offset, final int record) {
         final RecordTable records = books.records;
@@ -80,10 +66,18 @@ public final class Idempotency {
             return ResultCode.ALREADY_REVERSED;
         }
         final int operation = CommandFrame.operation(buffer, offset);
-        if (records.kind(at) != operation || records.flags(at) != CommandFrame.flags(buffer, offset)) {
+        final int rule = RecordRows.rule(records.words, at);
+        final int first = rule != FeeRules.NONE && records.kind(at) == TRANSFER ? PAY : records.kind(at);
+        if (first != operation || ((records.flags(at) ^ CommandFrame.flags(buffer, offset)) & ~NOT_COMPARED) != 0) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
-        return operation <= HOLD ? compareFresh(buffer, offset, at)
+        if (CommandFrame.ruleKey(buffer, offset) != (rule == FeeRules.NONE ? 0 : books.feeRules.key(rule))) {
+            return ResultCode.EXISTS_WITH_DIFFERENT_RULE;
+        }
+        if (operation <= HOLD && records.timeoutS(at) != CommandFrame.timeoutS(buffer, offset)) {
+            return ResultCode.EXISTS_WITH_DIFFERENT_TIMEOUT;
+        }
+        return operation <= HOLD || operation == PAY ? compareFresh(buffer, offset, at)
             : operation <= INCREMENT ? compareOnHold(buffer, offset, at)
             : compareOnOriginal(buffer, offset, at);
     }
@@ -91,9 +85,6 @@ public final class Idempotency {
     private ResultCode compareFresh(final UnsafeBuffer buffer, final int offset, final int at) {
         final RecordTable records = books.records;
         final long[] words = records.words;
-        if (records.timeoutS(at) != CommandFrame.timeoutS(buffer, offset)) {
-            return ResultCode.EXISTS_WITH_DIFFERENT_TIMEOUT;
-        }
         if (debitId(at) != CommandFrame.debitAccountId(buffer, offset)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID;
         }

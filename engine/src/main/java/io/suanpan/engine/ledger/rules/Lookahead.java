@@ -27,6 +27,7 @@ public final class Lookahead {
 
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int HOLD = Operation.HOLD.number();
+    private static final int PAY = Operation.PAY.number();
     private static final int CAPTURE = Operation.CAPTURE.number();
     private static final int REVERSE = Operation.REVERSE.number();
 
@@ -74,6 +75,11 @@ public final class Lookahead {
         current = index >= first && index < end ? index - first : RUN;
     }
 
+    /** Names the leg of the current command that is about to be applied. Only a first leg that comes first was read ahead. */
+    void leg(final int number) {
+        current = number == 1 ? current : RUN;
+    }
+
     /** Hash of the current command's id, as the {@link IdIndex} wants it. */
     public long idHash(final long idLo, final long idHi) {
         return current < RUN ? idHashes[current] : Mixing.mix(idLo, idHi);
@@ -106,7 +112,7 @@ public final class Lookahead {
             final int at = 2 * (i - from);
             final long idLo = CommandFrame.idLo(buffer, offset);
             idHashes[i - from] = Mixing.mix(idLo, CommandFrame.idHi(buffer, offset));
-            if (operation == TRANSFER || operation == HOLD) {
+            if (operation == TRANSFER || operation == HOLD || operation == PAY) {
                 accountHashes[at] = Mixing.mix(CommandFrame.debitAccountId(buffer, offset));
                 accountHashes[at + 1] = Mixing.mix(CommandFrame.creditAccountId(buffer, offset));
             } else {

@@ -4,8 +4,11 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RecordFrames;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.log.RecordHistory;
@@ -20,14 +23,21 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Only the ledger decides. So an old id is never accepted as new, even if the history answers late.
  */
 public final class Recalls {
+    private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int RECALL = Operation.RECALL.number();
     /** Records that may come between a search on the ledger's thread and the batch that needs it: half of a batch's reserve. */
     private static final int FURTHER = 1 << 15;
 
     private final Books books;
     private final long[] record = new long[RecordHistory.ROW];
+    private final NamedRecords named = new NamedRecords();
+    private final NamedRecords.Visitor guard = this::guard;
+
     private RecordHistory history;
+    private long pastNs;
     private boolean isNeeded;
+    private boolean areLegsMissing;
+    private int weight;
 
     public Recalls(final Books books) {
         this.books = books;
@@ -44,14 +54,33 @@ public final class Recalls {
         final int start = commands.offset(first);
         final boolean isRecalled = CommandFrame.operation(buffer, start) == RECALL;
         isNeeded = isRecalled && CommandFrame.idLo(buffer, start) < books.retention.lastPast(0);
-        final long pastNs = books.retention.pastNs();
+        areLegsMissing = isRecalled && CommandFrame.idHi(buffer, start) != 0;
+        pastNs = isRecalled ? -1 : books.retention.pastNs();
+        named.begin(books.rules(), guard);
+        int legs = 0;
         int next = first;
         int offset;
         do {
-            offset = commands.offset(next++);
-            isNeeded |= !isRecalled && namesPast(buffer, offset, pastNs);
+            offset = commands.offset(next);
+            legs += CommandFrame.mostLegs(buffer, offset) - 1;
+            if (pastNs >= 0 && !isNeeded) {
+                examine(commands, next, offset);
+            }
+            next++;
         } while ((CommandFrame.control(buffer, offset) & CommandFrame.END_OF_BATCH) == 0);
+        isNeeded |= named.areLegsMissing();
+        // A leg inserts at most half as many records as a command can.
+        weight = next - first + (books.rules().has(RuleChange.ORDERS) ? (Math.min(legs, OpenBatch.MOST_LEGS) + 1) / 2 : 0);
         return next;
+    }
+
+    private void examine(final FrameWindow commands, final int index, final int offset) {
+        final UnsafeBuffer buffer = commands.buffer();
+        if (CommandFrame.operation(buffer, offset) == TRANSFER && !CommandFrame.namesOther(buffer, offset)) {
+            guard(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset));
+        } else {
+            named.visit(commands, index);
+        }
     }
 
     /** Whether the examined batch needs the history. */
@@ -59,20 +88,39 @@ public final class Recalls {
         return isNeeded;
     }
 
-    private boolean namesPast(final UnsafeBuffer buffer, final int offset, final long pastNs) {
-        final int operation = CommandFrame.operation(buffer, offset);
-        return Operation.namesRecord(operation) && (isPast(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), pastNs)
-            || (CommandFrame.namesOther(buffer, offset)
-                && isPast(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), pastNs)));
+    /** Whether the examined batch names so many legs that the node has not recalled all of them. */
+    public boolean areLegsMissing() {
+        return areLegsMissing;
     }
 
-    private boolean isPast(final long idLo, final long idHi, final long pastNs) {
+    /** Number of plain commands that can insert as many records as the examined batch. */
+    public int weight() {
+        return weight;
+    }
+
+    /** The ids of all legs have the same time. So if an id is new by its time, its legs are too. */
+    private int guard(final long idLo, final long idHi) {
         if ((!Retention.mayBePast(idLo, idHi, pastNs) && !books.retention.isAhead(idLo, idHi, pastNs))
             || (idLo | idHi) == 0 || (idLo & idHi) == -1L) {
-            return false;
+            return RecordRows.LAST;
         }
         final int known = books.recordBooks.find(idLo, idHi);
-        return known == IdIndex.NONE || !books.recordBooks.stays(known);
+        isNeeded |= known == IdIndex.NONE || !books.recordBooks.stays(known);
+        return link(known);
+    }
+
+    /** {@link RecordRows#link} of the record that an id has in memory, if its legs can need a {@code recall} soon. */
+    public int link(final long idLo, final long idHi) {
+        return books.retention.mayBePast(idLo, idHi, FURTHER) ? link(books.recordBooks.find(idLo, idHi)) : RecordRows.LAST;
+    }
+
+    /** Version of the rules that decides which records a command needs. */
+    public RulesVersion rules() {
+        return books.rules();
+    }
+
+    private int link(final int known) {
+        return known == IdIndex.NONE ? RecordRows.LAST : RecordRows.link(books.records.words, books.records.at(known));
     }
 
     /** Takes half of a record from the history; with the second half, the ledger remembers it again. */

@@ -1,7 +1,9 @@
 package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.RecordTable;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -14,10 +16,23 @@ public final class RecordWriter {
     private final RecordTable records;
     private final Lookahead lookahead;
 
+    private int rule;
+    private int last;
+
     public RecordWriter(final Books books, final Lookahead lookahead) {
         this.books = books;
         this.lookahead = lookahead;
         this.records = books.records;
+    }
+
+    /** Sets the fee rule that the next records have used, or {@link FeeRules#NONE}. */
+    void rule(final int value) {
+        rule = value;
+    }
+
+    /** The record that was written last. */
+    int last() {
+        return last;
     }
 
     /**
@@ -42,8 +57,8 @@ public final class RecordWriter {
         words[at + RecordTable.USER_DATA_128_HI] = CommandFrame.userData128Hi(buffer, offset);
         words[at + RecordTable.USER_DATA_64] = CommandFrame.userData64(buffer, offset);
         words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(
-            CommandFrame.userData32(buffer, offset), CommandFrame.timeoutS(buffer, offset));
-        words[at + RecordTable.TERMS] = RecordTable.terms(ledger, code, CommandFrame.flags(buffer, offset));
+            CommandFrame.userData32(buffer, offset), CommandFrame.timeoutS(buffer, offset) | rule);
+        words[at + RecordTable.TERMS] = RecordTable.terms(ledger, code, CommandFrame.flags(buffer, offset) & ~TransferFlags.DRY_RUN);
         words[at + RecordTable.KIND] = RecordTable.kindWord(
             books.bookDate(), CommandFrame.operation(buffer, offset), status, marks,
             CommandFrame.overcaptureBps(buffer, offset));
@@ -51,6 +66,7 @@ public final class RecordWriter {
         words[at + RecordTable.SEQUENCE] = CommandFrame.sequence(buffer, offset);
         words[at + RecordTable.REFUNDED] = 0;
         words[at + RecordTable.LINKS] = 0;
+        last = record;
         return record;
     }
 
@@ -81,7 +97,7 @@ public final class RecordWriter {
         words[at + RecordTable.USER_DATA_128_LO] = lo;
         words[at + RecordTable.USER_DATA_128_HI] = hi;
         words[at + RecordTable.USER_DATA_64] = data64;
-        words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(data32, 0);
+        words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(data32, rule);
         return record;
     }
 

@@ -1,10 +1,13 @@
 package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.log.ReferenceLog;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,9 +17,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  * are burnt. The ledger itself keeps no references. A ledger without a history does nothing with them.
  */
 public final class References {
+    private static final int OK = ResultCode.OK.number();
+
+    private final LegWalk walk;
+
     private FrameWindow commands;
     private FrameWindow results;
     private ReferenceLog log;
+
+    public References(final LegWalk walk) {
+        this.walk = walk;
+    }
 
     /** Sets the history that gets the references. */
     public void history(final RecordHistory history) {
@@ -31,7 +42,7 @@ public final class References {
 
     /** Takes a reference, whose command was applied before. */
     public void take(final UnsafeBuffer buffer, final int offset) {
-        if (log == null) {
+        if (log == null || DetailFrames.kind(buffer, offset) != 0) {
             return;
         }
         final int own = (int) (CommandFrame.sequence(buffer, offset) - CommandFrame.sequence(buffer, commands.offset(0)));
@@ -39,14 +50,38 @@ public final class References {
         final int end = first + ReferenceFrames.commands(commands, first);
         for (int i = first; i < end; i++) {
             final int command = commands.offset(i);
-            if (hasNewRecord(ResultFrame.resultCode(results.buffer(), results.offset(i)))) {
+            final int result = results.offset(i);
+            final int code = ResultFrame.resultCode(results.buffer(), result);
+            if ((ResultFrame.marks(results.buffer(), result) & ResultFrame.DRY_RUN) != 0) {
+                return;
+            }
+            if (code == OK && CommandFrame.mostLegs(buffer, command) > 1) {
+                takeLegs(buffer, command, offset);
+            } else if (code == OK || ResultCode.ofNumber(code).isTransient() || (i == first && isBurntAsPayment(buffer, command, code))) {
                 log.append(CommandFrame.timestamp(buffer, command), CommandFrame.idLo(buffer, command),
                     CommandFrame.idHi(buffer, command), buffer, offset + ReferenceFrames.TEXT);
             }
         }
     }
 
-    private static boolean hasNewRecord(final int code) {
-        return code == ResultCode.OK.number() || ResultCode.ofNumber(code).isTransient();
+    /** Takes the reference for each record that a command has made. */
+    private void takeLegs(final UnsafeBuffer buffer, final int command, final int reference) {
+        boolean isLeg = start(buffer, command);
+        while (isLeg) {
+            final long[] words = walk.records().words;
+            log.append(words[walk.at() + RecordTable.TIMESTAMP], words[walk.at() + RecordTable.ID_LO], words[walk.at() + RecordTable.ID_HI],
+                buffer, reference + ReferenceFrames.TEXT);
+            isLeg = RecordRows.link(words, walk.at()) == RecordRows.MADE && walk.next();
+        }
+    }
+
+    /** Whether the decline of a later leg has burnt the id of a first leg. */
+    private boolean isBurntAsPayment(final UnsafeBuffer buffer, final int command, final int code) {
+        return code == ResultCode.LINKED_EVENT_FAILED.number() && start(buffer, command)
+            && walk.records().words[walk.at() + RecordTable.SEQUENCE] == CommandFrame.sequence(buffer, command);
+    }
+
+    private boolean start(final UnsafeBuffer buffer, final int command) {
+        return walk.start(CommandFrame.idLo(buffer, command), CommandFrame.idHi(buffer, command), CommandFrame.timestamp(buffer, command), null);
     }
 }

@@ -60,6 +60,30 @@ public final class ReverseRules {
         return records.isPosting(at) ? refund(buffer, offset, original) : ResultCode.ORIGINAL_NOT_REFUNDABLE;
     }
 
+    /** Reverses one leg of a payment. A hold that was released or has expired has nothing to give back, and stops no other leg. */
+    ResultCode applyLeg(final UnsafeBuffer buffer, final int offset) {
+        final int original = idempotency.known(CommandFrame.referenceLo(buffer, offset),
+            CommandFrame.referenceHi(buffer, offset), CommandFrame.timestamp(buffer, offset));
+        if (original == IdIndex.NONE) {
+            return ResultCode.ORIGINAL_NOT_FOUND; // the reversals of later legs have pushed it out of a ledger without a history
+        }
+        final ResultCode code = apply(buffer, offset);
+        if (code != ResultCode.HOLD_ALREADY_RELEASED && code != ResultCode.HOLD_EXPIRED) {
+            return code;
+        }
+        final int at = records.at(original);
+        final int debit = records.debitRow(at);
+        final int credit = records.creditRow(at);
+        final int record = recordWriter.write(buffer, offset, records.words[at + RecordTable.ACCOUNTS], 0,
+            records.ledger(at), records.code(at), Reversed.HOLD.number(), 0);
+        books.post(debit, 0, 0, 0, 0);
+        books.post(credit, 0, 0, 0, 0);
+        recordWriter.enter(buffer, offset, record);
+        ruling.posted(0, debit, credit);
+        ruling.reversed(Reversed.HOLD);
+        return ResultCode.OK;
+    }
+
     /** Blocks an unknown id. A burnt id needs no record, because it is declined forever. */
     private ResultCode entomb(final UnsafeBuffer buffer, final int offset, final boolean burnt) {
         if (books.retention.isExpired(

@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 
 /** Message of the rules to the {@code ResultWriter}: changes of a command that was done, or figures of a declined amount. */
@@ -22,10 +23,40 @@ public final class Ruling {
     public long available = ResultFrame.NONE;
     /** Limit behind {@link #available}; 0 = none. */
     public long limit;
+    /** Result code with which the id was burnt before; 0 = it was not. */
+    public int reason;
+    /** Leg that was declined; 0 = none, or the command has only one. */
+    public int leg;
+    /** Whether the command was done with several legs, or by a fee rule. */
+    public boolean hasLegs;
+    /** Nanoseconds by which the first leg is older than its command. */
+    public int earlierNs;
+
+    private long firstAmount;
+    private int firstDebitRow;
+    private int firstCreditRow;
 
     /** Forgets why the command before was declined. */
     public void begin() {
         available = ResultFrame.NONE;
+        reason = 0;
+        leg = 0;
+        hasLegs = false;
+        earlierNs = 0;
+    }
+
+    /** Keeps what the first leg has posted, while the other legs follow. */
+    void keep(final int furtherLegs) {
+        earlierNs = furtherLegs;
+        firstAmount = amount;
+        firstDebitRow = debitRow;
+        firstCreditRow = creditRow;
+    }
+
+    /** Returns to what the first leg has posted. */
+    ResultCode restore() {
+        posted(firstAmount, firstDebitRow, firstCreditRow);
+        return ResultCode.OK;
     }
 
     public void posted(final long postedAmount, final int debit, final int credit) {
@@ -70,9 +101,11 @@ public final class Ruling {
         }
     }
 
-    /** Loads the figures of a burnt id. Those of a declined amount are never three zeros. */
+    /** Loads the reason, the leg and the figures of a burnt id. The figures of a declined amount are never three zeros. */
     public void load(final RecordTable records, final int record) {
         final int at = records.balancesAt(record);
+        reason = records.reason(records.at(record));
+        leg = RecordRows.declinedLeg(records.words, records.at(record));
         amount = records.balances[at + JUDGED_AMOUNT];
         limit = records.balances[at + LIMIT];
         final long most = records.balances[at + AVAILABLE];

@@ -27,17 +27,15 @@ public final class TransferRules {
     private final Books books;
     private final AccountTable accounts;
     private final Lookahead lookahead;
-    private final Idempotency idempotency;
     private final PostingChecks checks;
     private final VelocityRules velocityRules;
     private final RecordWriter recordWriter;
     private final Ruling ruling;
 
     public TransferRules(
-        final Books books, final Lookahead lookahead, final Idempotency idempotency, final PostingChecks checks,
+        final Books books, final Lookahead lookahead, final PostingChecks checks,
         final VelocityRules velocityRules, final RecordWriter recordWriter, final Ruling ruling) {
         this.lookahead = lookahead;
-        this.idempotency = idempotency;
         this.books = books;
         this.accounts = books.accounts;
         this.checks = checks;
@@ -49,12 +47,9 @@ public final class TransferRules {
     /** Judges a command with a new id, and applies it if no rule forbids it. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
         final boolean hold = CommandFrame.operation(buffer, offset) == HOLD;
-        ResultCode code = judgeForm(buffer, offset, hold);
+        ResultCode code = judgeForm(buffer, offset);
         if (code != ResultCode.OK) {
             return code;
-        }
-        if (CommandFrame.namesOther(buffer, offset) && !idempotency.isPreviousDeclined(buffer, offset)) {
-            return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
         final int debit = lookahead.debitRow(CommandFrame.debitAccountId(buffer, offset));
         final int credit = lookahead.creditRow(CommandFrame.creditAccountId(buffer, offset));
@@ -77,7 +72,9 @@ public final class TransferRules {
         return ResultCode.OK;
     }
 
-    private static ResultCode judgeForm(final UnsafeBuffer buffer, final int offset, final boolean hold) {
+    /** Checks a transfer, hold or {@code pay} by itself. */
+    static ResultCode judgeForm(final UnsafeBuffer buffer, final int offset) {
+        final boolean isTransfer = CommandFrame.operation(buffer, offset) < HOLD;
         final long debitId = CommandFrame.debitAccountId(buffer, offset);
         final long creditId = CommandFrame.creditAccountId(buffer, offset);
         if (debitId == 0) {
@@ -89,10 +86,10 @@ public final class TransferRules {
         if (debitId == creditId) {
             return ResultCode.ACCOUNTS_MUST_BE_DIFFERENT;
         }
-        if (!hold && CommandFrame.timeoutS(buffer, offset) != 0) {
+        if (isTransfer && CommandFrame.timeoutS(buffer, offset) != 0) {
             return ResultCode.TIMEOUT_RESERVED_FOR_HOLD;
         }
-        if (!hold && (CommandFrame.flags(buffer, offset) & CLOSING) != 0) {
+        if (isTransfer && (CommandFrame.flags(buffer, offset) & CLOSING) != 0) {
             return ResultCode.CLOSING_TRANSFER_MUST_BE_HOLD;
         }
         if (CommandFrame.ledger(buffer, offset) == 0) {

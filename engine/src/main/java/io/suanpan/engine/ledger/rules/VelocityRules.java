@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.VelocityTable;
@@ -41,8 +42,9 @@ public final class VelocityRules {
         final long usedCount = today ? words[at + VelocityTable.USED_COUNT] : 0;
         final long maxAmount = words[at + VelocityTable.MAX_AMOUNT];
         final long maxCount = words[at + VelocityTable.MAX_COUNT];
-        if (maxAmount != 0 && Long.compareUnsigned(usedAmount + amount, maxAmount) > 0) {
-            return ruling.declined(ResultCode.EXCEEDS_VELOCITY_AMOUNT, amount, maxAmount - usedAmount, maxAmount);
+        final long left = books.rules().has(RuleChange.VELOCITY_LEAVES_ZERO) ? Math.max(0, maxAmount - usedAmount) : maxAmount - usedAmount;
+        if (maxAmount != 0 && amount > left) {
+            return ruling.declined(ResultCode.EXCEEDS_VELOCITY_AMOUNT, amount, left, maxAmount);
         }
         return maxCount != 0 && count != 0 && usedCount + count > maxCount
             ? ruling.declined(ResultCode.EXCEEDS_VELOCITY_COUNT, amount, 0, maxCount) : ResultCode.OK;

@@ -1,0 +1,54 @@
+package io.suanpan.engine.ledger.books;
+
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.TransferFlags;
+
+/** Reads what a row says about its payment. A row can be in a {@link RecordTable} or come from a history. */
+public final class RecordRows {
+    /** Link: the record is the last leg, or no leg. */
+    public static final int LAST = 0;
+    /** Link: the command of the record was linked. The next command was the next leg if it had the id for that. */
+    public static final int CHAINED = 1;
+    /** Link: the command of the record has made a further leg. */
+    public static final int MADE = 2;
+    /** Bit of {@link RecordTable#REASON}: the next attempt has left a record. */
+    public static final long FOLLOWED = 1L << 40;
+
+    private static final int TRANSFER = Operation.TRANSFER.number();
+    private static final int HOLD = Operation.HOLD.number();
+    private static final int CAPTURE = Operation.CAPTURE.number();
+    private static final long KIND = RecordTable.kindWord(0, 31, 0, RecordTable.BURNT | RecordTable.TOMBSTONE, 0);
+    private static final long MORE_LEGS = RecordTable.terms(0, 0, TransferFlags.MORE_LEGS);
+    private static final long LINKED = RecordTable.terms(0, 0, TransferFlags.LINKED);
+
+    private RecordRows() {}
+
+    /** Link from a record to the next leg. */
+    public static int link(final long[] words, final int at) {
+        final long terms = words[at + RecordTable.TERMS];
+        if ((terms & MORE_LEGS) != 0) {
+            return MADE;
+        }
+        return (terms & LINKED) != 0 && isOfEntry(words, at) ? CHAINED : LAST;
+    }
+
+    /** Whether a record can be a leg of an {@code entry}: it is a hold, or a transfer without a fee rule. */
+    public static boolean isOfEntry(final long[] words, final int at) {
+        return isDone(words, at, HOLD) || (isDone(words, at, TRANSFER) && rule(words, at) == FeeRules.NONE);
+    }
+
+    /** Fee rule that a transfer or capture has used, or {@link FeeRules#NONE}. */
+    public static int rule(final long[] words, final int at) {
+        return isDone(words, at, TRANSFER) || isDone(words, at, CAPTURE)
+            ? (int) (words[at + RecordTable.USER_DATA_32_TIMEOUT] >>> Integer.SIZE) : FeeRules.NONE;
+    }
+
+    /** Leg at which the payment of a burnt id was declined; 0 = it had only one. */
+    public static int declinedLeg(final long[] words, final int at) {
+        return (int) (words[at + RecordTable.REASON] >>> Integer.SIZE) & 0xFF;
+    }
+
+    private static boolean isDone(final long[] words, final int at, final int kind) {
+        return (words[at + RecordTable.KIND] & KIND) == RecordTable.kindWord(0, kind, 0, 0, 0);
+    }
+}

@@ -1,0 +1,190 @@
+package io.suanpan.engine.ledger.rules;
+
+import io.suanpan.engine.command.AttemptIds;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.books.RecordTable;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Rules for the attempts of an order: each attempt has one outcome in all forms of a payment, an attempt needs the decline of the one
+ * before it, and a decline has only one next attempt. So at most one attempt succeeds.
+ *
+ * <p>A decline is marked as followed only when the chain of the next attempt has ended, because all legs of a payment name it.
+ */
+public final class Attempts {
+    /** Words of a claim: the offset of its command, and the id that it names as the attempt before. */
+    private static final int CLAIM = 3;
+
+    private final Books books;
+    private final RecordTable records;
+    private final Idempotency idempotency;
+    private final BareRecords bareRecords;
+    private final OpenBatch batch;
+    private final Ruling ruling;
+    private final AttemptIds derived = new AttemptIds();
+
+    private long[] claims = new long[CLAIM * 2 * Payment.MAX_LEGS];
+    private int claimed;
+    /** Leg of the record that {@link #decisive} has found. */
+    private int leg;
+
+    public Attempts(
+        final Books books, final Idempotency idempotency, final BareRecords bareRecords, final OpenBatch batch, final Ruling ruling) {
+        this.books = books;
+        this.records = books.records;
+        this.idempotency = idempotency;
+        this.bareRecords = bareRecords;
+        this.batch = batch;
+        this.ruling = ruling;
+    }
+
+    /** Judges a transfer-like command with a new id by the other attempts of its order. */
+    public ResultCode judge(final UnsafeBuffer buffer, final int offset) {
+        final long now = CommandFrame.timestamp(buffer, offset);
+        final boolean isPayment = CommandFrame.isPayment(buffer, offset);
+        long lo = isPayment ? CommandFrame.referenceLo(buffer, offset) : 0;
+        long hi = isPayment ? CommandFrame.referenceHi(buffer, offset) : 0;
+        if (!books.rules().has(RuleChange.ONE_ATTEMPT_SUCCEEDS)) {
+            return (lo | hi) == 0 || isOpen(decisive(lo, hi, now)) ? ResultCode.OK : tooEarly(buffer, offset);
+        }
+        final int detail = isPayment ? OpenBatch.NONE : batch.detail(offset);
+        if (detail != OpenBatch.NONE) {
+            lo = CommandFrame.idLo(buffer, detail);
+            hi = CommandFrame.idHi(buffer, detail);
+        }
+        final int reference = batch.reference(offset);
+        if (reference == OpenBatch.NONE) {
+            derived.clear();
+        } else {
+            derived.derive(buffer, offset, reference);
+            final ResultCode code = judgeForms(buffer, offset, now);
+            if (code != ResultCode.OK) {
+                return code;
+            }
+        }
+        return judgePrevious(buffer, offset, lo, hi, now);
+    }
+
+    /** Ends a chain that was done, or a command alone: its declined attempts have their next one. */
+    public void onDone(final UnsafeBuffer buffer, final int last) {
+        for (int at = 0; at < claimed; at += CLAIM) {
+            follow(at, buffer, last);
+        }
+        claimed = 0;
+    }
+
+    /** Ends a chain that was undone. A command whose id will be burnt is a next attempt too, and so is the first leg of its payment. */
+    public void onBurnt(final UnsafeBuffer buffer, final int firstLeg, final int command) {
+        for (int at = 0; at < claimed; at += CLAIM) {
+            if (claims[at] == firstLeg || claims[at] == command) {
+                follow(at, buffer, firstLeg);
+            }
+        }
+        claimed = 0;
+    }
+
+    /** Ends a chain that has left no trace. */
+    public void onUndone() {
+        claimed = 0;
+    }
+
+    private ResultCode judgeForms(final UnsafeBuffer buffer, final int offset, final long now) {
+        final int other = known(AttemptIds.OTHER_FORM, now);
+        if (other != IdIndex.NONE) {
+            return records.isBare(records.at(other)) ? idempotency.compare(buffer, offset, other) : ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
+        }
+        final int next = known(AttemptIds.NEXT, now);
+        if (next == IdIndex.NONE || (records.marks(records.at(next)) & RecordTable.TOMBSTONE) != 0) {
+            return ResultCode.OK;
+        }
+        final int declined = decisive(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), now);
+        if (declined != IdIndex.NONE && records.isBurnt(records.at(declined))) {
+            ruling.load(records, declined);
+            ruling.leg = leg;
+        }
+        return ResultCode.ID_ALREADY_FAILED;
+    }
+
+    private ResultCode judgePrevious(final UnsafeBuffer buffer, final int offset, final long lo, final long hi, final long now) {
+        final long otherLo = derived.lo(AttemptIds.PREVIOUS);
+        final long otherHi = derived.hi(AttemptIds.PREVIOUS);
+        if ((lo | hi | otherLo | otherHi) == 0) {
+            return ResultCode.OK;
+        }
+        if ((otherLo | otherHi) != 0 || !isNamedBefore(buffer, offset)) {
+            final int named = decisive(lo, hi, now);
+            final int other = decisive(otherLo, otherHi, now);
+            if (named == IdIndex.NONE ? !isOpen(other) : !isOpen(named) || (other != IdIndex.NONE && !isOpen(other))) {
+                return tooEarly(buffer, offset);
+            }
+        }
+        claim(offset, lo, hi);
+        claim(offset, otherLo, otherHi);
+        return ResultCode.OK;
+    }
+
+    /** Whether the payment before a payment in its chain names the same attempt. That one has passed, perhaps by the other form. */
+    private boolean isNamedBefore(final UnsafeBuffer buffer, final int offset) {
+        final int before = batch.linkedTo(offset);
+        return before != OpenBatch.NONE && CommandFrame.isPayment(buffer, offset) && CommandFrame.isPayment(buffer, before)
+            && CommandFrame.referenceLo(buffer, before) == CommandFrame.referenceLo(buffer, offset)
+            && CommandFrame.referenceHi(buffer, before) == CommandFrame.referenceHi(buffer, offset);
+    }
+
+    private static ResultCode tooEarly(final UnsafeBuffer buffer, final int offset) {
+        final ResultCode form = CommandFrame.isPayment(buffer, offset) ? TransferRules.judgeForm(buffer, offset) : ResultCode.OK;
+        return form == ResultCode.OK ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : form;
+    }
+
+    private void claim(final int offset, final long lo, final long hi) {
+        if ((lo | hi) != 0) {
+            if (claimed == claims.length) {
+                claims = Arrays.copyOf(claims, 2 * claimed);
+            }
+            claims[claimed++] = offset;
+            claims[claimed++] = lo;
+            claims[claimed++] = hi;
+        }
+    }
+
+    private void follow(final int claim, final UnsafeBuffer buffer, final int offset) {
+        final int record = decisive(claims[claim + 1], claims[claim + 2], CommandFrame.timestamp(buffer, offset));
+        if (isOpen(record) && leg == 1) {
+            books.recordBooks.markFollowed(record);
+        } else if (isOpen(record)) {
+            bareRecords.burnFollowed(claims[claim + 1], claims[claim + 2], record, leg, buffer, offset);
+        }
+    }
+
+    /** Whether a record is a decline that has no next attempt yet. */
+    private boolean isOpen(final int record) {
+        return record != IdIndex.NONE && records.isBurnt(records.at(record))
+            && (records.words[records.at(record) + RecordTable.REASON] & RecordRows.FOLLOWED) == 0;
+    }
+
+    private int known(final int which, final long now) {
+        return (derived.lo(which) | derived.hi(which)) == 0 ? IdIndex.NONE : idempotency.known(derived.lo(which), derived.hi(which), now);
+    }
+
+    /**
+     * Record that tells what became of an attempt: that of its first leg that is known. Older rules burnt only the id of the leg that
+     * was declined. Searches the memory up to {@link Payment#MAX_LEGS} times, if the attempt never arrived.
+     */
+    private int decisive(final long lo, final long hi, final long now) {
+        for (leg = 1; leg <= Payment.MAX_LEGS && (lo | hi) != 0; leg++) {
+            final int record = idempotency.known(LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg), now);
+            if (record != IdIndex.NONE) {
+                return record;
+            }
+        }
+        return IdIndex.NONE;
+    }
+}

@@ -1,0 +1,68 @@
+package io.suanpan.engine.ledger.rules;
+
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleNames;
+import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FeeRules;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Rules of {@code set_rule}. The order of the guard clauses is the precedence of the results. */
+public final class FeeRuleRules {
+    private final Books books;
+    private final FeeRules rules;
+    private final OpenBatch batch;
+    private final Ruling ruling;
+    private final long[] lines = new long[Fee.MAX_LINES * FeeRules.ROW];
+
+    public FeeRuleRules(final Books books, final OpenBatch batch, final Ruling ruling) {
+        this.books = books;
+        this.rules = books.feeRules;
+        this.batch = batch;
+        this.ruling = ruling;
+    }
+
+    /** Judges a command, and applies it if no rule forbids it. The ruling's amount is the version. */
+    public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
+        final int count = read(buffer, offset);
+        for (int at = 0; at < count * FeeRules.ROW; at += FeeRules.ROW) {
+            if (lines[at + DetailFrames.FROM] == 0 && books.accounts.find(lines[at + DetailFrames.ACCOUNT]) == AccountTable.NONE) {
+                return ResultCode.ACCOUNT_NOT_FOUND;
+            }
+        }
+        final int name = offset + RuleNames.NAME;
+        int rule = rules.newest(RuleNames.key(buffer, name));
+        if (rule != FeeRules.NONE && !rules.hasName(rule, buffer, name)) {
+            return ResultCode.RULES_EXHAUSTED; // another name has the same key
+        }
+        if (rule == FeeRules.NONE
+            || !Arrays.equals(lines, 0, count * FeeRules.ROW, rules.words, rules.lineAt(rule, 0), rules.lineAt(rule, rules.lines(rule)))) {
+            if (!rules.hasRoom(count)) {
+                return ResultCode.RULES_EXHAUSTED;
+            }
+            rule = rules.add(buffer, name, lines, count);
+        }
+        ruling.amount = rules.version(rule);
+        return ResultCode.OK;
+    }
+
+    /** Copies the lines of a command. Returns their number. */
+    private int read(final UnsafeBuffer buffer, final int offset) {
+        final long sequence = CommandFrame.sequence(buffer, offset);
+        int count = 0;
+        int line = batch.detail(offset);
+        while (line != OpenBatch.NONE && CommandFrame.sequence(buffer, line) - ReferenceFrames.distance(buffer, line) == sequence) {
+            for (int word = 0; word < DetailFrames.WORDS; word++) {
+                lines[count * FeeRules.ROW + word] = DetailFrames.word(buffer, line, word);
+            }
+            count++;
+            line = batch.next(line);
+        }
+        return count;
+    }
+}

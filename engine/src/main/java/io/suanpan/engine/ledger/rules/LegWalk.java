@@ -1,0 +1,126 @@
+package io.suanpan.engine.ledger.rules;
+
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.state.StateException;
+
+/**
+ * Iterator over the legs of a payment. No record lists them: the id of leg n follows from the id of leg 1, and each leg says whether
+ * there may be another. So it also finds the legs of payments that were made under older rules.
+ */
+public final class LegWalk {
+    private static final int HOLD = Operation.HOLD.number();
+
+    private final Books books;
+    private final Idempotency idempotency;
+    /** One record from the history. */
+    private final RecordTable past = new RecordTable(1, 0);
+    private final long[] row = new long[RecordHistory.ROW];
+
+    private RecordHistory history;
+    private long now;
+    private long idLo;
+    private long idHi;
+    private long sequence;
+    private boolean isOfEntry;
+    private boolean mayHaveGaps;
+    private boolean mayGoOn;
+    private int leg;
+    private RecordTable records;
+    private int record;
+
+    public LegWalk(final Books books, final Idempotency idempotency) {
+        this.books = books;
+        this.idempotency = idempotency;
+    }
+
+    /**
+     * Moves to the record of an id, as leg 1.
+     *
+     * @param source finds records that have left the memory; null for commands, whose results must follow from the journal alone
+     * @return false = the id is not known
+     */
+    public boolean start(final long lo, final long hi, final long time, final RecordHistory source) {
+        history = source;
+        now = time;
+        idLo = lo;
+        idHi = hi;
+        leg = 1;
+        mayGoOn = false;
+        if (!locate(lo, hi)) {
+            return false;
+        }
+        final int link = RecordRows.link(records.words, at());
+        sequence = records.words[at() + RecordTable.SEQUENCE];
+        isOfEntry = link == RecordRows.CHAINED;
+        mayHaveGaps = records.kind(at()) == HOLD; // an open hold can outlast the records of later legs
+        mayGoOn = link != RecordRows.LAST;
+        return true;
+    }
+
+    /** Moves to the next leg; false = there is none, and the walk has no current record. */
+    public boolean next() {
+        while (mayGoOn && leg < Payment.MAX_LEGS) {
+            leg++;
+            if (locate(LegIds.legLo(idHi, idLo, leg), LegIds.legHi(idHi, idLo, leg)) && isLeg()) {
+                mayGoOn = RecordRows.link(records.words, at()) != RecordRows.LAST;
+                return true;
+            }
+            mayGoOn = mayHaveGaps;
+            history = null;
+        }
+        return false;
+    }
+
+    /** Whether there may be a leg after the current one. */
+    public boolean mayGoOn() {
+        return mayGoOn;
+    }
+
+    /** Number of the current leg, from 1. */
+    public int leg() {
+        return leg;
+    }
+
+    /** Table with the current record. */
+    public RecordTable records() {
+        return records;
+    }
+
+    public int record() {
+        return record;
+    }
+
+    /** Index of the current record's first word. */
+    public int at() {
+        return records.at(record);
+    }
+
+    private boolean isLeg() {
+        final long own = records.words[at() + RecordTable.SEQUENCE];
+        return isOfEntry ? RecordRows.isOfEntry(records.words, at()) && own == sequence + leg - 1 : !records.isBare(at()) && own == sequence;
+    }
+
+    private boolean locate(final long lo, final long hi) {
+        records = books.records;
+        record = idempotency.known(lo, hi, now);
+        if (record != IdIndex.NONE || history == null || !books.retention.mayBePast(lo, hi)) {
+            return record != IdIndex.NONE;
+        }
+        final long ordinal = history.find(lo, hi, row);
+        if (ordinal == RecordHistory.LOST) {
+            throw new StateException("history: it has lost records up to " + history.lost() + ", and this may be one of them");
+        }
+        records = past;
+        record = 0;
+        System.arraycopy(row, 0, past.words, past.at(0), RecordTable.ROW);
+        System.arraycopy(row, RecordTable.ROW, past.balances, past.balancesAt(0), RecordTable.BALANCES);
+        return ordinal != 0 && books.retention.counts(row);
+    }
+}

@@ -1,0 +1,40 @@
+package io.suanpan.engine.ledger.rules;
+
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultCode;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Finds the rules for a transfer-like command that has one leg, or for one leg of a command. */
+public final class SingleRules {
+    private static final int HOLD = Operation.HOLD.number();
+    private static final int INCREMENT = Operation.INCREMENT.number();
+    private static final int REFUND = Operation.REFUND.number();
+
+    private final TransferRules transferRules;
+    private final HoldRules holdRules;
+    private final RefundRules refundRules;
+    private final ReverseRules reverseRules;
+
+    public SingleRules(
+        final TransferRules transferRules, final HoldRules holdRules, final RefundRules refundRules, final ReverseRules reverseRules) {
+        this.transferRules = transferRules;
+        this.holdRules = holdRules;
+        this.refundRules = refundRules;
+        this.reverseRules = reverseRules;
+    }
+
+    /** Judges a command with a new id, and applies it if no rule forbids it. */
+    public ResultCode apply(final UnsafeBuffer buffer, final int offset, final int operation) {
+        return operation <= HOLD ? transferRules.apply(buffer, offset)
+            : operation <= INCREMENT ? holdRules.apply(buffer, offset)
+            : operation == REFUND ? refundRules.apply(buffer, offset)
+            : reverseRules.apply(buffer, offset);
+    }
+
+    /** As {@link #apply}, for one of several legs. */
+    ResultCode applyLeg(final UnsafeBuffer buffer, final int offset) {
+        final int operation = CommandFrame.operation(buffer, offset);
+        return operation > REFUND ? reverseRules.applyLeg(buffer, offset) : apply(buffer, offset, operation);
+    }
+}

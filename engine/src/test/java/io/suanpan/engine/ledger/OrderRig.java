@@ -1,0 +1,112 @@
+package io.suanpan.engine.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameCheck;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Numbering;
+import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.books.PostingListener;
+import io.suanpan.engine.ring.FoundRecords;
+import io.suanpan.engine.ring.PastStatements;
+import io.suanpan.engine.state.ImageMemory;
+import io.suanpan.engine.state.StateCapture;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Ledger with the node's part around it: numbering, and the search in a history that is always late. */
+final class OrderRig {
+    private final LedgerContext context;
+    private final PostingListener postings;
+    private final MapHistory history = new MapHistory();
+    private final SplittableRandom random;
+    private final CommandBatch sent;
+    private final FrameWindow window = new FrameWindow(CommandFrame.BYTES);
+
+    private Ledger ledger;
+    private long clockNs = 1_000_000_000L;
+
+    OrderRig(final LedgerContext context, final PostingListener postings, final long seed, final int mostFrames) {
+        this.context = context;
+        this.postings = postings;
+        random = new SplittableRandom(seed);
+        sent = new CommandBatch(mostFrames);
+        ledger = new Ledger(context, postings);
+        if (context.remembersAll()) {
+            ledger.history(history);
+        }
+    }
+
+    Ledger ledger() {
+        return ledger;
+    }
+
+    /** Number of records that were found in the history. */
+    long recalled() {
+        return history.found();
+    }
+
+    /** Frames of the last batch, as they were stamped when the ledger accepted it. */
+    FrameWindow frames() {
+        return window;
+    }
+
+    /** Applies a batch until the ledger accepts it. Returns one result for each command. */
+    List<Result> apply(final List<Command> commands) {
+        sent.clear();
+        commands.forEach(command -> command.encode(sent));
+        sent.references(commands);
+        for (int i = 0; i < sent.count(); i++) {
+            assertNull(FrameCheck.fault(sent.buffer(), i << CommandFrame.SHIFT, CommandFrame.BYTES));
+            assertTrue(ledger.rules().accepts(sent.buffer(), i << CommandFrame.SHIFT));
+        }
+        assertTrue(ReferenceFrames.fit(sent.buffer(), 0, sent.count() << CommandFrame.SHIFT, sent.references()));
+        clockNs += random.nextInt(4) == 0 ? random.nextInt(300_000_000) : 0;
+        List<Result> results = applyAfter(null);
+        while (results.get(0).code() == ResultCode.RECALL_NEEDED) {
+            history.write(history.written() + random.nextInt(128));
+            results = applyAfter(new FoundRecords(history, sent).recall(0));
+        }
+        return results.subList(0, commands.size());
+    }
+
+    /** Goes on with a ledger that is restored from a capture. */
+    void restart() {
+        final StateCapture capture = new StateCapture(ledger.tables(), new ImageMemory(1, 1));
+        ledger.begin(capture);
+        ledger.endCapture();
+        ledger = StateCopy.of(ledger).restored(new Ledger(context, postings), capture);
+        if (context.remembersAll()) {
+            history.force();
+            ledger.history(history);
+        }
+    }
+
+    private List<Result> applyAfter(final CommandBatch recall) {
+        final int before = recall == null ? 0 : recall.count();
+        final int count = before + sent.count();
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[count << CommandFrame.SHIFT]);
+        if (recall != null) {
+            buffer.putBytes(0, recall.buffer(), 0, before << CommandFrame.SHIFT);
+        }
+        buffer.putBytes(before << CommandFrame.SHIFT, sent.buffer(), 0, sent.count() << CommandFrame.SHIFT);
+        Numbering.number(window.wrap(buffer, count), clockNs, ledger.sequence(), ledger.timestamp(), ledger.rules());
+        final ResultBatch results = new ResultBatch(ledger.rows());
+        ledger.apply(window, results.frames().wrap(new UnsafeBuffer(new byte[count * ResultFrame.BYTES]), count));
+        final List<Result> decoded = new PastStatements(history, task -> task.accept(ledger)).continued(results).toList();
+        ledger.rows().free(results);
+        assertFalse(ledger.rows().isInUse(), "rows are left");
+        window.skip(before);
+        return decoded.subList(before, count);
+    }
+}

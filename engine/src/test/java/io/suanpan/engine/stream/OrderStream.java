@@ -1,0 +1,223 @@
+package io.suanpan.engine.stream;
+
+import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.FeeBand;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.PageFlags;
+import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.engine.command.Rounding;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.TransferFlags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * Endless stream of random batches about a few orders at a time, from a seed. Each order comes again and again: in another form, with
+ * other legs, as another attempt, or exactly as before. Between these come reversals, refunds, captures, new fee rules, freezes and dry
+ * runs. Some commands name orders from long ago.
+ */
+public final class OrderStream {
+    /** Accounts 1 to this one exist. Account 1 has no guard. */
+    public static final int ACCOUNTS = 7;
+
+    private static final int LEDGER = 156;
+    private static final List<String> RULES = List.of("standard", "费率-2");
+
+    private final RandomGenerator random;
+    private final List<List<Command>> sent = new ArrayList<>();
+    private final List<Id128> payments = new ArrayList<>(List.of(Id128.of(1)));
+    private final List<Id128> holds = new ArrayList<>(List.of(Id128.of(1)));
+    private final List<Id128> others = new ArrayList<>(List.of(Id128.of(1)));
+    private boolean hasOrders;
+    private int orders = 1;
+    private long ownIds;
+
+    public OrderStream(final long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /** Opens the accounts. */
+    public static List<Command> opening() {
+        return IntStream.rangeClosed(1, ACCOUNTS).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(LEDGER).code(1)
+            .flags(id == 1 ? 0 : AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS).build()).toList();
+    }
+
+    /** Draws the next batch, of commands that a version of the rules accepts. */
+    public List<Command> batch(final RulesVersion rules) {
+        hasOrders = rules.has(RuleChange.ORDERS);
+        final List<Command> batch = new ArrayList<>();
+        boolean isDry = false;
+        for (int runs = 1 + random.nextInt(6); runs > 0; runs--) {
+            final List<Command> run = new ArrayList<>(chance(15) && !sent.isEmpty() ? recent(sent) : run());
+            sent.add(List.copyOf(run));
+            isDry = hasOrders && chance(isDry ? 60 : 6);
+            if (isDry) {
+                flag(run, random.nextInt(run.size()), TransferFlags.DRY_RUN);
+            }
+            if (chance(4)) {
+                flag(run, run.size() - 1, TransferFlags.LINKED);
+            }
+            batch.addAll(run);
+        }
+        return batch;
+    }
+
+    private List<Command> run() {
+        final int kind = random.nextInt(100);
+        if (kind < 35) {
+            return payment();
+        }
+        if (kind < 37) {
+            final Id128 payment = recent(payments);
+            return List.of(Command.of(Operation.REVERSE).id(++ownIds).reference(payment).flags(TransferFlags.LINKED).build(),
+                Command.of(Operation.REVERSE).id(++ownIds).reference(LegIds.leg(payment, 2)).build());
+        }
+        return List.of(kind < 47 ? keyed(Operation.REVERSE, target(chance(30) ? holds : payments)).build()
+            : kind < 60 ? refund() : kind < 72 ? onHold()
+            : kind < 80 ? Command.of(Operation.LOOKUP_TRANSFER).id(target(chance(30) ? others : payments)).build() : other());
+    }
+
+    private List<Command> payment() {
+        orders += chance(30) ? 1 : 0;
+        final boolean isOwn = chance(20);
+        final String order = "ORDER-" + (chance(90) ? Math.max(1, orders - random.nextInt(3)) : 1 + random.nextInt(orders));
+        final int attempt = attempt();
+        final int form = random.nextInt(hasOrders ? 4 : 2);
+        final String name = form == 0 ? "transfer" : ReferenceIds.ENTRY;
+        final Id128 id = isOwn ? ownId() : ReferenceIds.id(name, order, attempt);
+        final Id128 previous = attempt == 1 ? Id128.ZERO : isOwn ? recent(payments) : ReferenceIds.id(name, order, attempt - 1);
+        payments.add(id);
+        if (form != 1) {
+            return List.of(leg(form == 0 ? Operation.TRANSFER : Operation.PAY, 0).id(id).reference(previous)
+                .rule(form == 0 ? "" : rule()).merchantReference(isOwn ? "" : order).build());
+        }
+        final boolean isHeld = chance(40);
+        if (isHeld) {
+            holds.add(id);
+        }
+        final List<Command> legs = new ArrayList<>();
+        for (int count = 1 + random.nextInt(4); count > 0; count--) {
+            legs.add(leg(isHeld == chance(90) ? Operation.HOLD : Operation.TRANSFER, legs.size()).reference(previous).build());
+        }
+        return new Payment(id, legs, isOwn ? "" : order).commands();
+    }
+
+    private CommandBuilder leg(final Operation operation, final int before) {
+        final long debit = before == 0 || chance(50) ? 1 + random.nextInt(3) : account();
+        return Command.of(operation).debitAccountId(debit).creditAccountId(chance(1) ? ACCOUNTS + 1 : debit + 1 + random.nextInt(4) % (8 - debit))
+            .amount(before == 0 ? random.nextInt(10_000) : random.nextInt(200)).ledger(LEDGER).code(1).userData32(random.nextInt(2))
+            .flags(chance(3) ? TransferFlags.BALANCING_DEBIT : 0).timeoutS(operation == Operation.HOLD ? random.nextInt(3) : 0);
+    }
+
+    private Command refund() {
+        return keyed(Operation.REFUND, target(payments)).amount(chance(35) ? CommandFrame.ALL : random.nextInt(3_000))
+            .flags(hasOrders && chance(70) ? TransferFlags.PROPORTIONAL : 0).build();
+    }
+
+    private Command onHold() {
+        final Operation operation = chance(65) ? Operation.CAPTURE : chance(70) ? Operation.RELEASE : Operation.INCREMENT;
+        final CommandBuilder builder = keyed(operation, target(holds));
+        if (operation == Operation.INCREMENT) {
+            return builder.amount(random.nextInt(100)).build();
+        }
+        if (hasOrders && chance(50)) {
+            builder.flags(TransferFlags.WHOLE);
+        } else if (operation == Operation.CAPTURE) {
+            builder.amount(chance(30) ? CommandFrame.ALL : random.nextInt(3_000)).flags(chance(50) ? TransferFlags.NOT_FINAL : 0)
+                .rule(hasOrders && chance(70) ? rule() : "");
+        } else {
+            builder.amount(CommandFrame.ALL);
+        }
+        final Command command = builder.build();
+        if (operation == Operation.CAPTURE) {
+            payments.add(command.id());
+        }
+        return command;
+    }
+
+    /** Command on another one, with a derived id or its own. */
+    private CommandBuilder keyed(final Operation operation, final Id128 target) {
+        final CommandBuilder builder = Command.of(operation).reference(target);
+        if (chance(50)) {
+            builder.merchantReference("PART-" + (orders - random.nextInt(2))).attempt(attempt());
+        } else {
+            builder.id(ownId()).previousId(hasOrders && chance(10) ? recent(others) : Id128.ZERO);
+        }
+        others.add(builder.build().id());
+        return builder;
+    }
+
+    private Command other() {
+        final int kind = random.nextInt(hasOrders ? 14 : 10);
+        return switch (kind) {
+            case 0 -> Command.of(Operation.FREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN << random.nextInt(2)).build();
+            case 1, 2, 3, 4, 5 -> Command.of(Operation.UNFREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN).build();
+            case 6 -> Command.of(Operation.SET_VELOCITY).id(account()).maxDebitAmount(chance(80) ? 0 : random.nextInt(20_000)).build();
+            case 7 -> Command.of(Operation.ACCOUNT_BALANCES).id(account()).flags(PageFlags.DEBITS | PageFlags.CREDITS | PageFlags.REVERSED)
+                .rowLimit(20).build();
+            case 8, 9 -> leg(Operation.TRANSFER, 0).id(ownId()).debitAccountId(1).creditAccountId(2 + random.nextInt(2)).build();
+            case 10 -> Command.of(Operation.LOOKUP_RULE).rule(rule()).ruleVersion(random.nextInt(3)).build();
+            default -> Command.of(Operation.SET_RULE).rule(RULES.get(random.nextInt(2))).fees(fees()).build();
+        };
+    }
+
+    private List<Fee> fees() {
+        final List<Fee> fees = new ArrayList<>();
+        for (int count = random.nextInt(4); count > 0; count--) {
+            final long min = chance(70) ? 0 : random.nextInt(100);
+            final List<FeeBand> bands = IntStream.range(0, chance(70) ? 0 : 2)
+                .mapToObj(band -> new FeeBand(1 + band * 4_000L + random.nextInt(4_000), random.nextInt(3), rate(), 0, chance(50) ? 0 : 40)).toList();
+            fees.add(new Fee(chance(2) ? ACCOUNTS + 1 : ACCOUNTS - fees.size() % 2, 2, chance(50) ? 0 : random.nextInt(30), rate(), min,
+                chance(70) ? 0 : min + 20, Rounding.ofNumber(random.nextInt(4)), chance(60) ? 0 : fees.size(), bands));
+        }
+        return fees;
+    }
+
+    private int rate() {
+        return chance(30) ? 250_000 * random.nextInt(5) : random.nextInt(30_000);
+    }
+
+    private String rule() {
+        return chance(1) ? "missing" : RULES.get(random.nextInt(2));
+    }
+
+    private int attempt() {
+        return chance(60) ? 1 : chance(97) || !hasOrders ? 2 + random.nextInt(2) : 16 + random.nextInt(2);
+    }
+
+    /** A number, or a UUIDv7 whose time rises. */
+    private Id128 ownId() {
+        return chance(50) ? Id128.of(++ownIds) : new Id128(++ownIds << 16 | 0x7000, Long.MIN_VALUE | ownIds);
+    }
+
+    private Id128 target(final List<Id128> ids) {
+        return LegIds.leg(recent(ids), chance(90) ? 1 : 2);
+    }
+
+    private <T> T recent(final List<T> all) {
+        return all.get(all.size() - 1 - random.nextInt(chance(75) ? Math.min(8, all.size()) : all.size()));
+    }
+
+    private long account() {
+        return 1L + random.nextInt(ACCOUNTS);
+    }
+
+    private boolean chance(final int percent) {
+        return random.nextInt(100) < percent;
+    }
+
+    private static void flag(final List<Command> run, final int index, final int flag) {
+        run.set(index, run.get(index).toBuilder().flags(run.get(index).flags() | flag).build());
+    }
+}
