@@ -18,7 +18,8 @@ public enum Operation {
         Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S).and(Fields.CONTENT)),
     /** Reserves an amount. */
     HOLD(3, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S, Field.OVERCAPTURE_BPS).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.PREVIOUS_ID).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Field.TIMEOUT_S, Field.OVERCAPTURE_BPS)
+            .and(Fields.CONTENT)),
     /** Posts all or part of a hold. */
     CAPTURE(4, OperationKind.BOOKING, Layout.TRANSFER,
         Fields.ORDER.and(Field.HOLD_ID).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL, Field.WHOLE, Field.RULE).and(Fields.CONTENT)),
@@ -83,7 +84,11 @@ public enum Operation {
     /** Sets the next version of a fee rule. */
     SET_RULE(28, OperationKind.CONTROL, Layout.RULE, Fields.of().needs(Field.RULE).needs(Field.FEES)),
     /** Reads a version of a fee rule. */
-    LOOKUP_RULE(30, OperationKind.READ, Layout.RULE, Fields.of().needs(Field.RULE).and(Field.VERSION).rows("fees"));
+    LOOKUP_RULE(30, OperationKind.READ, Layout.RULE, Fields.of().needs(Field.RULE).and(Field.VERSION).rows("fees")),
+    /** Sets or removes one of the {@link Names} of an account, a ledger or a code. */
+    SET_NAME(29, OperationKind.BOOKING, Layout.NAME, Fields.SUBJECTS.and(Field.NAME, Field.OWNER)),
+    /** Reads the {@link Names} of an account, a ledger or a code. */
+    LOOKUP_NAME(31, OperationKind.READ, Layout.NAME, Fields.SUBJECTS);
 
     /** SBE message that carries an operation. */
     public enum Layout {
@@ -102,7 +107,9 @@ public enum Operation {
         /** {@code SizesCommand}. */
         SIZES(7),
         /** {@code RuleCommand}. */
-        RULE(8);
+        RULE(8),
+        /** {@code NameCommand}. */
+        NAME(20);
 
         private final int templateId;
 
@@ -134,6 +141,7 @@ public enum Operation {
     private final int number;
     private final OperationKind kind;
     private final Layout layout;
+    @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so
     private final Fields fields;
     private final String text;
 

@@ -26,6 +26,7 @@ import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.IncrementRules;
 import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Lookahead;
+import io.suanpan.engine.ledger.rules.NameRules;
 import io.suanpan.engine.ledger.rules.OpenBatch;
 import io.suanpan.engine.ledger.rules.OrderRules;
 import io.suanpan.engine.ledger.rules.PostingChecks;
@@ -52,6 +53,7 @@ final class Judge {
     private static final int PAY = Operation.PAY.number();
     private static final int SET_RULE = Operation.SET_RULE.number();
     private static final int OPEN_ACCOUNT = Operation.OPEN_ACCOUNT.number();
+    private static final int SET_NAME = Operation.SET_NAME.number();
     private static final int CHECKPOINT = Operation.CHECKPOINT.number();
     private static final int RECALL = Operation.RECALL.number();
     private static final int RECORD = Operation.RECORD.number();
@@ -72,6 +74,7 @@ final class Judge {
     private final LegWalk walk;
     private final LegRows legRows;
     private final ControlRules controlRules;
+    private final NameRules nameRules;
     private final Recalls recalls;
     private final References references;
     private final Releases releases;
@@ -108,6 +111,7 @@ final class Judge {
         walk = new LegWalk(books, idempotency);
         references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
+        nameRules = new NameRules(books);
         writer = new ResultWriter(books, ruling);
         legRows = new LegRows(books, writer, recalls);
         reads = new Reads(books, walk, writer, legRows);
@@ -228,6 +232,10 @@ final class Judge {
         }
         if (Operation.isOfOperators(operation)) {
             return answer(commands, command, results, result, controlRules.apply(commands, command));
+        }
+        if (operation == SET_NAME) {
+            final ResultCode code = nameRules.apply(commands, command, results, result);
+            return code == ResultCode.OK ? code : decline(commands, command, results, result, code);
         }
         if (operation == CHECKPOINT) {
             return checkpoints.apply(commands, command, results, result);

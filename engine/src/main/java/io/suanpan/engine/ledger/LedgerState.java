@@ -58,12 +58,14 @@ final class LedgerState {
         tables.add(books.closings.state);
         tables.add(books.accounts.indexState);
         books.feeRules.list(tables);
+        books.names.addTo(tables);
         return tables;
     }
 
     /** Gives empty books the rules and the sizes of a state. */
     void size(final StateScalars scalars) {
         books.rules(rules(scalars));
+        books.names.size(scalars);
         if (scalars.getOrZero(LATE_HISTORY) != 0) {
             books.beginHistory();
         }
@@ -84,6 +86,7 @@ final class LedgerState {
         books.retention.note(scalars);
         books.recordBooks.note(scalars);
         books.feeRules.note(scalars);
+        books.names.note(scalars);
         checkpoints.note(scalars);
         if (beganWithoutHistory && books.retention.remembersAll()) {
             scalars.put(LATE_HISTORY, 1);
@@ -113,9 +116,8 @@ final class LedgerState {
         final BitSet live = books.holds.slots.used();
         books.expiries.restore(live);
         requireSums();
-        books.restoreDigest(
-            accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes() + books.closings.hashes()
-                + books.feeRules.restore(scalars));
+        books.restoreDigest(accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes()
+            + books.closings.hashes() + books.feeRules.restore(scalars) + books.names.restore());
     }
 
     private static RulesVersion rules(final StateScalars scalars) {

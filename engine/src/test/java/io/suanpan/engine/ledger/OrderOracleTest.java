@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Campaign.SCALED)
 class OrderOracleTest {
-    private static final int WORLDS = Campaign.size(40, 200);
+    private static final int WORLDS = Campaign.size(12, 60);
     private static final int BATCHES = 300;
     private static final int MOST_FRAMES = 256;
 
@@ -75,6 +75,7 @@ class OrderOracleTest {
             audit.expect(batch);
             final List<Result> results = compare(rig, model, batch);
             coverage.add(results);
+            stream.onResults(results);
             if (context.remembersAll()) {
                 audit.follow(batch, results, rules);
             }

@@ -20,18 +20,21 @@ final class ModelState {
     private final ModelRecords records;
     private final ModelVelocities velocities;
     private final ModelFeeRules feeRules = new ModelFeeRules(undo);
+    private final ModelNames names;
     private long rules = RulesVersion.NEWEST.number();
 
     ModelState(final LedgerContext context) {
         books = new ModelBooks(context, undo);
         records = new ModelRecords(context, undo);
         velocities = new ModelVelocities(context, undo, () -> rules >= 3);
+        names = new ModelNames(context.accounts(), undo);
     }
 
     /** Raises the sizes of tables; a smaller one than now has no effect. */
     void enlarge(final TableRows wanted) {
         books.enlarge(wanted);
         records.enlarge(wanted);
+        names.enlarge(wanted);
         velocities.enlarge(wanted);
     }
 
@@ -58,6 +61,10 @@ final class ModelState {
 
     ModelFeeRules feeRules() {
         return feeRules;
+    }
+
+    ModelNames names() {
+        return names;
     }
 
     ModelAccount account(final long id) {

@@ -12,6 +12,8 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Rounding;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
@@ -39,6 +41,7 @@ public final class OrderStream {
     private final List<Id128> payments = new ArrayList<>(List.of(Id128.of(1)));
     private final List<Id128> holds = new ArrayList<>(List.of(Id128.of(1)));
     private final List<Id128> others = new ArrayList<>(List.of(Id128.of(1)));
+    private final List<Id128> tried = new ArrayList<>(List.of(Id128.of(1)));
     private boolean hasOrders;
     private int orders = 1;
     private long ownIds;
@@ -73,37 +76,55 @@ public final class OrderStream {
         return batch;
     }
 
+    /** Learns which payments were made, so that most later commands find their payment. */
+    public void onResults(final List<Result> results) {
+        Id128 payment = Id128.ZERO;
+        int leg = 1;
+        for (final Result result : results) {
+            leg = result.id().equals(LegIds.leg(payment, leg + 1)) ? leg + 1 : 1;
+            payment = leg == 1 ? result.id() : payment;
+            final Operation operation = result.operation();
+            if (leg == 1 && result.code() == ResultCode.OK && !result.details().dryRun()
+                && (Payment.isLeg(operation) || operation == Operation.PAY || operation == Operation.CAPTURE)) {
+                (operation == Operation.HOLD ? holds : payments).add(payment);
+            }
+        }
+    }
+
     private List<Command> run() {
         final int kind = random.nextInt(100);
-        if (kind < 35) {
+        if (kind < 38) {
             return payment();
         }
-        if (kind < 37) {
+        if (kind < 40) {
             final Id128 payment = recent(payments);
             return List.of(Command.of(Operation.REVERSE).id(++ownIds).reference(payment).flags(TransferFlags.LINKED).build(),
                 Command.of(Operation.REVERSE).id(++ownIds).reference(LegIds.leg(payment, 2)).build());
         }
-        return List.of(kind < 47 ? keyed(Operation.REVERSE, target(chance(30) ? holds : payments)).build()
-            : kind < 60 ? refund() : kind < 72 ? onHold()
+        return List.of(kind < 50 ? keyed(Operation.REVERSE, target(chance(30) ? holds : payments)).build()
+            : kind < 64 ? refund() : kind < 74 ? onHold()
             : kind < 80 ? Command.of(Operation.LOOKUP_TRANSFER).id(target(chance(30) ? others : payments)).build() : other());
     }
 
     private List<Command> payment() {
-        orders += chance(30) ? 1 : 0;
+        orders += chance(45) ? 1 : 0;
         final boolean isOwn = chance(20);
-        final String order = "ORDER-" + (chance(90) ? Math.max(1, orders - random.nextInt(3)) : 1 + random.nextInt(orders));
+        final String order = "ORDER-" + (chance(90) ? Math.max(1, orders - random.nextInt(4) / 3) : 1 + random.nextInt(orders));
         final int attempt = attempt();
         final int form = random.nextInt(hasOrders ? 4 : 2);
         final String name = form == 0 ? "transfer" : ReferenceIds.ENTRY;
         final Id128 id = isOwn ? ownId() : ReferenceIds.id(name, order, attempt);
-        final Id128 previous = attempt == 1 ? Id128.ZERO : isOwn ? recent(payments) : ReferenceIds.id(name, order, attempt - 1);
-        payments.add(id);
+        final Id128 previous = attempt == 1 ? Id128.ZERO : isOwn ? recent(tried) : ReferenceIds.id(name, order, attempt - 1);
+        if (chance(20)) {
+            payments.add(id);
+        }
+        tried.add(id);
         if (form != 1) {
             return List.of(leg(form == 0 ? Operation.TRANSFER : Operation.PAY, 0).id(id).reference(previous)
                 .rule(form == 0 ? "" : rule()).merchantReference(isOwn ? "" : order).build());
         }
         final boolean isHeld = chance(40);
-        if (isHeld) {
+        if (isHeld && chance(10)) {
             holds.add(id);
         }
         final List<Command> legs = new ArrayList<>();
@@ -114,7 +135,7 @@ public final class OrderStream {
     }
 
     private CommandBuilder leg(final Operation operation, final int before) {
-        final long debit = before == 0 || chance(50) ? 1 + random.nextInt(3) : account();
+        final long debit = chance(55) ? 1 : before == 0 ? 2 + random.nextInt(2) : account();
         return Command.of(operation).debitAccountId(debit).creditAccountId(chance(1) ? ACCOUNTS + 1 : debit + 1 + random.nextInt(4) % (8 - debit))
             .amount(before == 0 ? random.nextInt(10_000) : random.nextInt(200)).ledger(LEDGER).code(1).userData32(random.nextInt(2))
             .flags(chance(3) ? TransferFlags.BALANCING_DEBIT : 0).timeoutS(operation == Operation.HOLD ? random.nextInt(3) : 0);
@@ -139,18 +160,14 @@ public final class OrderStream {
         } else {
             builder.amount(CommandFrame.ALL);
         }
-        final Command command = builder.build();
-        if (operation == Operation.CAPTURE) {
-            payments.add(command.id());
-        }
-        return command;
+        return builder.build();
     }
 
     /** Command on another one, with a derived id or its own. */
     private CommandBuilder keyed(final Operation operation, final Id128 target) {
         final CommandBuilder builder = Command.of(operation).reference(target);
-        if (chance(50)) {
-            builder.merchantReference("PART-" + (orders - random.nextInt(2))).attempt(attempt());
+        if (chance(30)) {
+            builder.merchantReference("PART-" + orders / 2).attempt(attempt());
         } else {
             builder.id(ownId()).previousId(hasOrders && chance(10) ? recent(others) : Id128.ZERO);
         }
@@ -161,7 +178,7 @@ public final class OrderStream {
     private Command other() {
         final int kind = random.nextInt(hasOrders ? 14 : 10);
         return switch (kind) {
-            case 0 -> Command.of(Operation.FREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN << random.nextInt(2)).build();
+            case 0 -> Command.of(Operation.FREEZE).id(2 + random.nextInt(ACCOUNTS - 1)).flags(AccountFlags.DEBIT_FROZEN << random.nextInt(2)).build();
             case 1, 2, 3, 4, 5 -> Command.of(Operation.UNFREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN).build();
             case 6 -> Command.of(Operation.SET_VELOCITY).id(account()).maxDebitAmount(chance(80) ? 0 : random.nextInt(20_000)).build();
             case 7 -> Command.of(Operation.ACCOUNT_BALANCES).id(account()).flags(PageFlags.DEBITS | PageFlags.CREDITS | PageFlags.REVERSED)
@@ -193,7 +210,7 @@ public final class OrderStream {
     }
 
     private int attempt() {
-        return chance(60) ? 1 : chance(97) || !hasOrders ? 2 + random.nextInt(2) : 16 + random.nextInt(2);
+        return chance(70) ? 1 : chance(97) || !hasOrders ? 2 + random.nextInt(2) : 16 + random.nextInt(2);
     }
 
     /** A number, or a UUIDv7 whose time rises. */

@@ -6,12 +6,15 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultDetails;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.model.LedgerUnderTest;
 import io.suanpan.engine.model.Stamped;
@@ -158,7 +161,7 @@ public final class TableRun {
     private static Result plain(
         final Stamped stamped, final ResultCode code, final Reversed reversed, final ResultCode reason, final Result declined) {
         return new Result(stamped.command().operation(), code, stamped.sequence(), stamped.timestamp(), false,
-            stamped.command().id(), declined == null ? 0 : declined.amount(), null, null, null, null, reversed, null, null, reason,
+            stamped.id(), declined == null ? 0 : declined.amount(), null, null, null, null, reversed, null, null, reason,
             null, null, declined == null ? null : declined.figures());
     }
 
@@ -166,6 +169,12 @@ public final class TableRun {
         final Operation operation = stamped.command().operation();
         if (operation == Operation.OPEN_ACCOUNT) {
             firstAccounts.put(result.id(), result);
+        }
+        if (operation == Operation.SET_NAME) {
+            final Names asked = stamped.command().names();
+            expect(row.place(), row.text(), "text", Objects.toString(asked.name(), asked.owner()),
+                Objects.toString(asked.name() == null ? result.names().owner() : result.names().name(), ""));
+            return;
         }
         if (operation.layout() != Operation.Layout.TRANSFER) {
             expect(row.place(), row.text(), "done",

@@ -7,6 +7,7 @@ import io.suanpan.engine.command.FeeBand;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.ReferenceIds;
@@ -72,6 +73,9 @@ final class TableValues {
         if (type == List.class) {
             return isLeftOut(text) ? List.of() : Arrays.stream(text.split(",", -1)).map(TableValues::fee).toList();
         }
+        if (type == Names.class) {
+            return isLeftOut(text) ? null : names(text.split(":", -1));
+        }
         if (type == TableRows.class) {
             return TableRows.NONE; // only operators enlarge tables
         }
@@ -97,6 +101,12 @@ final class TableValues {
             };
         }
         return fee;
+    }
+
+    /** Subject and number, then {@code name} or {@code owner} and the text: {@code account:1:owner:Li}. */
+    private static Names names(final String[] parts) {
+        final Names subject = new Names(Names.Subject.valueOf(parts[0].toUpperCase(Locale.ROOT)), number(parts[1]), null, null);
+        return parts.length == 2 ? subject : parts[2].equals("name") ? subject.withName(parts[3]) : subject.withOwner(parts[3]);
     }
 
     private static Object named(final Class<?> type, final String text) {
@@ -157,7 +167,7 @@ final class TableValues {
         }
         final Class<?> flags = switch (operation.layout()) {
             case ACCOUNT -> AccountFlags.class;
-            case TRANSFER, LOOKUP, RECORD, SIZES, REFERENCE, RULE -> TransferFlags.class;
+            case TRANSFER, LOOKUP, RECORD, SIZES, REFERENCE, RULE, NAME -> TransferFlags.class;
             case BOOK -> PageFlags.class;
         };
         return Arrays.stream(text.split("\\|")).mapToInt(name -> flag(name, name.equals("dry_run") ? TransferFlags.class : flags)).sum();

@@ -27,6 +27,7 @@ public final class Books {
     public final HoldBooks holdBooks;
     public final VelocityBooks velocityBooks;
     public final FeeRules feeRules;
+    public final NameBooks names;
     public final PostingFeed feed;
     public final BookDates dates;
     public final ClosingTable closings;
@@ -62,6 +63,7 @@ public final class Books {
         holdBooks = new HoldBooks(holds, expiries, records, recordBooks, digest, undo);
         velocityBooks = new VelocityBooks(velocities, digest, undo);
         feeRules = new FeeRules(digest, undo);
+        names = new NameBooks(digest, undo);
         feed = new PostingFeed(accounts, records, listener);
         formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
@@ -355,6 +357,7 @@ public final class Books {
             case UndoLog.GROUP_DAYS -> groups.takeBackDays(record);
             case UndoLog.GROUP_CLOSING -> groups.takeBackClosing(record);
             case UndoLog.RULE_ADDED -> feeRules.takeBack(record);
+            case UndoLog.NAME -> names.takeBack();
             case UndoLog.CUT -> dates.takeBack(record);
             case UndoLog.RECORD_BALANCES ->
                 undo.popInto(records.balances, records.balancesAt(record), RecordTable.BALANCES);

@@ -56,6 +56,8 @@ public final class UndoLog {
     public static final int RECORD_BALANCES = 25;
     /** The version of a fee rule that was added last. */
     public static final int RULE_ADDED = 26;
+    /** A name or owner before the change, with its key. */
+    public static final int NAME = 40;
 
     /** Most units of work inside each other: a dry run, a chain in it, and the legs of one of its commands. */
     static final int MOST_OPEN = 3;
@@ -139,6 +141,16 @@ public final class UndoLog {
             table.copy(at, words, size, count);
             size += count;
             words[size++] = (long) kind << 32 | record;
+        }
+    }
+
+    /** Records a change by words that stand in no table. The caller keeps what a capture needs. */
+    void pushWords(final int kind, final long[] before) {
+        if (inChain) {
+            reserve(before.length + 1);
+            System.arraycopy(before, 0, words, size, before.length);
+            size += before.length;
+            words[size++] = (long) kind << 32;
         }
     }
 
