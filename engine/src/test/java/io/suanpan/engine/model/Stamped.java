@@ -66,7 +66,7 @@ public record Stamped(Command command, long timestamp, long sequence) {
     /** Declined again, with the reason and the figures of the first time. */
     Result alreadyFailed(final Result first) {
         return new Result(command.operation(), ResultCode.ID_ALREADY_FAILED, sequence, timestamp, false, command.id(),
-            first.amount(), null, null, null, null, null, null, null, first.code(), null, null, first.figures(), first.details());
+            first.amount(), null, null, null, null, null, null, null, first.code(), null, null, first.figures()).with(first.details());
     }
 
     /** Done, and there is nothing to tell. */
@@ -112,8 +112,8 @@ public record Stamped(Command command, long timestamp, long sequence) {
             : record.has(ModelRecord.TOMBSTONE) ? ResultCode.ALREADY_REVERSED : ResultCode.OK;
         return new Result(command.operation(), code, sequence, timestamp, false, command.id(), 0, null, null,
             null, record.toRecord(remaining), null, null, null, record.reason(), null, null,
-            record.declined() == null ? null : record.declined().figures(),
-            record.declined() == null ? ResultDetails.NONE : record.declined().details());
+            record.declined() == null ? null : record.declined().figures())
+            .with(record.declined() == null ? ResultDetails.NONE : record.declined().details());
     }
 
     Result found(final ClosingBalances closing) {
