@@ -1,5 +1,5 @@
 /**
- * Servers: engine and HTTP server from start to shutdown. The main thread starts the components, waits for a signal or
+ * Server of a node in any role, with its ports. The main thread starts the components, looks after them until a signal or
  * a fault, and closes them in order.
  */
 @Internal
