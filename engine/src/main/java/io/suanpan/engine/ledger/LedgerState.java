@@ -57,6 +57,7 @@ final class LedgerState {
         tables.add(books.accounts.limitsState);
         tables.add(books.closings.state);
         tables.add(books.accounts.indexState);
+        books.feeRules.list(tables);
         books.names.addTo(tables);
         return tables;
     }
@@ -68,6 +69,7 @@ final class LedgerState {
         if (scalars.getOrZero(LATE_HISTORY) != 0) {
             books.beginHistory();
         }
+        books.feeRules.size(scalars);
         books.grow(TableRows.of(table -> (int) scalars.getOrZero(SIZES[table.ordinal()])));
     }
 
@@ -83,6 +85,7 @@ final class LedgerState {
         books.dates.note(scalars);
         books.retention.note(scalars);
         books.recordBooks.note(scalars);
+        books.feeRules.note(scalars);
         books.names.note(scalars);
         checkpoints.note(scalars);
         if (beganWithoutHistory && books.retention.remembersAll()) {
@@ -113,8 +116,8 @@ final class LedgerState {
         final BitSet live = books.holds.slots.used();
         books.expiries.restore(live);
         requireSums();
-        books.restoreDigest(books.names.restore() +
-            accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes() + books.closings.hashes());
+        books.restoreDigest(accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes()
+            + books.closings.hashes() + books.feeRules.restore(scalars) + books.names.restore());
     }
 
     private static RulesVersion rules(final StateScalars scalars) {

@@ -12,7 +12,6 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ring.Submission;
-import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
