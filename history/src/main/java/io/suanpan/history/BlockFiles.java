@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -32,6 +33,8 @@ final class BlockFiles implements AutoCloseable {
     /** Distance of two numbers. The number between them also belongs to the file of the first. */
     static final int STEP = 2;
     static final int KEY_BYTES = 3 * Long.BYTES;
+    /** Numbers from this one on belong to the {@link ReferenceStore}, smaller ones to the rows. */
+    static final long REFERENCES = 1L << 55;
 
     private static final byte[] CATALOG = {0};
     private static final byte[] NOTES = "notes".getBytes(US_ASCII);
@@ -44,7 +47,9 @@ final class BlockFiles implements AutoCloseable {
     private final RocksDB database;
     /** Keeps the database open while a thread reads it. */
     private final ReentrantReadWriteLock readers = new ReentrantReadWriteLock();
-    private int created;
+    private final AtomicInteger created = new AtomicInteger();
+    /** Whether there are packed references, or will be soon. */
+    private boolean needsVersions;
 
     BlockFiles(final Path directory, final long cacheBytes, final Steps steps) {
         this.steps = steps;
@@ -63,6 +68,7 @@ final class BlockFiles implements AutoCloseable {
         }
         // not before the lock: they may belong to another process
         deleteUnfinished();
+        needsVersions = !numbers(true).isEmpty();
     }
 
     /**
@@ -110,7 +116,30 @@ final class BlockFiles implements AutoCloseable {
 
     /** Replaces the catalog. Forces it to disk, with all notes that were written before. */
     synchronized void writeCatalog(final byte[] catalog) throws RocksDBException {
-        database.put(settings.forced, CATALOG, catalog);
+        database.put(settings.forced, CATALOG, needsVersions ? Catalog.versioned(catalog) : catalog);
+    }
+
+    /** Lets builds without versions refuse this history from now on. They would delete the files of packed references. */
+    synchronized void requireVersions(final IdHash hash) throws RocksDBException {
+        needsVersions = true;
+        final byte[] stored = catalog();
+        writeCatalog(stored == null ? Catalog.EMPTY.store(hash, true) : stored);
+    }
+
+    /**
+     * Replaces the catalog of the references, together with notes about their blocks. Forces it as {@link #writeCatalog} does.
+     *
+     * @param staleFromNs time from which on earlier notes about blocks are deleted; 0 = none are
+     */
+    synchronized void writeReferences(final byte[] catalog, final List<Notes.Note> blocks, final long staleFromNs) throws RocksDBException {
+        try (WriteBatch batch = new WriteBatch()) {
+            if (staleFromNs > 0) {
+                batch.deleteRange(notes, Notes.key(ReferenceStore.BLOCKS, staleFromNs), Notes.key(ReferenceStore.BLOCKS, -1));
+            }
+            Notes.add(blocks, batch, notes);
+            batch.put(notes, Notes.key(ReferenceStore.CATALOG, 0), catalog);
+            database.write(settings.forced, batch);
+        }
     }
 
     /** Writes some notes about rows. */
@@ -122,17 +151,14 @@ final class BlockFiles implements AutoCloseable {
         steps.between();
     }
 
-    /** Writes all references that are in memory. Returns the number after the last one. {@link #forceNotes} forces them. */
-    long writeReferences(final ReferenceRing references) throws RocksDBException {
-        final List<ReferenceRing.Entry> entries = new ArrayList<>();
-        final long end = references.forEach(entries::add);
+    /** Writes the references of a ring before a number, as notes. {@link #forceNotes} forces them. */
+    void writeReferenceNotes(final ReferenceRing ring, final long end) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
-            for (final ReferenceRing.Entry entry : entries) {
-                ReferenceNotes.add(entry, batch, notes);
+            for (long number = ring.removed(); number < end; number++) {
+                ReferenceNotes.add(ring.read(number), batch, notes);
             }
             database.write(settings.unforced, batch);
         }
-        return end;
     }
 
     /** Writes one note, and forces it. */
@@ -213,9 +239,10 @@ final class BlockFiles implements AutoCloseable {
         T read() throws RocksDBException;
     }
 
-    /** Creates a file. */
-    BlockWriter create() throws RocksDBException {
-        return new BlockWriter(settings.environment, settings.files, unfinished.resolve(created++ + ".sst"), steps);
+    /** Creates a file for a number. The steps are those of the thread that writes rows. */
+    BlockWriter create(final long number) throws RocksDBException {
+        return new BlockWriter(settings.environment, settings.files, unfinished.resolve(created.getAndIncrement() + ".sst"),
+            number < REFERENCES ? steps : Steps.NONE);
     }
 
     /** Adds finished files to the database, all or none. */
@@ -228,6 +255,16 @@ final class BlockFiles implements AutoCloseable {
         return read(() -> {
             try (RocksIterator blocks = database.newIterator()) {
                 blocks.seek(key(number, hash, ordinal));
+                return block(blocks, number);
+            }
+        });
+    }
+
+    /** Last block of a number with this key or an earlier one; null = none. */
+    Block floor(final long number, final long hash, final long ordinal) {
+        return read(() -> {
+            try (RocksIterator blocks = database.newIterator()) {
+                blocks.seekForPrev(key(number, hash, ordinal));
                 return block(blocks, number);
             }
         });
@@ -258,14 +295,18 @@ final class BlockFiles implements AutoCloseable {
             ByteBuffer.wrap(blocks.value()).order(ByteOrder.LITTLE_ENDIAN));
     }
 
+    Path directory() {
+        return directory;
+    }
+
     long bytes() {
         return database.getLiveFilesMetaData().stream().mapToLong(LiveFileMetaData::size).sum();
     }
 
-    /** All numbers that have blocks, in order. Does not read the files, which may be damaged. */
-    List<Long> numbers() {
+    /** All numbers that have blocks of rows, or of references, in order. Does not read the files, which may be damaged. */
+    List<Long> numbers(final boolean ofReferences) {
         return database.getLiveFilesMetaData().stream().map(LiveFileMetaData::smallestKey).filter(key -> key.length == KEY_BYTES)
-            .map(key -> ByteBuffer.wrap(key).getLong()).sorted().distinct().toList();
+            .map(key -> ByteBuffer.wrap(key).getLong()).filter(number -> (number >= REFERENCES) == ofReferences).sorted().distinct().toList();
     }
 
     /** Deletes the files of some numbers. */

@@ -160,6 +160,11 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         return bytes;
     }
 
+    /** Copy of a stored catalog that builds without versions refuse. */
+    static byte[] versioned(final byte[] bytes) {
+        return ByteBuffer.wrap(bytes.clone()).putLong(VERSIONED_FORMAT).array();
+    }
+
     /** Reads the salt of a stored catalog. Refuses another format, because searches in it would miss every id. */
     static IdHash hashOf(final byte[] bytes, final Path directory) {
         final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer();

@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
@@ -68,7 +69,7 @@ public final class DiskHistory implements RecordHistory {
         writeListener = context.writeListener();
         store = open(context);
         rebuilt = new RebuiltHistory(context);
-        references = new DiskReferences(store, rebuilt, writeListener, this::stopWith);
+        references = new DiskReferences(context, store, rebuilt, this::stopWith);
         appended = store.last();
         filling.after = appended;
         writer.setDaemon(true);
@@ -164,6 +165,9 @@ public final class DiskHistory implements RecordHistory {
     @Override
     public void rules(final RulesVersion value) {
         store.rules(value);
+        if (value.has(RuleChange.PACKED_REFERENCES)) {
+            references.pack();
+        }
     }
 
     @Override
@@ -288,7 +292,7 @@ public final class DiskHistory implements RecordHistory {
 
     @Override
     public void copy() {
-        store.copy();
+        store.files().copy();
     }
 
     @Override
@@ -303,7 +307,7 @@ public final class DiskHistory implements RecordHistory {
     public void beginAfterForgotten(final long ordinal) {
         store.beginAfterForgotten(ordinal);
         continueAfter(ordinal);
-        references.continueAfter(0);
+        references.beginWithNone();
     }
 
     private void write() {

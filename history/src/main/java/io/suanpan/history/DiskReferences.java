@@ -2,12 +2,14 @@ package io.suanpan.history;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.log.ReferenceLog;
+import io.suanpan.engine.ring.ThreadEnd;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rocksdb.RocksDBException;
@@ -15,44 +17,94 @@ import org.rocksdb.RocksDBException;
 /**
  * References of a history, on disk. A thread of its own writes what the ledger's thread appends; the first reference
  * starts it. Until a reference is on disk, it is found in memory.
+ *
+ * <p>References are written as {@link ReferenceNotes} under the rules of version 2, and packed into a {@link ReferenceStore} under later
+ * ones. A history can have both.
  */
 final class DiskReferences implements ReferenceLog, AutoCloseable {
     private static final long LOOK_NS = 10_000_000;
     private static final long WAIT_NS = 100_000;
+    private static final int NOTED_AT_ONCE = 1 << 12;
 
-    private final RowStore store;
+    private final RowStore rows;
     private final RebuiltHistory rebuilt;
     private final Runnable onWrite;
     private final Consumer<Throwable> onFault;
     private final ReferenceRing ring = new ReferenceRing();
+    private final ReferenceStore store;
+    private final ReferenceWriter packer;
+    /** Held by the thread that writes: the writer's, or one that forces. The ledger and searches never wait for it. */
+    private final ReentrantLock writing = new ReentrantLock(true);
+    /** Last record of the last entry whose references were all appended. */
+    private final AtomicLong covered = new AtomicLong();
     private Thread writer;
-    /** Last record that was made before this history began. */
+    /** Whether the records before this opening are known to have no references. */
+    private boolean beginsWithNone;
+    /** Last record whose reference may be missing, because it was made before this history began or after its files end. */
     private volatile long missed;
+    private volatile boolean packs;
+    /** Whether damage was met. Searches then ask the rebuilt history first. */
+    private volatile boolean isDamaged;
+    private volatile ReferenceStore rebuiltStore;
     private volatile boolean closing;
     private volatile HistoryException fault;
 
-    DiskReferences(final RowStore store, final RebuiltHistory rebuilt, final Runnable onWrite, final Consumer<Throwable> onFault) {
-        this.onWrite = onWrite;
+    DiskReferences(final HistoryContext context, final RowStore rows, final RebuiltHistory rebuilt, final Consumer<Throwable> onFault) {
+        this.onWrite = context.writeListener();
         this.onFault = onFault;
-        this.store = store;
+        this.rows = rows;
         this.rebuilt = rebuilt;
+        store = new ReferenceStore(rows.files(), rows.hash());
+        packer = new ReferenceWriter(store, ring, context.segmentRows(), rows::report);
+        try {
+            covered.set(store.load().catalog().covered());
+        } catch (final DamagedHistoryException e) {
+            onDamage(e);
+        }
+    }
+
+    /** Packs the references from now on. */
+    void pack() {
+        packs = true;
+    }
+
+    /** Notes that no record so far has a reference. Before {@link #continueAfter}. */
+    void beginWithNone() {
+        beginsWithNone = true;
     }
 
     @Override
-    public void continueAfter(final long ordinal) {
-        missed = ordinal;
+    public void continueAfter(final long ordinal, final long timestamp) {
+        writing.lock();
         try {
-            final byte[] note = store.files().note(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING);
-            if (note != null && ByteBuffer.wrap(note).getLong() <= ordinal) {
+            final boolean isWhole = cutAfter(ordinal, timestamp) && !isDamaged && (!packs || store.catalog().covered() == ordinal);
+            covered.set(ordinal);
+            missed = ordinal;
+            final byte[] note = rows.files().note(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING);
+            if (isWhole && note != null && ByteBuffer.wrap(note).getLong() <= ordinal) {
                 missed = ByteBuffer.wrap(note).getLong();
             } else {
-                store.files().writeNote(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING,
-                    ByteBuffer.allocate(Long.BYTES).putLong(ordinal).array());
+                missed = beginsWithNone ? 0 : ordinal;
+                rows.files().writeNote(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING, ByteBuffer.allocate(Long.BYTES).putLong(missed).array());
             }
         } catch (final DamagedHistoryException e) {
-            store.report(e);
+            rows.report(e);
         } catch (final RocksDBException e) {
-            throw store.unwritable(e);
+            throw rows.unwritable(e);
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Returns false if the place of the cut is damaged. No packed reference counts then. */
+    private boolean cutAfter(final long ordinal, final long timestamp) {
+        try {
+            packer.cutAfter(ordinal, timestamp);
+            return true;
+        } catch (final DamagedHistoryException e) {
+            rows.report(e);
+            store.replace(ReferenceCatalog.empty(store.catalog().hash()));
+            return false;
         }
     }
 
@@ -62,110 +114,192 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     }
 
     private long lastLost() {
-        return Math.max(missed, store.lost());
+        return Math.max(missed, rows.lost());
     }
 
     @Override
     public void append(final long timestamp, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
+        if (ring.join(timestamp, idLo, idHi, buffer, offset)) {
+            return;
+        }
         if (writer == null) {
             writer = new Thread(this::write, "history-references");
             writer.setDaemon(true);
             writer.start();
         }
-        if (ring.isFull()) {
-            await(() -> !ring.isFull());
-        }
-        ring.add(timestamp, idLo, idHi, buffer, offset);
-    }
-
-    private void await(final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
+        ring.publish();
+        while (ring.isFull()) {
             if (fault != null) {
                 throw fault;
             }
+            LockSupport.unpark(writer);
             LockSupport.parkNanos(WAIT_NS);
         }
+        ring.open(timestamp, idLo, idHi, buffer, offset);
+    }
+
+    @Override
+    public void endEntry(final long ordinal) {
+        ring.publish();
+        covered.lazySet(ordinal);
     }
 
     private void write() {
-        try {
-            while (!closing || ring.removed() < ring.added()) {
-                if (ring.removed() == ring.added()) {
-                    LockSupport.parkNanos(LOOK_NS);
-                } else {
-                    onWrite.run();
-                    ring.remove(store.files().writeReferences(ring));
-                }
+        while (!closing && fault == null) {
+            if (!write(() -> ring.added() - ring.removed() >= (packs ? packer.room() : 1) && writeSome(ring.added()))) {
+                LockSupport.parkNanos(LOOK_NS);
             }
-        } catch (final Throwable e) { // also an Error: without this thread, searches would miss references
-            fault = store.unwritable(e);
+        }
+    }
+
+    /** Does a step with the lock, unless a fault has stopped the writing. Returns its result. */
+    private boolean write(final Step step) {
+        writing.lock();
+        try {
+            return fault == null && !closing && step.run();
+        } catch (final Throwable e) { // also an Error: otherwise searches would miss references
+            fault = rows.unwritable(e);
             onFault.accept(e);
+            return false;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Work on the files. */
+    private interface Step {
+        boolean run() throws RocksDBException;
+    }
+
+    /** Writes some references before a number. Returns whether there were any. */
+    private boolean writeSome(final long end) throws RocksDBException {
+        final long waiting = end - ring.removed();
+        if (waiting <= 0) {
+            return false;
+        }
+        onWrite.run();
+        if (packs) {
+            packer.add((int) Math.min(waiting, packer.room()));
+        } else {
+            final long next = ring.removed() + Math.min(waiting, NOTED_AT_ONCE);
+            rows.files().writeReferenceNotes(ring, next);
+            ring.remove(next);
+        }
+        return true;
+    }
+
+    @Override
+    public void force() {
+        write(() -> {
+            final long ordinal = covered.get(); // first: its references are in the ring by now
+            final long end = ring.added();
+            boolean goesOn = true;
+            while (goesOn) {
+                goesOn = writeSome(end);
+            }
+            if (packs) {
+                packer.write(ordinal); // forces the notes too
+            } else if (end > 0) {
+                rows.files().forceNotes();
+            }
+            return true;
+        });
+        if (fault != null) {
+            throw fault;
         }
     }
 
     @Override
     public String of(final long timestamp) {
-        final String pending = ring.text(timestamp); // first the memory: what leaves it meanwhile is on disk
-        if (pending != null) {
-            return pending;
-        }
-        byte[] text = null;
+        final String pending = ring.text(timestamp); // first the ring: what leaves it meanwhile is in the store
+        final String own = pending != null ? pending : of(store, timestamp);
+        final ReferenceStore older = own != null ? null : rebuiltStore();
+        return older == null ? own : of(older, timestamp);
+    }
+
+    private String of(final ReferenceStore source, final long timestamp) {
         try {
-            for (final BlockFiles files : files()) {
-                text = text == null ? files.note(ReferenceNotes.TEXTS, timestamp) : text;
-            }
+            final String packed = source.of(timestamp);
+            return packed != null ? packed : ReferenceNotes.of(source.files(), timestamp);
         } catch (final DamagedHistoryException e) {
-            store.report(e);
+            onDamage(e);
+            return null;
         }
-        return text == null ? null : new String(text, StandardCharsets.UTF_8);
     }
 
     @Override
     public List<Id128> find(final String reference, final int most) {
-        if (areLost()) {
+        final long lost = lastLost();
+        final RowStore older = rebuiltRows(lost);
+        if (lost > 0 && older == null) {
             return null;
         }
+        try {
+            return find(reference, most, older == null ? null : storeOf(older));
+        } catch (final DamagedHistoryException e) {
+            onDamage(e);
+            return rebuilt.rows(older == null ? 1 : older.last() + 1) == null ? null : find(reference, most);
+        }
+    }
+
+    /** Asks a rebuilt store, if there is one, for all that it has. So damage in that part of this history does not matter. */
+    private List<Id128> find(final String reference, final int most, final ReferenceStore older) {
         final TreeMap<Long, Id128> found = new TreeMap<>();
-        ring.forEach(entry -> {
-            if (entry.text().equals(reference)) {
-                found.put(entry.timestamp(), entry.id());
-            }
-        });
-        for (final BlockFiles files : files()) {
-            files.forEachNote(ReferenceNotes.chain(reference.getBytes(StandardCharsets.UTF_8)), most, (timestamp, note) -> {
-                if (ReferenceNotes.text(note).equals(reference)) {
-                    found.put(timestamp, ReferenceNotes.id(note));
-                }
-            });
+        ring.find(reference.getBytes(StandardCharsets.UTF_8), found);
+        if (older != null) {
+            older.find(reference, most, 0, found);
+            ReferenceNotes.find(older.files(), reference, most, found);
+        }
+        store.find(reference, most, older == null ? 0 : older.catalog().lastNs(), found);
+        if (older == null || older.catalog().covered() == 0) { // otherwise it has passed the last reference that became a note
+            ReferenceNotes.find(store.files(), reference, most, found);
         }
         return found.values().stream().distinct().limit(most).toList();
     }
 
-    /** Files of this history, and of what was rebuilt of it. */
-    private List<BlockFiles> files() {
-        final RowStore older = lastLost() == 0 ? null : rebuilt.rows(lastLost());
-        return older == null ? List.of(store.files()) : List.of(older.files(), store.files());
+    private void onDamage(final DamagedHistoryException damage) {
+        isDamaged = true;
+        rows.report(damage);
     }
 
-    @Override
-    public void force() {
-        final long end = ring.added();
-        await(() -> ring.removed() >= end);
-        if (end > 0) {
-            store.files().forceNotes();
+    /** Rebuilt history; null = none is needed, or there is none. */
+    private RowStore rebuiltRows(final long lost) {
+        return lost > 0 || isDamaged ? rebuilt.rows(Math.max(1, lost)) : null;
+    }
+
+    private ReferenceStore rebuiltStore() {
+        final RowStore older = rebuiltRows(lastLost());
+        try {
+            return older == null ? null : storeOf(older);
+        } catch (final DamagedHistoryException e) {
+            rows.report(e);
+            return null;
         }
+    }
+
+    private ReferenceStore storeOf(final RowStore older) {
+        ReferenceStore known = rebuiltStore;
+        if (known == null || known.files() != older.files()) {
+            known = new ReferenceStore(older.files(), older.hash()).load();
+            rebuiltStore = known;
+        }
+        return known;
     }
 
     /** Writes and forces what is left. After the last {@link #append}. */
     @Override
     public void close() {
         try {
+            ring.publish();
             force();
         } finally {
+            writing.lock();
             closing = true;
-            while (writer != null && writer.isAlive()) {
+            packer.close();
+            writing.unlock();
+            if (writer != null) {
                 LockSupport.unpark(writer);
-                LockSupport.parkNanos(WAIT_NS);
+                ThreadEnd.await(writer);
             }
         }
     }

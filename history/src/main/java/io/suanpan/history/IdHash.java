@@ -11,8 +11,23 @@ import io.suanpan.engine.ledger.books.Mixing;
 record IdHash(long salt) {
     /** Bits of a hash. In the largest run, about one of 10,000 ids shares its hash with another. */
     static final int BITS = 40;
+    static final long FNV_PRIME = 0x100_0000_01B3L;
 
     long of(final long hi, final long lo) {
         return Mixing.mix(lo + Mixing.mix(hi + salt)) >>> (Long.SIZE - BITS);
+    }
+
+    /** Hash of a text: FNV-1a from the salt, mixed. It has fewer bits, because searches for texts are rare. */
+    int of(final byte[] text, final int at, final int length) {
+        long hash = salt;
+        for (int i = at; i < at + length; i++) {
+            hash = (hash ^ Byte.toUnsignedLong(text[i])) * FNV_PRIME;
+        }
+        return (int) Mixing.mix(hash);
+    }
+
+    /** Hash of a text as a run has it. The zeros at its end take no space there. */
+    static long widened(final int hash) {
+        return Integer.toUnsignedLong(hash) << (BITS - Integer.SIZE);
     }
 }

@@ -117,7 +117,7 @@ public final class RebuiltHistory implements AutoCloseable {
 
     private void open(final Path place) {
         try {
-            opened.add(new RowStore(context.conclude().directory(place).segmentRows(1), () -> {}));
+            opened.add(new RowStore(context.conclude().directory(place).segmentRows(1), Steps.NONE));
             newest = opened.get(opened.size() - 1);
         } catch (final DamagedHistoryException e) {
             context.damageListener().accept(e.getMessage());

@@ -3,13 +3,15 @@ package io.suanpan.history;
 import io.suanpan.engine.command.Id128;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * {@link Notes} about references, two for each: its text by the time of its record, and its record's id by the hash of the
- * text. After a return to an earlier ordinal, a note can name an id that is not there.
+ * References as the rules of version 2 store them: two {@link Notes} for each record. One has the text by the time of the record, the
+ * other the id by the hash of the text. After a return to an earlier ordinal, a note can name an id that is not there.
  */
 final class ReferenceNotes {
     /** Chain of the texts. No account has it. */
@@ -19,32 +21,50 @@ final class ReferenceNotes {
 
     private static final int ID_BYTES = 2 * Long.BYTES;
     private static final long FNV_OFFSET = 0xCBF2_9CE4_8422_2325L;
-    private static final long FNV_PRIME = 0x100_0000_01B3L;
 
     private ReferenceNotes() {}
 
-    static void add(final ReferenceRing.Entry entry, final WriteBatch batch, final ColumnFamilyHandle notes) throws RocksDBException {
-        final byte[] text = entry.text().getBytes(StandardCharsets.UTF_8);
-        batch.put(notes, Notes.key(TEXTS, entry.timestamp()), text);
-        batch.put(notes, Notes.key(chain(text), entry.timestamp()), ByteBuffer.allocate(ID_BYTES + text.length)
-            .putLong(entry.id().hi()).putLong(entry.id().lo()).put(text).array());
+    static void add(final Referenced reference, final WriteBatch batch, final ColumnFamilyHandle notes) throws RocksDBException {
+        final byte[] text = reference.text().getBytes(StandardCharsets.UTF_8);
+        final Map<Long, Id128> legs = new TreeMap<>();
+        reference.addTo(legs);
+        for (final Map.Entry<Long, Id128> leg : legs.entrySet()) {
+            batch.put(notes, Notes.key(TEXTS, leg.getKey()), text);
+            batch.put(notes, Notes.key(chain(text), leg.getKey()), ByteBuffer.allocate(ID_BYTES + text.length)
+                .putLong(leg.getValue().hi()).putLong(leg.getValue().lo()).put(text).array());
+        }
+    }
+
+    /** Text of a record's reference; null = no note has it. */
+    static String of(final BlockFiles files, final long timestamp) {
+        final byte[] text = files.note(TEXTS, timestamp);
+        return text == null ? null : new String(text, StandardCharsets.UTF_8);
+    }
+
+    /** Adds the ids of the oldest records with a text, by their timestamps. */
+    static void find(final BlockFiles files, final String text, final int most, final Map<Long, Id128> found) {
+        files.forEachNote(chain(text.getBytes(StandardCharsets.UTF_8)), most, (timestamp, note) -> {
+            if (text(note).equals(text)) {
+                found.put(timestamp, id(note));
+            }
+        });
     }
 
     /** Chain of the records with a reference, and of a few others: its FNV-1a hash, with a bit that no account's chain has. */
-    static long chain(final byte[] text) {
+    private static long chain(final byte[] text) {
         long hash = FNV_OFFSET;
         for (final byte one : text) {
-            hash = (hash ^ (one & 0xFF)) * FNV_PRIME;
+            hash = (hash ^ (one & 0xFF)) * IdHash.FNV_PRIME;
         }
         return hash | Long.MIN_VALUE;
     }
 
     /** Text of a note that has an id. Another text can have the same hash. */
-    static String text(final byte[] note) {
+    private static String text(final byte[] note) {
         return new String(note, ID_BYTES, note.length - ID_BYTES, StandardCharsets.UTF_8);
     }
 
-    static Id128 id(final byte[] note) {
+    private static Id128 id(final byte[] note) {
         final ByteBuffer id = ByteBuffer.wrap(note);
         return new Id128(id.getLong(), id.getLong());
     }

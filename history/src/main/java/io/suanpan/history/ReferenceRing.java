@@ -1,44 +1,45 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.ReferenceFrames;
 import java.lang.invoke.VarHandle;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * References on their way to the disk. The ledger's thread adds them, the writer's thread removes them, and any thread
- * looks through them. Nobody takes a lock. The first reference allocates the memory.
+ * References on their way to the disk, numbered from 0. The ledger's thread adds them, the writer removes them, and any thread looks
+ * through them. Nobody takes a lock. The first reference allocates the memory.
+ *
+ * <p>The newest reference is <em>open</em>: further legs can join it, and no other thread sees it yet.
  */
 final class ReferenceRing {
     /** References that find room. */
-    static final int CAPACITY = 1 << 14;
+    static final int CAPACITY = 1 << 15;
 
     private static final int SLOT = 128;
     private static final int ID_HI = Long.BYTES;
     private static final int ID_LO = 2 * Long.BYTES;
-    private static final int TEXT = 3 * Long.BYTES;
+    private static final int LEGS = 3 * Long.BYTES;
+    private static final int STEP = LEGS + Short.BYTES;
+    private static final int TEXT = STEP + Short.BYTES;
 
     private final AtomicLong added = new AtomicLong();
     private final AtomicLong removed = new AtomicLong();
     private UnsafeBuffer slots;
+    /** Buffer from which the open reference was copied; null = none is open. */
+    private UnsafeBuffer source;
+    private int sourceOffset;
 
-    /**
-     * Reference of a record.
-     *
-     * @param timestamp of the record
-     * @param id        of the record
-     * @param text      of the reference
-     */
-    record Entry(long timestamp, Id128 id, String text) {}
-
+    /** Whether there is no room to open a reference. */
     boolean isFull() {
         return added.get() - removed.get() == CAPACITY;
     }
 
-    /** Number of references ever added. */
+    /** Number of references ever added, without the open one. */
     long added() {
         return added.get();
     }
@@ -48,60 +49,136 @@ final class ReferenceRing {
         return removed.get();
     }
 
-    /** Adds a reference, for which there is room. The ledger's thread only. */
-    void add(final long timestamp, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
+    /**
+     * Lets a record join the open reference, if it is the next leg and has the same text. Their timestamps must have no gap, so that no
+     * later reference can lie between them. The ledger's thread only.
+     */
+    @SuppressWarnings("ReferenceEquality") // the same memory has the same text
+    boolean join(final long timestamp, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
+        if (buffer != source || offset != sourceOffset) {
+            return false;
+        }
+        final long open = added.get();
+        final int legs = legs(open);
+        final long distanceNs = timestamp - timestamp(open);
+        final int stepNs = legs == 1 ? Long.signum(distanceNs) : stepNs(open);
+        if (stepNs == 0 || distanceNs != (long) stepNs * legs || legs == Short.MAX_VALUE
+            || idLo != LegIds.legLo(idHi(open), idLo(open), legs + 1) || idHi != LegIds.legHi(idHi(open), idLo(open), legs + 1)) {
+            return false;
+        }
+        slots.putShort(slot(open) + LEGS, (short) (legs + 1));
+        slots.putShort(slot(open) + STEP, (short) stepNs);
+        return true;
+    }
+
+    /** Opens a reference. None may be open, and there must be room. The ledger's thread only. */
+    void open(final long timestamp, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
         if (slots == null) {
             slots = new UnsafeBuffer(new byte[CAPACITY * SLOT]);
         }
-        final long number = added.get();
-        final int slot = slot(number);
+        final int slot = slot(added.get());
         slots.putLong(slot, timestamp);
         slots.putLong(slot + ID_HI, idHi);
         slots.putLong(slot + ID_LO, idLo);
+        slots.putShort(slot + LEGS, (short) 1);
+        slots.putShort(slot + STEP, (short) 1);
         slots.putBytes(slot + TEXT, buffer, offset, ReferenceFrames.MAX_BYTES);
-        added.set(number + 1);
+        source = buffer;
+        sourceOffset = offset;
     }
 
-    /** Removes all references before a number: they are on disk. The writer's thread only. */
+    /** Shows the open reference to other threads, if there is one. The ledger's thread only. */
+    void publish() {
+        if (source != null) {
+            source = null;
+            added.lazySet(added.get() + 1);
+        }
+    }
+
+    /** Removes all references before a number, because they are found elsewhere now. The writer only. */
     void remove(final long end) {
         removed.set(end);
     }
 
-    /** Passes on all references, oldest first, except those that are removed meanwhile. Returns the number after the last one. */
-    long forEach(final Consumer<Entry> consumer) {
+    /** Adds the records of a text, except those that are removed meanwhile. */
+    void find(final byte[] text, final Map<Long, Id128> found) {
         final long end = added.get();
-        for (long i = removed.get(); i < end; i++) {
-            final Entry entry = entry(slot(i));
-            VarHandle.loadLoadFence();
-            if (i >= removed.get()) { // else its slot may have been used again
-                consumer.accept(entry);
+        for (long number = removed.get(); number < end; number++) {
+            final int at = textAt(number);
+            if (Arrays.equals(texts(), at, at + length(number), text, 0, text.length)) {
+                final Referenced reference = readUnlessRemoved(number);
+                if (reference != null) {
+                    reference.addTo(found);
+                }
             }
         }
-        return end;
     }
 
     /** Text of a record's reference; null = it is not here, or no longer. */
     String text(final long timestamp) {
         final long end = added.get();
-        for (long i = removed.get(); i < end; i++) {
-            if (slots.getLong(slot(i)) == timestamp) {
-                final Entry entry = entry(slot(i));
-                VarHandle.loadLoadFence();
-                return i >= removed.get() ? entry.text() : null;
+        for (long number = removed.get(); number < end; number++) {
+            if (Referenced.has(timestamp(number), stepNs(number), legs(number), timestamp)) {
+                final Referenced reference = readUnlessRemoved(number);
+                if (reference != null) {
+                    return reference.text();
+                }
             }
         }
         return null;
     }
 
-    private Entry entry(final int slot) {
-        final byte[] text = new byte[ReferenceFrames.MAX_BYTES];
-        slots.getBytes(slot + TEXT, text);
+    /** The slot of a removed reference may have been used again. */
+    private Referenced readUnlessRemoved(final long number) {
+        final Referenced reference = read(number);
+        VarHandle.loadLoadFence();
+        return number >= removed.get() ? reference : null;
+    }
+
+    Referenced read(final long number) {
+        return new Referenced(timestamp(number), stepNs(number), legs(number), new Id128(idHi(number), idLo(number)),
+            new String(texts(), textAt(number), length(number), StandardCharsets.UTF_8));
+    }
+
+    long timestamp(final long number) {
+        return slots.getLong(slot(number));
+    }
+
+    int stepNs(final long number) {
+        return slots.getShort(slot(number) + STEP);
+    }
+
+    int legs(final long number) {
+        return slots.getShort(slot(number) + LEGS);
+    }
+
+    long idHi(final long number) {
+        return slots.getLong(slot(number) + ID_HI);
+    }
+
+    long idLo(final long number) {
+        return slots.getLong(slot(number) + ID_LO);
+    }
+
+    /** Memory with all texts. */
+    byte[] texts() {
+        return slots.byteArray();
+    }
+
+    /** Index of a text in {@link #texts}. */
+    int textAt(final long number) {
+        return slot(number) + TEXT;
+    }
+
+    /** Bytes of a text. */
+    int length(final long number) {
+        final byte[] texts = texts();
+        final int at = textAt(number);
         int length = 0;
-        while (length < text.length && text[length] != 0) {
+        while (length < ReferenceFrames.MAX_BYTES && texts[at + length] != 0) {
             length++;
         }
-        return new Entry(slots.getLong(slot), new Id128(slots.getLong(slot + ID_HI), slots.getLong(slot + ID_LO)),
-            new String(text, 0, length, StandardCharsets.UTF_8));
+        return length;
     }
 
     private static int slot(final long number) {

@@ -290,16 +290,16 @@ final class RowStore implements AutoCloseable {
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
-        return new SegmentWriter(files.create(), stretch.number(), after, ids, notes);
+        return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes);
     }
 
     private void finishSegment() throws RocksDBException {
         final long after = segment.after();
         final IdRange range = ids.range();
         try (SegmentWriter rows = segment;
-            RunWriter run = new RunWriter(files.create(), nextNumber(), ids.size(), commonFilters.reserve(range, ids.size()), block)) {
+            RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, commonFilters.reserve(range, ids.size()), block)) {
             segment = null;
-            rows.writeIds(run);
+            ids.write(run, after);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
             replace(catalog.with(run.run(after, after + ids.size(), range, Math.max(clockMs.getAsLong(), rows.newestMs())), stretch));
@@ -319,7 +319,7 @@ final class RowStore implements AutoCloseable {
      */
     private void sweep() throws RocksDBException {
         final Set<Long> used = catalog.numbers();
-        final List<Long> all = files.numbers();
+        final List<Long> all = files.numbers(false);
         numbers = all.isEmpty() ? 0 : all.get(all.size() - 1);
         files.delete(all.stream().filter(number -> !used.contains(number)).toList());
         if (!catalog.runs().isEmpty()) {
@@ -363,7 +363,7 @@ final class RowStore implements AutoCloseable {
         catalog = next.withFilterBytes(filterBytes);
     }
 
-    /** Reports damage that hides nothing but a detail. */
+    /** Reports damage that hides no row. */
     void report(final DamagedHistoryException damage) {
         damageListener.accept(damage.getMessage());
     }
@@ -372,8 +372,8 @@ final class RowStore implements AutoCloseable {
         return files;
     }
 
-    void copy() {
-        files.copy();
+    IdHash hash() {
+        return hash;
     }
 
     HistoryException endsEarly(final long expected) {

@@ -39,8 +39,8 @@ final class RunMerge implements AutoCloseable {
         final CommonFilter first = runs.get(0).common();
         this.common = runs.stream().allMatch(run -> run.common() == first) ? first : null;
         final long entries = runs.stream().mapToLong(Run::rows).sum();
-        this.writer = new RunWriter(files.create(), number, entries, common == null ? filters.reserve(IdRange.of(runs), entries) : null,
-            block);
+        this.writer = new RunWriter(files, number, entries, filters != null,
+            common == null && filters != null ? filters.reserve(IdRange.of(runs), entries) : null, block);
         for (int i = runs.size() - 1; i >= 0; i--) {
             sources.add(new Source(runs.get(i), files));
         }
@@ -52,14 +52,15 @@ final class RunMerge implements AutoCloseable {
      * the largest size, and are merged only once, because a lookup finds such ids in few runs anyway.
      *
      * @param segmentRows rows of a full segment
-     * @param filters     filters that the merged run may join
+     * @param filters     filters that the merged run may join; null = it needs no filter at all
      * @param block       memory of a block, as in {@link RunWriter}
      * @return null = there is nothing to merge
      */
     static RunMerge begin(
         final List<Run> runs, final int segmentRows, final BlockFiles files, final long number, final CommonFilters filters,
         final ByteBuffer block) throws RocksDBException {
-        final long largest = filters.haveRoomFor(LARGEST) ? LARGEST : LARGEST / GROWTH; // a merge builds its filter in memory
+        // a merge builds its filter in memory
+        final long largest = filters == null || filters.haveRoomFor(LARGEST) ? LARGEST : LARGEST / GROWTH;
         for (long size = SMALLEST; size <= largest; size *= GROWTH) {
             long rows = 0;
             final boolean waits = size > segmentRows && size < largest;

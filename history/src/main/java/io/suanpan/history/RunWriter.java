@@ -10,6 +10,7 @@ final class RunWriter implements AutoCloseable {
 
     private final BlockWriter file;
     private final long number;
+    /** Null = the run has none. */
     private final IdFilter filter;
     private final CommonFilter common;
     private final Entries open = new Entries(Entries.MOST);
@@ -24,14 +25,16 @@ final class RunWriter implements AutoCloseable {
      * @param common filter to which the ids are added; null = none
      * @param block  memory of {@link #BLOCK_BYTES}, used only during a call
      */
-    RunWriter(final BlockWriter file, final long number, final long entries, final CommonFilter common, final ByteBuffer block) {
+    RunWriter(
+        final BlockFiles files, final long number, final long entries, final boolean hasFilter, final CommonFilter common,
+        final ByteBuffer block) throws RocksDBException {
         this.block = block;
         this.columns = new Columns(block, Entries.MOST, Entries.WORDS);
-        this.file = file;
         this.number = number;
         this.entries = entries;
-        this.filter = new IdFilter(entries);
+        this.filter = hasFilter ? new IdFilter(entries) : null;
         this.common = common;
+        this.file = files.create(number);
     }
 
     void add(final long hash, final long ordinal) throws RocksDBException {
@@ -43,7 +46,7 @@ final class RunWriter implements AutoCloseable {
 
     /** Writes a block under the key of its last entry. The ordinal is inverted, so that the newest comes first. */
     private void writeBlock(final long hash, final long ordinal) throws RocksDBException {
-        for (int i = 0; i < open.size(); i++) {
+        for (int i = 0; filter != null && i < open.size(); i++) {
             filter.add(open.hash(i));
         }
         if (common != null) {
@@ -60,7 +63,7 @@ final class RunWriter implements AutoCloseable {
         if (written != entries) {
             throw new IllegalStateException(written + " ids came instead of " + entries);
         }
-        for (int part = 0; part < filter.parts(); part++) {
+        for (int part = 0; filter != null && part < filter.parts(); part++) {
             filter.store(part, block);
             file.put(number + 1, 0, part, block);
         }

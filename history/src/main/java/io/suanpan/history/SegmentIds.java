@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import java.util.Arrays;
+import org.rocksdb.RocksDBException;
 
 /** Ids of a segment's rows: their range, and their hashes in order. Of rows with the same hash, the newest comes first. */
 final class SegmentIds {
@@ -62,7 +63,12 @@ final class SegmentIds {
             maxLo = lo;
         }
         sample[rows / SAMPLED] = hi ^ Long.MIN_VALUE; // makes the signed order of a sort an unsigned one
-        final long key = hash.of(hi, lo) << ROW_BITS | (~rows & (MOST_ROWS - 1));
+        addHash(hash.of(hi, lo));
+    }
+
+    /** Adds only the hash of the next row; {@link #range} then has no meaning. */
+    void addHash(final long hashed) {
+        final long key = hashed << ROW_BITS | (~rows & (MOST_ROWS - 1));
         keys[keys.length - 1 - rows] = key;
         highest[digit(key, HIGHEST_DIGIT)]++;
         second[digit(key, SECOND_DIGIT)]++;
@@ -77,6 +83,14 @@ final class SegmentIds {
         final int sampled = (rows + SAMPLED - 1) / SAMPLED;
         Arrays.sort(sample, 0, sampled);
         return new IdRange(minHi, minLo, maxHi, maxLo, sample[sampled / 2] ^ Long.MIN_VALUE);
+    }
+
+    /** Writes the index of the rows, which follow an ordinal. */
+    void write(final RunWriter run, final long after) throws RocksDBException {
+        sort();
+        for (int place = 0; place < rows; place++) {
+            run.add(hash(place), after + 1 + row(place));
+        }
     }
 
     /**

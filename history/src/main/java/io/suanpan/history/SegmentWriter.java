@@ -72,14 +72,6 @@ final class SegmentWriter implements AutoCloseable {
         return file.finish();
     }
 
-    /** Writes the index of the rows. */
-    void writeIds(final RunWriter run) throws RocksDBException {
-        ids.sort();
-        for (int place = 0; place < ids.size(); place++) {
-            run.add(ids.hash(place), after + 1 + ids.row(place));
-        }
-    }
-
     @Override
     public void close() {
         file.close();

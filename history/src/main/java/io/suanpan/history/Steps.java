@@ -5,6 +5,9 @@ import java.nio.file.Path;
 /** Follows the writer's work, which consists of small steps. Writer thread. */
 @FunctionalInterface
 interface Steps {
+    /** For a thread that never gives way. */
+    Steps NONE = () -> {};
+
     /** Called between two steps. May make the writer wait. */
     void between();
 

@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** References on disk: found at once, and after a restart. */
+/** References under the rules of version 2, as notes: found at once, and after a restart. */
 class DiskReferencesTest {
     private static final int MOST = 1_000_000;
 
@@ -31,6 +31,7 @@ class DiskReferencesTest {
         text.setMemory(0, text.capacity(), (byte) 0);
         text.putBytes(0, reference.getBytes(StandardCharsets.UTF_8));
         references.append(timestamp, id, 0, text, 0);
+        references.endEntry(0);
     }
 
     @Test

@@ -43,6 +43,7 @@ class HistoryFaultTest {
         }));
         history.onFault(fault::complete);
         history.references().append(5, 50, 0, new UnsafeBuffer(new byte[ReferenceFrames.MAX_BYTES]), 0);
+        history.references().endEntry(1);
         assertTrue(fault.get(30, TimeUnit.SECONDS).getMessage().contains("no memory for references"));
         assertThrows(HistoryException.class, history::close);
     }

@@ -22,6 +22,8 @@ public final class AttemptIds {
     public static final int PREVIOUS = 2;
     /** Number of these ids. */
     public static final int COUNT = 3;
+    /** Answer of {@link #firstAttempt} that is the number of no operation. */
+    public static final int NOT_DERIVED = 0;
 
     private static final byte[] ENTRY = ReferenceIds.ENTRY.getBytes(StandardCharsets.UTF_8);
     private static final byte[][] NAMES = new byte[Operation.REVERSE.number() + 1][];
@@ -47,6 +49,8 @@ public final class AttemptIds {
     private int end;
     private long lo;
     private long hi;
+    /** Last operation that {@link #firstAttempt} has found. */
+    private int usual = Operation.PAY.number();
 
     /** Whether a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
     public static boolean mayNameAttempts(final UnsafeBuffer buffer, final int offset) {
@@ -92,6 +96,20 @@ public final class AttemptIds {
         }
     }
 
+    /** Number of the operation whose first attempt with a text has an id: {@code pay} for {@code entry}; or {@link #NOT_DERIVED}. */
+    public int firstAttempt(final byte[] text, final int at, final int length, final long idLo, final long idHi) {
+        if (!ReferenceIds.mayBeDerived(idHi, idLo)) {
+            return NOT_DERIVED;
+        }
+        end = MOST_PREFIX_BYTES + length;
+        System.arraycopy(text, at, lines, MOST_PREFIX_BYTES, length);
+        boolean isFound = isFirstAttempt(usual, idLo, idHi) || isFirstAttempt(Operation.PAY.number(), idLo, idHi);
+        for (int number = Operation.TRANSFER.number(); number < NAMES.length && !isFound; number++) {
+            isFound = isFirstAttempt(number, idLo, idHi);
+        }
+        return isFound ? usual : NOT_DERIVED;
+    }
+
     /** Low half of one of the ids; both halves 0 = the command has no such id. */
     public long lo(final int which) {
         return los[which];
@@ -115,6 +133,12 @@ public final class AttemptIds {
             }
         }
         clear();
+    }
+
+    private boolean isFirstAttempt(final int operation, final long idLo, final long idHi) {
+        final boolean isFound = isId(operation < NAMES.length ? NAMES[operation] : ENTRY, 1, idLo, idHi);
+        usual = isFound ? operation : usual;
+        return isFound;
     }
 
     private void keep(final int which, final byte[] name, final int attempt) {

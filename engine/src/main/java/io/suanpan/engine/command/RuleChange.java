@@ -21,6 +21,8 @@ public enum RuleChange {
     CHECKPOINT_MUST_BE_KNOWN(2, null),
     /** The digest covers the version, and the operation {@code upgrade} raises it. Builds without versions refuse the history. */
     VERSION_IN_STATE(3, null, Operation.UPGRADE),
+    /** A history packs references into blocks, instead of writing two notes for each record. No result changes. */
+    PACKED_REFERENCES(3, null),
     /** An {@code upgrade} with a mark gives a history to a ledger that began without one. */
     LATE_HISTORY(3, null),
     /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */

@@ -30,7 +30,7 @@ final class HistoryFeed {
     private RulesVersion rules;
 
     /** Begins with the records that the history does not have. Records that have already left memory are lost for it. */
-    HistoryFeed(final Books books, final RecordHistory history) {
+    HistoryFeed(final Books books, final RecordHistory history, final long timestamp) {
         this.books = books;
         this.records = books.records;
         this.retention = books.retention;
@@ -44,7 +44,13 @@ final class HistoryFeed {
         } else {
             history.continueAfter(fed);
         }
-        history.references().continueAfter(records.inserted());
+        passRules();
+        history.references().continueAfter(records.inserted(), timestamp);
+    }
+
+    /** Notes that the history has the references of all records. */
+    void endEntry() {
+        history.references().endEntry(records.inserted());
     }
 
     /** Passes on the records since the last call. No chain may be open. */
@@ -52,10 +58,7 @@ final class HistoryFeed {
         if (records.inserted() - written > records.ringRows()) {
             throw new IllegalStateException("history: record " + (written + 1) + " has left memory before it was written");
         }
-        if (rules != books.rules() && records.inserted() > 0) { // an empty ledger may still get the rules of its journal
-            rules = books.rules();
-            history.rules(rules);
-        }
+        passRules();
         // Under rules without a history, a record can change until it leaves the memory, and is not inserted again.
         final boolean isLate = retention.awaitsHistory();
         final long last = records.inserted() - (isLate ? records.size() : 0);
@@ -73,5 +76,12 @@ final class HistoryFeed {
             words = records.words;
         }
         written = history.written();
+    }
+
+    private void passRules() {
+        if (rules != books.rules() && records.inserted() > 0) { // an empty ledger may still get the rules of its journal
+            rules = books.rules();
+            history.rules(rules);
+        }
     }
 }

@@ -110,6 +110,9 @@ public final class Ledger {
             books.postings.index();
             feedHistory();
         }
+        if (history != null) {
+            history.endEntry();
+        }
         final int last = commands.offset(count - 1);
         sequence = CommandFrame.sequence(buffer, last);
         timestamp = CommandFrame.timestamp(buffer, last);
@@ -137,7 +140,7 @@ public final class Ledger {
      * @param target history of this ledger
      */
     public void history(final RecordHistory target) {
-        history = new HistoryFeed(books, target);
+        history = new HistoryFeed(books, target, timestamp);
         judge.recalls().history(target);
         judge.references().history(target);
         judge.reads().history(target);

@@ -10,13 +10,19 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public interface ReferenceLog {
     /**
-     * Notes that a ledger appends the references of all records after this one. A new log has lost the earlier ones, because
-     * the ledger keeps none in memory. Before the first {@link #append}.
+     * Notes that a ledger appends the references of all records after this one. A log that is new, or ends earlier, has lost the
+     * ones before, because the ledger keeps none in memory. Before the first {@link #append}.
+     *
+     * @param ordinal   of the ledger's last record
+     * @param timestamp of its last command; later references no longer count
      */
-    void continueAfter(long ordinal);
+    void continueAfter(long ordinal, long timestamp);
 
     /**
      * Appends the reference of a record. Copies it. Waits while the disk cannot keep up. The ledger's thread only.
+     *
+     * <p>Commands come in their order. The legs of one command come in theirs, and have neighbouring timestamps, which may fall. A
+     * text must stay in its buffer until {@link #endEntry}.
      *
      * @param timestamp of the record, nanoseconds since 1970
      * @param idLo      low half of its id
@@ -25,6 +31,13 @@ public interface ReferenceLog {
      * @param offset    start of the text: {@link io.suanpan.engine.command.ReferenceFrames#MAX_BYTES} bytes, with zeros at the end
      */
     void append(long timestamp, long idLo, long idHi, UnsafeBuffer buffer, int offset);
+
+    /**
+     * Ends a journal entry. Its references are found from now on. The ledger's thread only.
+     *
+     * @param ordinal of the ledger's last record; the references of all records up to it were appended
+     */
+    default void endEntry(final long ordinal) {}
 
     /**
      * Reads the reference of a record. Any thread; reads the disk.
@@ -43,6 +56,6 @@ public interface ReferenceLog {
      */
     List<Id128> find(String reference, int most);
 
-    /** Makes everything durable that was appended before. Any thread; waits for the disk. */
+    /** Makes all entries durable that have ended. Every snapshot needs it, even without references. Any thread; waits for the disk. */
     void force();
 }

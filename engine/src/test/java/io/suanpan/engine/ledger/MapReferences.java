@@ -33,7 +33,7 @@ public final class MapReferences implements ReferenceLog {
     }
 
     @Override
-    public void continueAfter(final long ordinal) {
+    public void continueAfter(final long ordinal, final long timestamp) {
         // These tests lose no references.
     }
 

@@ -1,0 +1,68 @@
+package io.suanpan.history;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * All packed references at one moment. They have ordinals of their own, from 1. Immutable.
+ *
+ * @param files   stretches of blocks, and runs with the hashes of the texts
+ * @param covered last record of the ledger up to which all references are durable
+ * @param lastNs  no record of a reference in the files is younger, and none in an open block is older
+ * @param open    blocks after those in the files; they are only in memory
+ */
+record ReferenceCatalog(Catalog files, IdHash hash, long covered, long lastNs, List<OpenBlock> open) {
+    private static final int HEADER = 2 * Long.BYTES;
+
+    /** Block that is not in a file yet. */
+    static final class OpenBlock {
+        final byte[] bytes;
+        /** Hash of each text. */
+        final int[] hashes;
+        /** Timestamp of the youngest record. */
+        final long lastNs;
+
+        OpenBlock(final byte[] bytes, final int[] hashes, final long lastNs) {
+            this.bytes = bytes;
+            this.hashes = hashes;
+            this.lastNs = lastNs;
+        }
+
+        ReferenceBlock references() {
+            return new ReferenceBlock(ByteBuffer.wrap(bytes));
+        }
+    }
+
+    static ReferenceCatalog empty(final IdHash hash) {
+        return new ReferenceCatalog(Catalog.EMPTY, hash, 0, 0, List.of());
+    }
+
+    static ReferenceCatalog load(final byte[] bytes, final Path directory) {
+        final ByteBuffer header = ByteBuffer.wrap(bytes);
+        final byte[] files = Arrays.copyOfRange(bytes, HEADER, bytes.length);
+        return new ReferenceCatalog(Catalog.load(files), Catalog.hashOf(files, directory), header.getLong(), header.getLong(), List.of());
+    }
+
+    /** Bytes of all but the open blocks. */
+    byte[] store() {
+        final byte[] stored = files.store(hash, true);
+        return ByteBuffer.allocate(HEADER + stored.length).putLong(covered).putLong(lastNs).put(stored).array();
+    }
+
+    ReferenceCatalog with(final OpenBlock block) {
+        final List<OpenBlock> more = new ArrayList<>(open);
+        more.add(block);
+        return new ReferenceCatalog(files, hash, covered, lastNs, more);
+    }
+
+    ReferenceCatalog with(final Catalog otherFiles) {
+        return new ReferenceCatalog(otherFiles, hash, covered, lastNs, open);
+    }
+
+    ReferenceCatalog covering(final long ordinal) {
+        return new ReferenceCatalog(files, hash, ordinal, lastNs, open);
+    }
+}

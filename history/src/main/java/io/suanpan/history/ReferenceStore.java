@@ -1,0 +1,116 @@
+package io.suanpan.history;
+
+import io.suanpan.engine.command.Id128;
+import java.nio.ByteBuffer;
+import java.util.Map;
+
+/**
+ * Packed references of one database. A {@link ReferenceWriter} changes them by replacing the catalog; any thread reads.
+ *
+ * <p>Blocks are found by the ordinals of their references. Runs lead from the hash of a text to ordinals. One note for each block leads
+ * from its last timestamp to its last ordinal; these notes are written together with the catalog.
+ */
+final class ReferenceStore {
+    /** Chain of the notes about blocks. No account and no text has it. */
+    static final long BLOCKS = 1L << 62;
+    /** Chain whose only note, at time 0, is the catalog. */
+    static final long CATALOG = BLOCKS + 1;
+
+    private final BlockFiles files;
+    private volatile ReferenceCatalog catalog;
+    private volatile TimedBlock lastRead;
+
+    /** Block with the place of its last valid reference, and the times that it covers. */
+    private record TimedBlock(ByteBuffer bytes, int lastPlace, long firstNs, long lastNs) {
+        String textOf(final long timestamp) {
+            return timestamp < firstNs || timestamp > lastNs ? null : new ReferenceBlock(bytes).textOf(timestamp, lastPlace);
+        }
+    }
+
+    /** Begins without references; see {@link #load}. */
+    ReferenceStore(final BlockFiles files, final IdHash hash) {
+        this.files = files;
+        catalog = ReferenceCatalog.empty(hash);
+    }
+
+    /** Reads the catalog, if there is one. */
+    ReferenceStore load() {
+        final byte[] stored = files.note(CATALOG, 0);
+        if (stored != null) {
+            catalog = ReferenceCatalog.load(stored, files.directory());
+        }
+        return this;
+    }
+
+    BlockFiles files() {
+        return files;
+    }
+
+    ReferenceCatalog catalog() {
+        return catalog;
+    }
+
+    void replace(final ReferenceCatalog next) {
+        catalog = next;
+    }
+
+    /** Text of a record's reference; null = it has none here. */
+    String of(final long timestamp) {
+        final ReferenceCatalog now = catalog;
+        if (timestamp > now.lastNs()) {
+            return now.open().stream().filter(block -> block.lastNs >= timestamp).findFirst()
+                .map(block -> block.references().textOf(timestamp, ReferenceBlock.MOST)).orElse(null);
+        }
+        final TimedBlock last = lastRead;
+        final String known = last == null ? null : last.textOf(timestamp);
+        if (known != null) {
+            return known;
+        }
+        final long[] note = files.noteAfter(BLOCKS, timestamp - 1);
+        final long ordinal = note == null ? 0 : Math.min(note[1], now.files().last());
+        if (ordinal == 0) {
+            return null;
+        }
+        final Block packed = blockOf(files, now.files(), ordinal);
+        final ReferenceBlock block = new ReferenceBlock(packed.bytes());
+        block.next();
+        final TimedBlock read = new TimedBlock(packed.bytes(), (int) (block.count() - (packed.ordinal() - ordinal)), block.firstNs(),
+            Math.min(note[0], now.lastNs()));
+        lastRead = read;
+        return read.textOf(timestamp);
+    }
+
+    /** Adds the oldest records of a text, see {@link ReferenceSearch}. It may leave out those up to a time. */
+    void find(final String text, final int most, final long afterNs, final Map<Long, Id128> found) {
+        new ReferenceSearch(files, this::catalog, text, most, found).run(afterNs == 0 ? 0 : lastUpTo(afterNs));
+    }
+
+    /** Ordinal of the last reference in the files whose records were made up to a time; 0 = none. */
+    long lastUpTo(final long timeNs) {
+        final ReferenceCatalog now = catalog;
+        if (timeNs >= now.lastNs() || now.files().last() == 0) {
+            return now.files().last();
+        }
+        final long[] note = files.noteAfter(BLOCKS, timeNs);
+        if (note == null) {
+            throw files.unreadable("the references after the timestamp " + timeNs + " are missing", null);
+        }
+        final long ordinal = Math.min(note[1], now.files().last());
+        final Block packed = blockOf(files, now.files(), ordinal);
+        final ReferenceBlock block = new ReferenceBlock(packed.bytes());
+        long last = packed.ordinal() - block.count();
+        while (last < ordinal && block.next() && block.firstNs() <= timeNs) {
+            last++;
+        }
+        return last;
+    }
+
+    /** Block with an ordinal. */
+    static Block blockOf(final BlockFiles files, final Catalog stored, final long ordinal) {
+        final Block block = files.ceiling(stored.stretchOf(ordinal), 0, ordinal);
+        if (block == null || block.ordinal() - new ReferenceBlock(block.bytes()).count() >= ordinal) {
+            throw files.unreadable("reference " + ordinal + " is missing", null);
+        }
+        return block;
+    }
+}
