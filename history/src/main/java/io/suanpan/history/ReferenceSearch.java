@@ -2,7 +2,9 @@ package io.suanpan.history;
 
 import io.suanpan.engine.command.Id128;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Search for the records of one text among the packed references, oldest first. One thread; reads the disk. */
@@ -12,9 +14,10 @@ final class ReferenceSearch {
     private final String text;
     private final int most;
     private final Map<Long, Id128> found;
+    /** Ids of first legs. An id that the ledger has forgotten can come again. */
+    private final Set<Id128> ids = new HashSet<>();
 
     private ReferenceCatalog catalog;
-    private int matches;
     /** Block that was read last, and the ordinal before it. */
     private ReferenceBlock block;
     private long blockAfter;
@@ -22,7 +25,7 @@ final class ReferenceSearch {
     /**
      * Prepares a search.
      *
-     * @param most  matches after which it ends
+     * @param most  ids after which it ends
      * @param found receives the ids by their timestamps
      */
     ReferenceSearch(
@@ -45,13 +48,13 @@ final class ReferenceSearch {
         int hash;
         do {
             catalog = newest.get();
-            matches = 0;
+            ids.clear();
             block = null;
             hash = catalog.hash().of(bytes, 0, bytes.length);
         } while (!searchRuns(IdHash.widened(hash), after));
         for (final ReferenceCatalog.OpenBlock open : catalog.open()) {
             ReferenceBlock references = null;
-            for (int i = 0; i < open.hashes.length && matches < most; i++) {
+            for (int i = 0; i < open.hashes.length && ids.size() < most; i++) {
                 if (open.hashes[i] == hash) {
                     references = references == null ? open.references() : references;
                     take(references.read(i + 1));
@@ -63,7 +66,7 @@ final class ReferenceSearch {
     /** Returns false if a merge has replaced a run while it was read. */
     private boolean searchRuns(final long hash, final long after) {
         for (final Run run : catalog.files().runs()) {
-            if (run.last() > after && matches < most) {
+            if (run.last() > after && ids.size() < most) {
                 try {
                     search(run, hash, after);
                 } catch (final DamagedHistoryException e) {
@@ -93,7 +96,7 @@ final class ReferenceSearch {
         while (packed != null) {
             entries.unpack(packed.bytes(), 0);
             for (int place = entries.size() - 1; place >= 0; place--) {
-                if (entries.hash(place) < hash || matches >= most) {
+                if (entries.hash(place) < hash || ids.size() >= most) {
                     return;
                 }
                 if (entries.hash(place) == hash && entries.ordinal(place) > after && entries.ordinal(place) <= run.last()) {
@@ -117,7 +120,7 @@ final class ReferenceSearch {
     private void take(final Referenced reference) {
         if (reference.text().equals(text)) {
             reference.addTo(found);
-            matches++;
+            ids.add(reference.id());
         }
     }
 }
