@@ -7,21 +7,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.node.compose.NodeEngine;
+import io.suanpan.snapshot.SnapshotOutcome;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Standalone nodes of format 2 open as they are. */
 class FormatTwoTest {
     private static final String JOURNAL = "--data @data --archive @archive";
+    private static final long NEW_ACCOUNT = 9_000_000_000L;
 
     @TempDir
     private Path home;
@@ -42,6 +53,42 @@ class FormatTwoTest {
         ReleasedJournal.requireResults(data, new JournalFiles(data.path("data"), List.of(data.path("archive")), 0));
         assertTrue(data.run(1, "migrate --data @data --to @new").contains("needs no migration"));
         assertFalse(data.path("new").toFile().exists());
+    }
+
+    @Test
+    void shouldFindOldAndNewReferencesTogetherAfterTheSwitch() throws Exception {
+        final ReleasedData data = ReleasedData.unpack(ReleasedData.FORMAT_2, "standalone", home);
+        final Map<String, String> old = data.lines("retries.ndjson").stream().map(FlatJson::of)
+            .filter(command -> command.containsKey("reference")).findFirst().orElseThrow();
+        final String number = old.get("reference");
+        final List<Id128> ids = new ArrayList<>();
+        for (int start = 0; start < 3; start++) { // from the snapshot of the release twice, then from one after the switch
+            try (NodeEngine node = data.opening("data").takingSnapshots().open()) {
+                if (start == 0) {
+                    ids.addAll(node.history().references().find(number, 100));
+                    node.engine().upgrade();
+                    node.engine().execute(LongStream.of(NEW_ACCOUNT, NEW_ACCOUNT + 1)
+                        .mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
+                }
+                final Command leg = Command.of(Operation.TRANSFER).debitAccountId(NEW_ACCOUNT).creditAccountId(NEW_ACCOUNT + 1).amount(1)
+                    .ledger(156).code(1).build();
+                final Command own = leg.toBuilder().id(NEW_ACCOUNT + start).merchantReference(number).build();
+                assertEquals(ResultCode.OK, node.engine().execute(own).code());
+                ids.add(own.id());
+                if (start == 1) {
+                    final Payment payment = Payment.of(number, 1, leg, leg);
+                    assertEquals(ResultCode.OK, node.engine().execute(payment).code());
+                    ids.addAll(List.of(payment.id(), LegIds.leg(payment.id(), 2)));
+                    assertEquals(SnapshotOutcome.Kind.TAKEN, node.snapshotter().request().get().kind());
+                }
+                assertEquals(Id128.of(Long.parseLong(old.get("id"))), ids.get(0));
+                assertEquals(ids, node.history().references().find(number, 100));
+                for (final Id128 id : ids) {
+                    final Result found = node.engine().execute(Command.of(Operation.LOOKUP_TRANSFER).id(id).build());
+                    assertEquals(number, node.history().references().of(found.transfer().timestamp()));
+                }
+            }
+        }
     }
 
     @Test
