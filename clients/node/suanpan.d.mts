@@ -6,6 +6,11 @@ export type Id = Integer | string;
 export type AccountFlag = "debits_must_not_exceed_credits" | "credits_must_not_exceed_debits" | "closed" | "debit_frozen" | "credit_frozen";
 export type TransferFlag = "balancing_debit" | "balancing_credit" | "closing_debit" | "closing_credit";
 
+export interface Change {
+    /** true = only ask what would happen. Nothing changes, whatever the outcome says, and the id stays free. */
+    dry_run?: boolean;
+}
+
 /** Numbers for your own use. */
 export interface UserData {
     user_data_128?: Id;
@@ -14,16 +19,13 @@ export interface UserData {
 }
 
 /** Members of every command that moves money. docs/reference/commands.md describes all members. */
-export interface Command extends UserData {
+export interface Command extends Change, UserData {
     /** Your number of the order or refund. The id follows from it, so the same order is paid once. */
     reference?: string;
     /** 2 for the second attempt, after the first was declined, and so on. */
     attempt?: number;
     /** Id of your own, instead of a reference. Without both, the client makes one. */
     id?: Id;
-}
-
-export interface Attempt extends Command {
     /** With ids of your own: the attempt before. No money moves unless it was declined for good. */
     previous_id?: Id;
 }
@@ -35,10 +37,15 @@ export interface Movement {
     amount: Integer;
 }
 
-export interface Transfer extends Attempt, Movement {
+export interface Transfer extends Command, Movement {
     ledger: number;
     code: number;
     flags?: (TransferFlag | string & {})[];
+}
+
+/** Transfer out of which a rule takes its fees. */
+export interface ByRule extends Transfer {
+    rule: string;
 }
 
 export interface Hold extends Transfer {
@@ -57,7 +64,7 @@ export interface Leg extends Movement, UserData {
 }
 
 /** Payment of several legs. Ledger and code apply to the legs that have none. */
-export interface Payment extends Attempt {
+export interface Payment extends Command {
     legs: Leg[];
     ledger?: number;
     code?: number;
@@ -74,7 +81,14 @@ export interface Completion extends Command {
     code?: number;
 }
 
-export interface Capture extends Completion {
+export interface Release extends Completion {
+    /** true = all holds of the payment whose id is the hold_id. */
+    whole?: boolean;
+}
+
+export interface Capture extends Release {
+    /** Takes the fees of this rule. */
+    rule?: string;
     /** false = the rest stays reserved. */
     final?: boolean;
 }
@@ -90,9 +104,11 @@ export interface Reversal extends Command {
 export interface Refund extends Reversal {
     /** Left out = everything that can still be refunded. */
     amount?: Integer;
+    /** proportional = the same share of each fee goes back too. */
+    fees?: "proportional" | "none";
 }
 
-export interface Opening extends UserData {
+export interface Opening extends Change, UserData {
     id: Integer;
     ledger: number;
     code: number;
@@ -108,15 +124,15 @@ export interface OfAccount {
     account_id: Integer;
 }
 
-export interface Limit extends OfAccount {
+export interface Limit extends OfAccount, Change {
     credit_limit: Integer;
 }
 
-export interface Freeze extends OfAccount {
+export interface Freeze extends OfAccount, Change {
     side: "debit" | "credit" | "both";
 }
 
-export interface Velocity extends OfAccount {
+export interface Velocity extends OfAccount, Change {
     max_debit_amount?: Integer;
     max_debit_count?: number;
 }
@@ -137,6 +153,51 @@ export interface OfDate {
 }
 
 export interface Closing extends OfAccount, OfDate {
+}
+
+export interface DayCut extends OfDate, Change {
+    flags?: "far_ahead"[];
+}
+
+export interface Terms {
+    fixed?: Integer;
+    /** Millionths of the amount: 6000 is 0.6 %. */
+    rate_ppm?: number;
+    min?: Integer;
+    max?: Integer;
+}
+
+/** One leg of each payment by a rule. */
+export interface Fee extends Terms {
+    credit_account_id: Integer;
+    code: number;
+    rounding?: "half_up" | "half_even" | "down" | "up";
+    /** Number of an earlier fee, from 1: this fee is a share of it. */
+    of?: number;
+    bands?: (Terms & {from: Integer})[];
+}
+
+export interface Rule extends Change {
+    rule: string;
+    fees: Fee[];
+}
+
+export interface RuleVersion {
+    rule: string;
+    version?: Integer;
+}
+
+/** Exactly one of these members. */
+export interface Subject {
+    account_id?: Integer;
+    ledger?: number;
+    account_code?: number;
+    transfer_code?: number;
+}
+
+export interface Naming extends Subject, Change {
+    name?: string;
+    owner?: string;
 }
 
 export interface Outcome {
@@ -213,8 +274,8 @@ export class Client {
     /** Moves an amount from the debit account to the credit account. */
     transfer(members: Transfer): Promise<Outcome>;
 
-    /** Makes a payment of several transfers or holds: all of them or none. */
-    pay(members: Payment): Promise<Outcome>;
+    /** Makes a payment whose legs are all done, or none. Give the legs, or a transfer with the rule that adds its fees. */
+    pay(members: Payment | ByRule): Promise<Outcome>;
 
     /** Reserves an amount, to capture or release it later. */
     hold(members: Hold): Promise<Outcome>;
@@ -223,7 +284,7 @@ export class Client {
     capture(members: Capture): Promise<Outcome>;
 
     /** Ends a hold without taking anything. */
-    release(members: Completion): Promise<Outcome>;
+    release(members: Release): Promise<Outcome>;
 
     /** Returns the money of a payment; with an amount, a part of it. */
     refund(members: Refund): Promise<Outcome>;
@@ -231,7 +292,7 @@ export class Client {
     /** Raises an open hold by an amount. */
     increment(members: Increment): Promise<Outcome>;
 
-    /** Undoes a payment or hold, also one that has not arrived yet. */
+    /** Undoes a payment with all its legs, or a hold, also one that has not arrived yet. */
     reverse(members: Reversal): Promise<Outcome>;
 
     /** Opens an account. */
@@ -250,7 +311,19 @@ export class Client {
     setVelocity(members: Velocity): Promise<Outcome>;
 
     /** Moves the book date forward. */
-    dayCut(members: OfDate): Promise<Outcome>;
+    dayCut(members: DayCut): Promise<Outcome>;
+
+    /** Sets the next version of a fee rule. */
+    setRule(members: Rule): Promise<Outcome>;
+
+    /** Reads a fee rule; without a version, the newest. */
+    lookupRule(members: RuleVersion): Promise<Outcome>;
+
+    /** Sets the name of an account, a ledger or a code, or the owner of an account. */
+    setName(members: Naming): Promise<Outcome>;
+
+    /** Reads the name of an account, a ledger or a code, and the owner of an account. */
+    lookupName(members: Subject): Promise<Outcome>;
 
     /** Reads an account. The outcome's answer has it. */
     lookupAccount(members: Lookup): Promise<Outcome>;

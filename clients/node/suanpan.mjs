@@ -1,5 +1,6 @@
 // Client of Suanpan, a ledger for payments. It needs Node.js 18 or later, and no package. Its types are in suanpan.d.mts.
 
+import dns from "node:dns";
 import http from "node:http";
 import https from "node:https";
 import {randomBytes} from "node:crypto";
@@ -7,8 +8,8 @@ import {setTimeout as pause} from "node:timers/promises";
 
 // Integers that can be above 2^53. The ledger then writes them as strings. Here they are always a BigInt.
 const INTEGERS = new Set(`
-    amount available credit_limit credits_pending credits_posted debits_pending debits_posted first_amount limit refunded
-    remaining sequence timestamp truncated_at user_data_64 version`.trim().split(/\s+/));
+    amount available credit_limit credits_pending credits_posted debits_pending debits_posted first_amount fixed from limit
+    max min refunded remaining sequence timestamp truncated_at user_data_64 version`.trim().split(/\s+/));
 
 // Results that the same command with the same id gets for ever. After any other decline, an earlier attempt that was lost
 // may still arrive and be accepted.
@@ -20,15 +21,20 @@ const FINAL = new Set(`
     exists_with_different_amount exists_with_different_code exists_with_different_credit_account_id
     exists_with_different_debit_account_id exists_with_different_flags exists_with_different_hold_id
     exists_with_different_ledger exists_with_different_original_id exists_with_different_overcapture_bps
-    exists_with_different_timeout exists_with_different_user_data_128 exists_with_different_user_data_32
-    exists_with_different_user_data_64 flags_are_mutually_exclusive hold_already_captured hold_already_released hold_expired
-    hold_has_different_code hold_has_different_credit_account_id hold_has_different_debit_account_id
-    hold_has_different_ledger hold_id_must_be_different hold_id_must_not_be_max hold_id_must_not_be_zero hold_not_found
-    id_already_failed id_must_not_be_max id_must_not_be_zero id_out_of_range ledger_must_not_be_zero linked_event_chain_open
-    not_a_hold ok original_id_must_be_different original_id_must_not_be_max original_id_must_not_be_zero original_not_found
-    original_not_refundable timeout_reserved_for_hold transfer_must_have_the_same_ledger_as_accounts`.trim().split(/\s+/));
+    exists_with_different_rule exists_with_different_timeout exists_with_different_user_data_128
+    exists_with_different_user_data_32 exists_with_different_user_data_64 flags_are_mutually_exclusive hold_already_captured
+    hold_already_released hold_expired hold_has_different_code hold_has_different_credit_account_id
+    hold_has_different_debit_account_id hold_has_different_ledger hold_id_must_be_different hold_id_must_not_be_max
+    hold_id_must_not_be_zero hold_not_found id_already_failed id_must_not_be_max id_must_not_be_zero id_out_of_range
+    ledger_must_not_be_zero linked_event_chain_open not_a_hold ok original_id_must_be_different original_id_must_not_be_max
+    original_id_must_not_be_zero original_not_found original_not_refundable rule_not_found timeout_reserved_for_hold
+    transfer_must_have_the_same_ledger_as_accounts`.trim().split(/\s+/));
 
-const WITH_ID = new Set(["transfer", "hold", "capture", "increment", "release", "refund", "reverse", "entry"]);
+const WITH_ID = new Set(["transfer", "hold", "capture", "increment", "release", "refund", "reverse", "entry", "pay"]);
+
+const TEXTS = new Set(["reference", "rule", "name", "owner"]);
+// Members that change the meaning of a command if they get lost.
+const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "whole"];
 
 // A request of this size has fewer than 8,190 commands, whatever they are.
 const REQUEST_LENGTH = 100_000;
@@ -41,6 +47,11 @@ const PROTOCOLS = {
     "https:": {request: https.request, agent: new https.Agent({keepAlive: true}), connected: "secureConnect"},
 };
 const LONGEST_PAUSE_MS = 1_000;
+// A longer timer would fire at once.
+const LONGEST_DEADLINE_MS = 2 ** 31 - 1;
+const LONGEST_HEAD = 1 << 20;
+/** Callbacks of the lookups that are on their way. */
+const lookups = new Map();
 
 /** One command or read, from the caller to its outcome. */
 class Call {
@@ -48,10 +59,11 @@ class Call {
     wasLost = false;
     isDone = false;
 
-    constructor(path, text, id) {
+    constructor(path, text, id, isDry = false) {
         this.path = path;
         this.text = text;
         this.id = id;
+        this.isAlone = isDry || !text; // dry runs in one request would see each other
         this.outcome = new Promise((resolve, reject) => {
             this.resolve = resolve;
             this.reject = reject;
@@ -78,6 +90,8 @@ class Call {
         } else if (result === "recall_needed") {
             this.end(this.wasLost ? "unknown" : "not_applied", reason,
                 "the node has lost an old record that it needs; its operator must rebuild the history", answer);
+        } else if (result === "legs_exhausted") {
+            this.end(this.wasLost ? "unknown" : "not_applied", reason, reason, answer);
         } else if (this.wasLost && !FINAL.has(result)) {
             this.end("unknown", reason, `the last attempt was declined as ${result}, but an earlier one may still arrive`, answer);
         } else {
@@ -103,7 +117,7 @@ class Sender {
 
     constructor(addresses, key, deadlineMs) {
         this.#addresses = addresses;
-        this.#headers = {"Content-Type": "application/json", ...key && {Authorization: `Bearer ${key}`}};
+        this.#headers = {"Content-Type": "application/json", "Accept-Encoding": "identity", ...key && {Authorization: `Bearer ${key}`}};
         this.#deadlineMs = deadlineMs;
     }
 
@@ -149,19 +163,19 @@ class Sender {
                 this.#answered(calls, isRead ? [read] : answer);
                 return true;
             }
-            return this.#refused(calls, status, answer);
+            return this.#refused(calls, status, Object(answer));
         } catch (error) { // whatever it is, the calls behind these must go on
             return this.#refused(calls, 0, {detail: error.message, applied: error.isUnsent ? "no" : "unknown"});
         }
     }
 
-    /** Takes as many commands as fit into a request, or one read. */
+    /** Takes as many commands as fit into a request, or one read or dry run. */
     #take() {
         const calls = [];
         let length = 0;
         for (const call of this.#waiting) {
             length += call.text.length;
-            if (calls.length > 0 && (length > REQUEST_LENGTH || calls.length === this.#mostCalls || !call.text)) {
+            if (calls.length > 0 && (length > REQUEST_LENGTH || calls.length === this.#mostCalls || call.isAlone || calls[0].isAlone)) {
                 break;
             }
             calls.push(call);
@@ -174,14 +188,19 @@ class Sender {
     #exchange(path, body) {
         const url = new URL(path, this.#addresses[this.#node]);
         const protocol = PROTOCOLS[url.protocol];
+        let patience;
         return new Promise((resolve, reject) => {
             const request = protocol.request(url, {
-                method: body ? "POST" : "GET", agent: protocol.agent, headers: this.#headers, timeout: PATIENCE_MS});
+                method: body ? "POST" : "GET", agent: protocol.agent, headers: this.#headers, lookup, maxHeaderSize: LONGEST_HEAD});
             let isUnsent = true;
             const sent = () => { isUnsent = false; };
             const fail = error => reject(Object.assign(error, {isUnsent}));
             request.on("socket", socket => socket.connecting ? socket.once(protocol.connected, sent) : sent());
-            request.on("timeout", () => request.destroy(new Error("the node does not answer")));
+            // For the whole exchange: an answer that never ends must not keep the calls behind it.
+            patience = setTimeout(() => {
+                fail(new Error("the node does not answer"));
+                request.destroy();
+            }, PATIENCE_MS);
             request.on("error", fail);
             request.on("response", async response => {
                 try {
@@ -191,31 +210,42 @@ class Sender {
                     }
                     resolve({status: response.statusCode, answer: JSON.parse(Buffer.concat(chunks), exact)});
                 } catch (error) {
-                    fail(error);
+                    fail(error instanceof SyntaxError ? new Error(`an answer with status ${response.statusCode} is not from a node`) : error);
                 }
             });
             request.end(body);
-        });
+        }).finally(() => clearTimeout(patience));
     }
 
     #answered(calls, answers) {
+        if (answers.length !== calls.length || !answers.every(answer => answer.result)) {
+            throw new Error("the answer has not one result for each command");
+        }
+        const again = [];
         this.#mostCalls = REQUEST_LENGTH;
         this.#isReadOnly = false;
         answers.forEach((answer, i) => {
             this.sequence = answer.sequence > this.sequence ? answer.sequence : this.sequence;
-            if (!calls[i].isDone) { // its deadline may have passed
+            if (calls[i].isDone) { // its deadline has passed
+                return;
+            }
+            if (answer.result === "legs_exhausted" && i > 0) { // the calls before it have used up the room
+                again.push(calls[i]);
+            } else {
                 calls[i].answered(answer);
             }
         });
+        this.#waiting = again.length > 0 ? new Set([...again, ...this.#waiting]) : this.#waiting;
     }
 
     /** Has calls wait again, before all others. Returns whether they can be sent again at once. */
     #refused(calls, status, problem) {
+        // No status proves that nothing was applied: a proxy answers 503 also when it has passed the request on.
         const isCertain = problem.applied === "no" || !calls[0].text;
         const isForOne = isCertain && [400, 401, 403, 404].includes(status); // no node takes what one of the calls asks for
         if (isForOne && ("index" in problem || calls.length === 1)) {
             const [culprit] = calls.splice(problem.index ?? 0, 1);
-            const detail = problem.detail.replace(/^command \d+ of the array: /, "");
+            const detail = String(problem.detail ?? status).replace(/^command \d+ of the array: /, "");
             if (status === 400 || status === 404) {
                 culprit.fail(new TypeError(detail));
             } else {
@@ -251,6 +281,10 @@ export class Client {
                 throw new TypeError(`addresses: must be http://HOST:PORT or https://HOST:PORT, is ${JSON.stringify(address)}`);
             }
         }
+        if (key && !/^[!-~]+$/.test(key)) {
+            throw new TypeError("key: must have no spaces, line ends or characters beyond ASCII");
+        }
+        deadlineMs = Math.min(deadlineMs, LONGEST_DEADLINE_MS);
         this.#commands = new Sender(all, key, deadlineMs);
         this.#reads = new Sender(all, key, deadlineMs); // of their own, so that no payment waits for a page
     }
@@ -260,7 +294,7 @@ export class Client {
     }
 
     pay(members) {
-        return this.execute("entry", members);
+        return this.execute(members?.rule === undefined ? "entry" : "pay", members);
     }
 
     hold(members) {
@@ -311,6 +345,22 @@ export class Client {
         return this.execute("day_cut", members);
     }
 
+    setRule(members) {
+        return this.execute("set_rule", members);
+    }
+
+    lookupRule(members) {
+        return this.execute("lookup_rule", members);
+    }
+
+    setName(members) {
+        return this.execute("set_name", members);
+    }
+
+    lookupName(members) {
+        return this.execute("lookup_name", members);
+    }
+
     lookupAccount(members) {
         return this.execute("lookup_account", members);
     }
@@ -344,9 +394,13 @@ export class Client {
     }
 
     async *statement(accountId, {newestFirst = false} = {}) {
+        const account = JSON.parse(JSON.stringify({account_id: accountId}, exactly)).account_id;
+        if (!/^[0-9a-f-]+$/i.test(account) || typeof account === "object") {
+            throw new TypeError(`account_id: must be an integer, is ${JSON.stringify(account)}`);
+        }
         let query = {limit: 500, reversed: newestFirst, min_sequence: this.#commands.sequence};
         while (query) {
-            const path = `/v1/accounts/${accountId}/transfers?${new URLSearchParams(query)}`;
+            const path = `/v1/accounts/${account}/transfers?${new URLSearchParams(query)}`;
             const {answer, text} = await this.#reads.submit(new Call(path, "", ""));
             if (!answer) {
                 throw new Error(text);
@@ -357,7 +411,7 @@ export class Client {
     }
 
     async search(reference) {
-        const query = new URLSearchParams({reference, min_sequence: this.#commands.sequence});
+        const query = new URLSearchParams({...JSON.parse(JSON.stringify({reference}, exactly)), min_sequence: this.#commands.sequence});
         const {answer, text} = await this.#reads.submit(new Call(`/v1/transfers?${query}`, "", ""));
         if (!answer) {
             throw new Error(text);
@@ -369,27 +423,59 @@ export class Client {
         if (members.flags?.includes("linked")) {
             throw new TypeError("flags: linked is not possible, because calls travel together; use pay");
         }
+        if (members.op !== undefined && members.op !== op) {
+            throw new TypeError(`op: must be left out; this call is a ${op}`);
+        }
+        requireOwn(members);
         const id = "id" in members || "reference" in members || !WITH_ID.has(op) ? {} : {id: newId()};
         const text = JSON.stringify({op, ...id, ...members}, exactly);
         if (text.length > LONGEST_COMMAND) {
             throw new TypeError(`the command has more than ${LONGEST_COMMAND} characters`);
         }
-        return this.#commands.submit(new Call("/v1/commands", text, id.id ?? members.id ?? ""));
+        return this.#commands.submit(new Call("/v1/commands", text, id.id ?? members.id ?? "", members.dry_run === true));
     }
 }
 
-/** Keeps every digit of a request, or refuses it. */
+/** Keeps every digit and character of a request, or refuses it. */
 function exactly(name, value) {
     if (typeof value === "bigint") {
         return value.toString();
     }
-    if (value === undefined) {
-        throw new TypeError(`${name}: is undefined`);
+    if (value === undefined || typeof value === "function" || typeof value === "symbol") { // JSON would leave the member out
+        throw new TypeError(`${name}: is ${value === undefined ? "undefined" : `a ${typeof value}`}`);
+    }
+    if (typeof value === "string" ? /\p{Surrogate}/u.test(value) : TEXTS.has(name)) {
+        throw new TypeError(`${name}: must be valid text`);
+    }
+    if (typeof value === "object" && value !== null) {
+        requireOwn(value);
     }
     if (typeof value === "number" && !Number.isSafeInteger(value)) {
         throw new TypeError(`${name}: must be an integer below 2^53 or a BigInt, is ${value}`);
     }
     return value;
+}
+
+/** Refuses a member that JSON would leave out, such as the getter of a class. */
+function requireOwn(members) {
+    const hidden = DECISIVE.find(name => name in members && !Object.prototype.propertyIsEnumerable.call(members, name));
+    if (hidden) {
+        throw new TypeError(`${hidden}: must be an own, enumerable property`);
+    }
+}
+
+/** Looks a name up once for all attempts that wait for it. Each lookup takes one of the few threads that Node.js has. */
+function lookup(host, options, callback) {
+    const key = JSON.stringify([host, options]);
+    if (!lookups.has(key)) {
+        lookups.set(key, []);
+        dns.lookup(host, options, (...found) => {
+            const waiting = lookups.get(key);
+            lookups.delete(key);
+            waiting.forEach(one => one(...found));
+        });
+    }
+    lookups.get(key).push(callback);
 }
 
 /** Keeps every digit of an answer. */

@@ -13,9 +13,11 @@ from __future__ import annotations
 
 import asyncio
 import json
+import operator
 import os
 import random
 import re
+import socket
 import ssl
 import threading
 import time
@@ -23,9 +25,10 @@ import weakref
 from concurrent.futures import Future
 from dataclasses import dataclass, field
 from datetime import date
+from decimal import Decimal
 from enum import Enum
-from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Literal, Optional, Tuple, TypedDict, Union
-from urllib.parse import urlencode, urlsplit
+from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Literal, Optional, Tuple, TypedDict, Union, overload
+from urllib.parse import quote, urlencode, urlsplit
 from uuid import UUID
 
 if TYPE_CHECKING:
@@ -70,19 +73,26 @@ class Outcome:
         raise TypeError("an outcome is not true or false, because it can be unknown: look at its status")
 
 
+class _Change(TypedDict, total=False):
+    dry_run: bool
+    """True = only ask what would happen. Nothing changes, whatever the outcome says, and the id stays free."""
+
+
 class _UserData(TypedDict, total=False):
     user_data_128: Id
     user_data_64: int
     user_data_32: int
 
 
-class _Command(_UserData, total=False):
+class _Command(_Change, _UserData, total=False):
     reference: str
     """Your number of the order or refund. The id follows from it, so the same order is paid once."""
     attempt: int
     """2 for the second attempt, after the first was declined, and so on."""
     id: Id
     """Id of your own, instead of a reference. Without both, the client makes one."""
+    previous_id: Id
+    """With ids of your own: the attempt before. No money moves unless it was declined for good."""
 
 
 class _Leg(TypedDict):
@@ -102,12 +112,7 @@ class Leg(_Leg, _UserData, total=False):
     overcapture_bps: int
 
 
-class _Attempt(_Command, total=False):
-    previous_id: Id
-    """With ids of your own: the attempt before. No money moves unless it was declined for good."""
-
-
-class _Transfer(_Attempt, _Leg):
+class _Transfer(_Command, _Leg):
     ledger: int
     code: int
 
@@ -116,12 +121,16 @@ class Transfer(_Transfer, total=False):
     flags: List[TransferFlag]
 
 
+class ByRule(Transfer):
+    rule: str
+
+
 class Hold(Transfer, total=False):
     timeout_s: int
     overcapture_bps: int
 
 
-class Payment(_Attempt, total=False):
+class Payment(_Command, total=False):
     ledger: int
     code: int
 
@@ -143,7 +152,14 @@ class OfHold(_SameAsHold):
     hold_id: Id
 
 
-class Capture(OfHold, total=False):
+class Release(OfHold, total=False):
+    whole: bool
+    """True = all holds of the payment whose id is the hold_id."""
+
+
+class Capture(Release, total=False):
+    rule: str
+    """Takes the fees of this rule."""
     final: bool
     """False = the rest stays reserved."""
 
@@ -152,11 +168,16 @@ class OfOriginal(_Part):
     original_id: Id
 
 
+class Refund(OfOriginal, total=False):
+    fees: Literal["proportional", "none"]
+    """proportional = the same share of each fee goes back too."""
+
+
 class Reversal(_Command):
     original_id: Id
 
 
-class _Opening(_UserData):
+class _Opening(_Change, _UserData):
     id: int
     ledger: int
     code: int
@@ -175,15 +196,15 @@ class OfAccount(TypedDict):
     account_id: int
 
 
-class Limit(OfAccount):
+class Limit(OfAccount, _Change):
     credit_limit: int
 
 
-class Freeze(OfAccount):
+class Freeze(OfAccount, _Change):
     side: Literal["debit", "credit", "both"]
 
 
-class Velocity(OfAccount, total=False):
+class Velocity(OfAccount, _Change, total=False):
     max_debit_amount: int
     max_debit_count: int
 
@@ -203,12 +224,64 @@ class OfDate(TypedDict):
     book_date: Union[str, date]
 
 
+class DayCut(OfDate, _Change, total=False):
+    flags: List[Literal["far_ahead"]]
+
+
 class Closing(OfAccount, OfDate):
     pass
 
 
 class TrialBalance(TypedDict, total=False):
     book_date: Union[str, date]
+
+
+Band = TypedDict("Band", {"from": int, "fixed": int, "rate_ppm": int, "min": int, "max": int}, total=False)
+
+
+class _Fee(TypedDict):
+    credit_account_id: int
+    code: int
+
+
+class Fee(_Fee, total=False):
+    """One leg of each payment by a rule."""
+
+    fixed: int
+    rate_ppm: int
+    """Millionths of the amount: 6000 is 0.6 %."""
+    min: int
+    max: int
+    rounding: Literal["half_up", "half_even", "down", "up"]
+    of: int
+    """Number of an earlier fee, from 1: this fee is a share of it."""
+    bands: List[Band]
+
+
+class OfRule(TypedDict):
+    rule: str
+
+
+class Rule(OfRule, _Change):
+    fees: List[Fee]
+
+
+class RuleVersion(OfRule, total=False):
+    version: int
+
+
+class Subject(TypedDict, total=False):
+    """Exactly one of these members."""
+
+    account_id: int
+    ledger: int
+    account_code: int
+    transfer_code: int
+
+
+class Naming(Subject, _Change, total=False):
+    name: str
+    owner: str
 
 
 class _Balances(TypedDict):
@@ -256,8 +329,8 @@ class Row(_Row, total=False):
 
 # Integers that can be above 2^53. The ledger then writes them as strings.
 _INTEGERS = frozenset("""
-    amount available credit_limit credits_pending credits_posted debits_pending debits_posted first_amount limit refunded
-    remaining sequence timestamp truncated_at user_data_64 version""".split())
+    amount available credit_account_id credit_limit credits_pending credits_posted debit_account_id debits_pending debits_posted
+    first_amount fixed from limit max min refunded remaining sequence timestamp truncated_at user_data_64 version""".split())
 
 # Results that the same command with the same id gets for ever. After any other decline, an earlier attempt that was lost
 # may still arrive and be accepted.
@@ -269,15 +342,18 @@ _FINAL = frozenset("""
     exists_with_different_amount exists_with_different_code exists_with_different_credit_account_id
     exists_with_different_debit_account_id exists_with_different_flags exists_with_different_hold_id
     exists_with_different_ledger exists_with_different_original_id exists_with_different_overcapture_bps
-    exists_with_different_timeout exists_with_different_user_data_128 exists_with_different_user_data_32
-    exists_with_different_user_data_64 flags_are_mutually_exclusive hold_already_captured hold_already_released hold_expired
-    hold_has_different_code hold_has_different_credit_account_id hold_has_different_debit_account_id
-    hold_has_different_ledger hold_id_must_be_different hold_id_must_not_be_max hold_id_must_not_be_zero hold_not_found
-    id_already_failed id_must_not_be_max id_must_not_be_zero id_out_of_range ledger_must_not_be_zero linked_event_chain_open
-    not_a_hold ok original_id_must_be_different original_id_must_not_be_max original_id_must_not_be_zero original_not_found
-    original_not_refundable timeout_reserved_for_hold transfer_must_have_the_same_ledger_as_accounts""".split())
+    exists_with_different_rule exists_with_different_timeout exists_with_different_user_data_128
+    exists_with_different_user_data_32 exists_with_different_user_data_64 flags_are_mutually_exclusive hold_already_captured
+    hold_already_released hold_expired hold_has_different_code hold_has_different_credit_account_id
+    hold_has_different_debit_account_id hold_has_different_ledger hold_id_must_be_different hold_id_must_not_be_max
+    hold_id_must_not_be_zero hold_not_found id_already_failed id_must_not_be_max id_must_not_be_zero id_out_of_range
+    ledger_must_not_be_zero linked_event_chain_open not_a_hold ok original_id_must_be_different original_id_must_not_be_max
+    original_id_must_not_be_zero original_not_found original_not_refundable rule_not_found timeout_reserved_for_hold
+    transfer_must_have_the_same_ledger_as_accounts""".split())
 
-_WITH_ID = frozenset(("transfer", "hold", "capture", "increment", "release", "refund", "reverse", "entry"))
+_TEXTS = frozenset(("reference", "rule", "name", "owner"))
+
+_WITH_ID = frozenset(("transfer", "hold", "capture", "increment", "release", "refund", "reverse", "entry", "pay"))
 
 # A request of this size has fewer than 8,190 commands, whatever they are.
 _REQUEST_BYTES = 100_000
@@ -291,10 +367,11 @@ _LONGEST_PAUSE_S = 1.0
 class _Call:
     """One command or read, from the caller to its outcome. Only the client's thread changes it."""
 
-    def __init__(self, path: str, text: str, id: str) -> None:
+    def __init__(self, path: str, text: str, id: str, is_dry: bool = False) -> None:
         self.path = path
         self.text = text
         self.id = id
+        self.is_alone = is_dry or not text  # dry runs in one request would see each other
         self.deadline: Optional[asyncio.TimerHandle] = None
         self.was_lost = False  # an earlier attempt has no answer: it may have been applied, or may still arrive
         self.future: Future[Outcome] = Future()
@@ -317,6 +394,8 @@ class _Call:
         elif result == "recall_needed":
             status = Status.UNKNOWN if self.was_lost else Status.NOT_APPLIED
             text = "the node has lost an old record that it needs; its operator must rebuild the history"
+        elif result == "legs_exhausted":
+            status = Status.UNKNOWN if self.was_lost else Status.NOT_APPLIED
         elif self.was_lost and result not in _FINAL:
             status = Status.UNKNOWN
             text = f"the last attempt was declined as {result}, but an earlier one may still arrive"
@@ -330,20 +409,29 @@ class _Connection(asyncio.Protocol):
     """
 
     def __init__(self, head: str) -> None:
-        self.is_open = True
+        self.is_open = True  # whether it takes another request
         self._head = head
-        self._received = b""
-        self._answer: Optional[asyncio.Future[Tuple[str, bytes]]] = None
+        self._received = bytearray()
+        self._arrival: Optional[asyncio.Future[None]] = None
+        self._has_ended = False
+        self._fault: Optional[Exception] = None
 
     @classmethod
     async def open(cls, address: str, key: Optional[str]) -> _Connection:
         url = urlsplit(address)
+        host = url.hostname or ""
         tls = ssl.create_default_context() if url.scheme == "https" else None
         authorization = f"Authorization: Bearer {key}\r\n" if key else ""
-        head = f"Host: {url.netloc}\r\n{authorization}Content-Type: application/json\r\n"
-        connecting = asyncio.get_running_loop().create_connection(
-            lambda: cls(head), url.hostname or "", url.port or (443 if tls else 80), ssl=tls)
-        return (await asyncio.wait_for(connecting, _PATIENCE_S))[1]
+        head = f"Host: {url.netloc}\r\n{authorization}Content-Type: application/json\r\nAccept-Encoding: identity\r\n"
+        port = url.port or (443 if tls else 80)
+        fault = OSError(f"{host} has no address")
+        for number in await _resolve(host):
+            try:
+                return (await asyncio.get_running_loop().create_connection(
+                    lambda: cls(head), number, port, ssl=tls, server_hostname=host if tls else None))[1]
+            except OSError as refusal:
+                fault = refusal
+        raise fault
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport: asyncio.Transport = transport  # type: ignore[assignment]
@@ -352,31 +440,110 @@ class _Connection(asyncio.Protocol):
         """Sends a POST, or a GET without a body. Returns the status and the JSON of the answer."""
         data = body.encode()
         head = f"{'POST' if body else 'GET'} {path} HTTP/1.1\r\n{self._head}Content-Length: {len(data)}\r\n\r\n"
-        self._received = b""
-        self._answer = asyncio.get_running_loop().create_future()
+        self._received.clear()
         self._transport.write(head.encode() + data)
-        head, answer = await self._answer
-        self.is_open &= "\r\nconnection: close" not in head
-        return int(head.split()[1]), json.loads(answer, object_hook=_exact)
+        status = 100
+        while status < 200:  # interim answers come before the real one
+            version, code = (await self._line() or await self._line()).split()[:2]
+            status, headers = int(code), await self._headers()
+        connection = headers.get("connection", "")
+        self.is_open &= "close" not in connection and (version != "http/1.0" or "keep-alive" in connection)
+        answer = b"" if status in (204, 304) else await self._body(headers)
+        try:
+            return status, json.loads(answer, object_hook=_exact)
+        except ValueError:
+            raise OSError(f"an answer with status {status} is not from a node") from None
+
+    async def _headers(self) -> Dict[str, str]:
+        headers: Dict[str, str] = {}
+        name = ""
+        while line := await self._line():
+            name, _, value = (name, "", line) if line[0] in " \t" else line.partition(":")  # a value can go on in the next line
+            headers[name] = f"{headers.get(name, '')} {value}"
+        return headers
+
+    async def _body(self, headers: Dict[str, str]) -> bytes:
+        if "chunked" in headers.get("transfer-encoding", ""):
+            chunks = []
+            while size := int((await self._line()).partition(";")[0], 16):
+                chunks.append(await self._bytes(size))
+                await self._line()
+            await self._headers()  # trailers
+            return b"".join(chunks)
+        if "content-length" in headers:
+            return await self._bytes(int(headers["content-length"].replace(",", " ").split()[0]))
+        while not self._has_ended:
+            await self._more()
+        return bytes(self._received)
+
+    async def _line(self) -> str:
+        while (end := self._received.find(b"\n")) < 0:
+            await self._more()
+        return (await self._bytes(end + 1)).decode("latin-1").rstrip().lower()
+
+    async def _bytes(self, count: int) -> bytes:
+        while len(self._received) < count:
+            await self._more()
+        taken = bytes(self._received[:count])
+        del self._received[:count]
+        return taken
+
+    async def _more(self) -> None:
+        if self._has_ended:
+            raise self._fault or OSError("the connection broke")
+        self._arrival = asyncio.get_running_loop().create_future()
+        await self._arrival
 
     def data_received(self, data: bytes) -> None:
         self._received += data
-        head, end, body = self._received.partition(b"\r\n\r\n")
-        length = re.search(rb"(?i)\r\ncontent-length: *(\d+)", head)
-        if self._answer and not self._answer.done() and end and len(body) >= int(length[1] if length else 0):
-            self._answer.set_result((head.decode("latin-1").lower(), body))
+        if self._arrival and not self._arrival.done():
+            self._arrival.set_result(None)
 
     def connection_lost(self, fault: Optional[Exception]) -> None:
-        self.is_open = False
-        if self._answer and not self._answer.done():
-            self._answer.set_exception(fault or OSError("the connection broke"))
+        self.is_open, self._has_ended, self._fault = False, True, fault
+        self.data_received(b"")
 
     def close(self) -> None:
         self._transport.close()
 
 
+async def _resolve(host: str) -> List[str]:
+    """Looks a name up on a thread of its own. In asyncio's small pool, one slow name would delay all others."""
+    def look_up(lookup: Future[List[str]]) -> None:
+        try:
+            lookup.set_result([str(found[4][0]) for found in socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)])
+        except Exception as fault:
+            lookup.set_exception(fault)
+
+    if host not in _lookups or _lookups[host].done():
+        _lookups[host] = Future()
+        _lookups[host].set_running_or_notify_cancel()  # it goes on for the next attempt when this one gives up
+        threading.Thread(target=look_up, args=(_lookups[host],), name="suanpan-client-dns", daemon=True).start()
+    return await asyncio.wrap_future(_lookups[host])
+
+
+def _sendable(name: str, value: Any) -> Any:
+    """Converts a value for JSON. Refuses one that would arrive as another."""
+    if isinstance(value, dict) and name not in _TEXTS:
+        return {member: _sendable(member, one) for member, one in value.items()}
+    if isinstance(value, (list, tuple)) and name not in _TEXTS:
+        return [_sendable(name, one) for one in value]
+    if isinstance(value, (UUID, date)) or (isinstance(value, Decimal) and str(value).isdigit()):
+        return str(value)
+    if isinstance(value, str) and not re.search("[\ud800-\udfff]", value):
+        return str.__str__(value)  # of a subclass too, whatever it prints
+    if name not in _TEXTS and hasattr(value, "__index__"):
+        return value if isinstance(value, bool) else operator.index(value)
+    rule = "not be null" if value is None else "be valid text" if name in _TEXTS or isinstance(value, str) else "be an integer"
+    raise ValueError(f"{name}: must {rule}, is {value!r:.60}")
+
+
+def _number(value: Any) -> Any:
+    return int(value) if isinstance(value, str) and value.isdigit() else value
+
+
 def _exact(members: Dict[str, Any]) -> Dict[str, Any]:
-    return {name: int(value) if name in _INTEGERS else value for name, value in members.items()}
+    return {name: _number(value) if name in _INTEGERS else value for name, value in members.items()}
 
 
 def _new_id() -> UUID:
@@ -433,7 +600,7 @@ class _Sender:
             if self._connection and not self._connection.is_open:
                 self._disconnect()
             if not self._connection:
-                self._connection = await _Connection.open(self._addresses[self._node], self._key)
+                self._connection = await asyncio.wait_for(_Connection.open(self._addresses[self._node], self._key), _PATIENCE_S)
             calls = self._take()
             if not calls:
                 return True
@@ -444,17 +611,17 @@ class _Sender:
             if status == 200:
                 self._answered(calls, answer if body else [answer])
                 return True
-            return self._refused(calls, status, answer)
+            return self._refused(calls, status, answer if isinstance(answer, dict) else {})
         except Exception as fault:  # whatever it is, the calls behind these must go on
             return self._refused(calls, 0, {"detail": str(fault) or "the node does not answer"})
 
     def _take(self) -> List[_Call]:
-        """Takes as many commands as fit into a request, or one read."""
+        """Takes as many commands as fit into a request, or one read or dry run."""
         calls: List[_Call] = []
         size = 0
         for call in self._waiting:
             size += len(call.text)
-            if calls and (size > _REQUEST_BYTES or len(calls) == self._most_calls or not call.text):
+            if calls and (size > _REQUEST_BYTES or len(calls) == self._most_calls or call.is_alone or calls[0].is_alone):
                 break
             calls.append(call)
         for call in calls:
@@ -462,20 +629,29 @@ class _Sender:
         return calls
 
     def _answered(self, calls: List[_Call], answers: List[Dict[str, Any]]) -> None:
+        if not isinstance(answers, list) or len(answers) != len(calls) or not all("result" in answer for answer in answers):
+            raise ValueError("the answer has not one result for each command")
         self._most_calls = _REQUEST_BYTES
         self._is_read_only = False
         self.sequence = max(self.sequence, *(answer["sequence"] for answer in answers))
+        again: Dict[_Call, None] = {}
         for call, answer in zip(calls, answers):
-            if not call.future.done():  # its deadline may have passed
+            if call.future.done():  # its deadline has passed
+                continue
+            if answer["result"] == "legs_exhausted" and call is not calls[0]:  # the calls before it have used up the room
+                again[call] = None
+            else:
                 call.answered(answer)
+        self._waiting = {**again, **self._waiting}
 
     def _refused(self, calls: List[_Call], status: int, problem: Dict[str, Any]) -> bool:
         """Has calls wait again, before all others. Returns whether they can be sent again at once."""
+        # No status proves that nothing was applied: a proxy answers 503 also when it has passed the request on.
         is_certain = problem.get("applied") == "no" or bool(calls and not calls[0].text)
         is_for_one = is_certain and status in (400, 401, 403, 404)  # no node takes what one of the calls asks for
         if is_for_one and ("index" in problem or len(calls) == 1):
             culprit = calls.pop(problem.get("index", 0))
-            detail = re.sub(r"^command \d+ of the array: ", "", problem["detail"])
+            detail = re.sub(r"^command \d+ of the array: ", "", str(problem.get("detail", status)))
             if not culprit.future.done():
                 culprit.end(ValueError(detail) if status in (400, 404) else Outcome(
                     Status.UNKNOWN if culprit.was_lost else Status.NOT_APPLIED, None, detail, culprit.id))
@@ -518,6 +694,8 @@ class Client:
         for address in addresses or ("",):
             if not re.fullmatch(r"https?://[^/?#@]+", address):
                 raise ValueError(f"addresses: must be http://HOST:PORT or https://HOST:PORT, is {address!r}")
+        if key and not re.fullmatch(r"[!-~]+", key):
+            raise ValueError("key: must have no spaces, line ends or characters beyond ASCII")
         self._settings = addresses, key, deadline_s
         self._begin()
         _clients.add(self)
@@ -526,9 +704,15 @@ class Client:
         """Moves an amount from the debit account to the credit account."""
         return self.execute("transfer", **members)
 
-    def pay(self, legs: List[Leg], **members: Unpack[Payment]) -> Outcome:
-        """Makes a payment of several transfers or holds: all of them or none."""
-        return self.execute("entry", legs=legs, **members)
+    @overload
+    def pay(self, legs: List[Leg], **members: Unpack[Payment]) -> Outcome: ...
+
+    @overload
+    def pay(self, **members: Unpack[ByRule]) -> Outcome: ...
+
+    def pay(self, legs: Optional[List[Leg]] = None, **members: Any) -> Outcome:
+        """Makes a payment whose legs are all done, or none. Give the legs, or a transfer with the rule that adds its fees."""
+        return self.execute("pay", **members) if legs is None else self.execute("entry", legs=legs, **members)
 
     def hold(self, **members: Unpack[Hold]) -> Outcome:
         """Reserves an amount, to capture or release it later."""
@@ -538,11 +722,11 @@ class Client:
         """Takes what a hold reserves; with an amount, a part of it."""
         return self.execute("capture", **members)
 
-    def release(self, **members: Unpack[OfHold]) -> Outcome:
+    def release(self, **members: Unpack[Release]) -> Outcome:
         """Ends a hold without taking anything."""
         return self.execute("release", **members)
 
-    def refund(self, **members: Unpack[OfOriginal]) -> Outcome:
+    def refund(self, **members: Unpack[Refund]) -> Outcome:
         """Returns the money of a payment; with an amount, a part of it."""
         return self.execute("refund", **members)
 
@@ -551,7 +735,7 @@ class Client:
         return self.execute("increment", **members)
 
     def reverse(self, **members: Unpack[Reversal]) -> Outcome:
-        """Undoes a payment or hold, also one that has not arrived yet."""
+        """Undoes a payment with all its legs, or a hold, also one that has not arrived yet."""
         return self.execute("reverse", **members)
 
     def open_account(self, **members: Unpack[Opening]) -> Outcome:
@@ -574,9 +758,25 @@ class Client:
         """Limits the sum and the number of an account's debits in one book date."""
         return self.execute("set_velocity", **members)
 
-    def day_cut(self, **members: Unpack[OfDate]) -> Outcome:
+    def day_cut(self, **members: Unpack[DayCut]) -> Outcome:
         """Moves the book date forward."""
         return self.execute("day_cut", **members)
+
+    def set_rule(self, **members: Unpack[Rule]) -> Outcome:
+        """Sets the next version of a fee rule."""
+        return self.execute("set_rule", **members)
+
+    def lookup_rule(self, **members: Unpack[RuleVersion]) -> Outcome:
+        """Reads a fee rule; without a version, the newest."""
+        return self.execute("lookup_rule", **members)
+
+    def set_name(self, **members: Unpack[Naming]) -> Outcome:
+        """Sets the name of an account, a ledger or a code, or the owner of an account."""
+        return self.execute("set_name", **members)
+
+    def lookup_name(self, **members: Unpack[Subject]) -> Outcome:
+        """Reads the name of an account, a ledger or a code, and the owner of an account."""
+        return self.execute("lookup_name", **members)
 
     def lookup_account(self, **members: Unpack[Lookup]) -> Outcome:
         """Reads an account. The outcome's answer has it."""
@@ -610,16 +810,18 @@ class Client:
         read = self.execute("lookup_account", id=account_id)
         if not read.answer:
             raise TimeoutError(read.text)
-        return read.answer if read.answer["result"] == "ok" else None  # type: ignore[return-value]
+        is_found = read.answer["result"] == "ok"
+        return {**read.answer, "id": _number(read.answer["id"])} if is_found else None  # type: ignore[return-value]
 
     def statement(self, account_id: int, newest_first: bool = False) -> Iterator[Row]:
         """Reads all transactions of an account, with every payment that this client has made before.
 
         Raises a ValueError if there is no such account, and a TimeoutError if no node answers.
         """
+        account = quote(str(_sendable("account_id", account_id)), safe="")
         query = {"limit": "500", "reversed": str(newest_first).lower(), "min_sequence": str(self._commands.sequence)}
         while query:
-            path = f"/v1/accounts/{account_id}/transfers?{urlencode(query)}"
+            path = f"/v1/accounts/{account}/transfers?{urlencode(query)}"
             page = self._submit(self._reads, _Call(path, "", "")).result()
             if not page.answer:
                 raise TimeoutError(page.text)
@@ -631,7 +833,7 @@ class Client:
 
         Raises a TimeoutError if no node answers.
         """
-        query = urlencode({"reference": reference, "min_sequence": self._commands.sequence})
+        query = urlencode({"reference": _sendable("reference", reference), "min_sequence": self._commands.sequence})
         found = self._submit(self._reads, _Call(f"/v1/transfers?{query}", "", "")).result()
         if not found.answer:
             raise TimeoutError(found.text)
@@ -644,14 +846,14 @@ class Client:
     def submit(self, op: str, **members: Any) -> Future[Outcome]:
         """Sends any command of docs/reference/commands.md, and does not wait. With asyncio: await asyncio.wrap_future(...)."""
         members = {"from" if name == "from_" else name: value for name, value in members.items()}
-        if "linked" in members.get("flags", ()):
+        if "linked" in (members.get("flags") or ()):
             raise ValueError("flags: linked is not possible, because calls travel together; use pay")
         if op in _WITH_ID and "id" not in members and "reference" not in members:
             members["id"] = _new_id()
-        text = json.dumps({"op": op, **members}, default=str, allow_nan=False, separators=(",", ":"))
+        text = json.dumps(_sendable("op", {"op": op, **members}), separators=(",", ":"))
         if len(text) > _LONGEST_COMMAND:
             raise ValueError(f"the command has more than {_LONGEST_COMMAND:,} characters")
-        return self._submit(self._commands, _Call("/v1/commands", text, str(members.get("id", ""))))
+        return self._submit(self._commands, _Call("/v1/commands", text, str(members.get("id", "")), members.get("dry_run") is True))
 
     def _submit(self, sender: _Sender, call: _Call) -> Future[Outcome]:
         self._loop.call_soon_threadsafe(sender.add, call)
@@ -664,6 +866,7 @@ class Client:
 
 
 _loop: Optional[asyncio.AbstractEventLoop] = None
+_lookups: Dict[str, Future[List[str]]] = {}
 _clients: weakref.WeakSet[Client] = weakref.WeakSet()
 
 
@@ -680,6 +883,7 @@ def _begin_again() -> None:
     """A child process has none of its parent's threads, and must not use its connections."""
     global _loop
     _loop = None
+    _lookups.clear()
     for client in _clients:
         client._begin()
 

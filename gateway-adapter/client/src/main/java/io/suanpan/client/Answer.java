@@ -4,8 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /** Answer to one request, as a view on the input of a connection. Valid only while it is read. */
 final class Answer {
@@ -85,8 +87,8 @@ final class Answer {
         if (!isFound(0)) {
             return null;
         }
-        final int count = bytes.getInt(result(0) + Layout.ROW_COUNT);
-        final List<String> references = references(count);
+        final int count = rows(0);
+        final List<String> references = references();
         final List<T> rows = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             rows.add(toRow.apply(copy(row(i), Layout.ROW_BYTES), references.get(1 + i)));
@@ -94,8 +96,25 @@ final class Answer {
         return rows;
     }
 
+    /** Legs that the ledger has made of a command. */
+    Legs legs(final int index) {
+        final int frame = result(index);
+        final ByteBuffer[] legs = new ByteBuffer[rows(index)];
+        final int first = bytes.getInt(frame + (bytes.getChar(frame + Layout.TEMPLATE) == Layout.RECORD ? 168 : 156));
+        Arrays.setAll(legs, leg -> copy(row(first + leg), Layout.ROW_BYTES));
+        final boolean areOmitted = (bytes.get(frame + Layout.MARKS) & Layout.LEGS_OMITTED) != 0;
+        return legs.length == 0 && !areOmitted ? Legs.NONE : new Legs(areOmitted, legs);
+    }
+
+    private int rows(final int index) {
+        final int frame = result(index);
+        return bytes.getChar(frame + Layout.TEMPLATE) == Layout.PAGE
+            ? bytes.getInt(frame + Layout.ROW_COUNT) : bytes.get(frame + Layout.LEGS) & 0xFF;
+    }
+
     /** Reference of each result, and then of each row; null = none. */
-    List<String> references(final int rows) {
+    List<String> references() {
+        final int rows = IntStream.range(0, results()).map(this::rows).sum();
         final List<String> texts = new ArrayList<>();
         for (int at = row(rows); texts.size() < results() + rows;) {
             final int size = at < start + length ? bytes.get(at) : 0;

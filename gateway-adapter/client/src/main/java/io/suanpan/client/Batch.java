@@ -9,25 +9,28 @@ import java.util.List;
  */
 public final class Batch extends Request<List<Outcome>> {
     private final List<Request<Outcome>> requests = new ArrayList<>();
-    private int commands;
-    private int references;
 
     /** Adds a {@link Command} or a {@link Payment}. A batch has up to 8,190 legs, other commands and references. */
     public Batch add(final Request<Outcome> request) {
         requests.add(request);
-        commands += request.commands();
-        references += request.references();
         return this;
     }
 
     @Override
     int commands() {
-        return commands;
+        return requests.stream().mapToInt(Request::commands).sum();
     }
 
     @Override
     int references() {
-        return references;
+        return requests.stream().mapToInt(Request::references).sum();
+    }
+
+    @Override
+    Batch asSent() {
+        final Batch copy = new Batch();
+        requests.forEach(request -> copy.add(request.asSent()));
+        return copy;
     }
 
     @Override

@@ -27,7 +27,7 @@ final class Call<T> {
      * @param executor    completes the future; null = the thread that reads the answer does, for a caller that waits
      */
     Call(final Request<T> request, final long minSequence, final long deadlineNs, final Executor executor) {
-        this.request = request;
+        this.request = request.asSent();
         this.message = new Message(request, minSequence);
         this.deadlineNs = deadlineNs;
         this.executor = executor;

@@ -2,12 +2,15 @@ package io.suanpan.client;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.Arrays;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -90,7 +93,13 @@ public final class ClientBuilder {
 
     /** Creates the client. It connects in the background, so the nodes may still be down. */
     public SuanpanClient connect() {
-        final Dispatcher dispatcher = new Dispatcher(hosts, ports, key, tls);
+        return connect(InetSocketAddress::new);
+    }
+
+    SuanpanClient connect(final BiFunction<String, Integer, InetSocketAddress> resolver) {
+        final Address[] nodes = new Address[hosts.length];
+        Arrays.setAll(nodes, i -> new Address(hosts[i], ports[i], resolver));
+        final Dispatcher dispatcher = new Dispatcher(nodes, key, tls);
         final Thread thread = new Thread(dispatcher, "suanpan-client");
         thread.setDaemon(true);
         thread.start();

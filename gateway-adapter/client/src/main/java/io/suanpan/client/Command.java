@@ -2,6 +2,8 @@ package io.suanpan.client;
 
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
@@ -29,15 +31,24 @@ public final class Command extends Request<Outcome> {
 
     static final int LINKED = 1;
     private static final long ALL = -1;
+    static final int DRY_RUN = 1 << 14;
     private static final int NOT_FINAL = 1 << 5;
+    private static final int WHOLE = 1 << 7;
+    private static final int PROPORTIONAL = 1 << 8;
+    private static final byte PREVIOUS_DETAIL = 1;
 
     private final Operation operation;
     private final ByteBuffer frame;
     private final Key key = new Key();
+    private List<ByteBuffer> fees = Collections.emptyList();
 
     private Command(final Operation operation) {
+        this(operation, operation.frame());
+    }
+
+    Command(final Operation operation, final ByteBuffer frame) {
         this.operation = operation;
-        this.frame = operation.frame();
+        this.frame = frame;
     }
 
     private static Command on(final Operation operation, final UUID other, final long amount) {
@@ -66,6 +77,11 @@ public final class Command extends Request<Outcome> {
         return new Command(Operation.TRANSFER);
     }
 
+    /** Moves an amount as a transfer does, and takes the fees of a rule out of it. {@link Outcome#legs()} has them. */
+    public static Command pay(final String rule) {
+        return new Command(Operation.PAY).rule(rule);
+    }
+
     /** Reserves an amount, until it is captured or released. */
     public static Command hold() {
         return new Command(Operation.HOLD);
@@ -91,7 +107,7 @@ public final class Command extends Request<Outcome> {
         return on(Operation.REFUND, originalId, ALL);
     }
 
-    /** Undoes a command, also one that has not arrived yet: then it never will be applied. */
+    /** Undoes a command with all its legs, also one that has not arrived yet: then it never will be applied. */
     public static Command reverse(final UUID originalId) {
         return on(Operation.REVERSE, originalId, 0);
     }
@@ -126,6 +142,18 @@ public final class Command extends Request<Outcome> {
         return command;
     }
 
+    /**
+     * Sets the next version of a fee rule; {@link Outcome#amount()} is its number. The same fees again make no new version.
+     *
+     * @param name 1 to 32 bytes in UTF-8, without control characters, not beginning with {@code #}
+     * @param fees up to 15, in the order in which they are taken
+     */
+    public static Command setRule(final String name, final Fee... fees) {
+        final Command command = new Command(Operation.SET_RULE, Rule.named(Operation.SET_RULE.frame(), name));
+        command.fees = Fee.lines(fees);
+        return command;
+    }
+
     /** Sets the id, which you choose and store before the first attempt. */
     public Command id(final UUID value) {
         key.id(value);
@@ -149,7 +177,7 @@ public final class Command extends Request<Outcome> {
 
     /**
      * Sets the number of the attempt. After a final decline the next attempt needs the next number, because the declined
-     * id stays declined. A transfer, hold or payment is refused as {@link Reason#PREVIOUS_ATTEMPT_NOT_DECLINED} unless the
+     * id stays declined. The command is refused as {@link Reason#PREVIOUS_ATTEMPT_NOT_DECLINED} unless the
      * attempt before was declined for good. After {@link Outcome.Status#UNKNOWN} send the same attempt again.
      *
      * @param value from 1, the default
@@ -161,7 +189,7 @@ public final class Command extends Request<Outcome> {
 
     /** Names the attempt before, if you choose ids yourself. No money moves unless that attempt was declined for good. */
     public Command previousId(final UUID value) {
-        require("previous_id", operation == Operation.TRANSFER || operation == Operation.HOLD);
+        require("previous_id", operation.template == Layout.OF_TRANSFER);
         key.previousId(value);
         return this;
     }
@@ -188,19 +216,18 @@ public final class Command extends Request<Outcome> {
 
     /** Sets the currency, such as 156 for CNY. The number is unsigned. */
     public Command ledger(final int value) {
-        frame.putInt(Layout.LEDGER, value);
-        return this;
+        return put("ledger", contentTemplate(), Layout.LEDGER, Integer.BYTES, value);
     }
 
     /** Sets the kind of transfer or account: 1 to 65,535. */
     public Command code(final int value) {
-        frame.putChar(Layout.CODE, (char) Layout.inRange("code", value, 0, 0xFFFF));
-        return this;
+        return put("code", contentTemplate(), Layout.CODE, 2, Layout.inRange("code", value, 0, 0xFFFF));
     }
 
     /** Sets the time after which a hold expires, in unsigned seconds; 0, the default, = never. */
     public Command timeoutS(final int value) {
-        return put("timeout_s", Layout.OF_TRANSFER, Layout.TIMEOUT, Integer.BYTES, value);
+        require("timeout_s", value == 0 || hasTimeout()); // elsewhere its bytes are those of a rule
+        return hasTimeout() ? put("timeout_s", Layout.OF_TRANSFER, Layout.TIMEOUT, Integer.BYTES, value) : this;
     }
 
     /** Lets the captures of a hold take more than its amount: 0 to 65,535 hundredths of a percent. */
@@ -214,25 +241,49 @@ public final class Command extends Request<Outcome> {
         return flag(NOT_FINAL);
     }
 
+    /** Takes the fees of a rule out of a capture. */
+    public Command rule(final String name) {
+        require("rule", operation == Operation.CAPTURE || operation == Operation.PAY);
+        final long hash = Rule.key(name);
+        frame.putInt(Layout.RULE_KEY_LO, (int) hash).putInt(Layout.RULE_KEY_HI, (int) (hash >>> Integer.SIZE));
+        return this;
+    }
+
+    /** Captures or releases all holds of the payment whose id this command has. It then has no amount and no rule. */
+    public Command whole() {
+        require("whole", operation == Operation.CAPTURE || operation == Operation.RELEASE);
+        return flag(WHOLE);
+    }
+
+    /** Lets a refund give back the same share of each fee. */
+    public Command proportionalFees() {
+        require("fees", operation == Operation.REFUND);
+        return flag(PROPORTIONAL);
+    }
+
+    /** Only asks what would happen. Nothing changes, whatever the outcome says, and the id stays free. */
+    public Command dryRun() {
+        return flag(DRY_RUN);
+    }
+
     /** Sets a number for your own use. */
     public Command userData64(final long value) {
-        frame.putLong(Layout.USER_DATA_64, value);
-        return this;
+        return put("user_data_64", contentTemplate(), Layout.USER_DATA_64, Long.BYTES, value);
     }
 
     /** Sets a number for your own use. */
     public Command userData32(final int value) {
-        frame.putInt(Layout.USER_DATA_32, value);
-        return this;
+        return put("user_data_32", contentTemplate(), Layout.USER_DATA_32, Integer.BYTES, value);
     }
 
     /** Sets a number for your own use. */
     public Command userData128(final UUID value) {
+        require("user_data_128", contentTemplate() == operation.template);
         Layout.putId(frame, Layout.USER_DATA_128_LO, value);
         return this;
     }
 
-    /** Adds flags to a new account, a transfer or a hold. */
+    /** Adds flags to a new account, a payment, a hold or a day-cut. */
     public Command flags(final Flag... flags) {
         for (final Flag flag : flags) {
             require("flags: " + flag.name().toLowerCase(Locale.ROOT), flag.template == operation.template);
@@ -269,6 +320,19 @@ public final class Command extends Request<Outcome> {
         return this;
     }
 
+    private boolean hasTimeout() {
+        return operation == Operation.TRANSFER || operation == Operation.HOLD;
+    }
+
+    private int contentTemplate() {
+        return operation.template == Layout.OF_ACCOUNT ? Layout.OF_ACCOUNT : Layout.OF_TRANSFER;
+    }
+
+    /** Whether the frame names a hold or an original, so that it has no room for the attempt before. */
+    private boolean namesOther() {
+        return operation.template == Layout.OF_TRANSFER && !hasTimeout() && operation != Operation.PAY;
+    }
+
     private void require(final String name, final boolean isMember) {
         if (!isMember) {
             throw new IllegalArgumentException(name + ": is not a member of " + operation.text);
@@ -297,17 +361,21 @@ public final class Command extends Request<Outcome> {
 
     @Override
     int references() {
-        return key.reference() == null ? 0 : 1;
+        return (key.reference() == null ? 0 : 1) + (namesOther() && key.needsDetail() ? 1 : 0) + fees.size();
     }
 
     @Override
     void write(final Message message) {
         if (operation.template == Layout.OF_TRANSFER) {
-            final boolean namesPrevious = operation == Operation.TRANSFER || operation == Operation.HOLD;
-            writeLeg(message, key.id(operation.text), namesPrevious ? key.previous(operation.text) : null, true);
+            writeLeg(message, key.id(operation.text), namesOther() ? null : key.previous(operation.text), true);
             message.reference(key.reference(), 1);
+            if (namesOther() && key.needsDetail()) {
+                final ByteBuffer detail = Operation.REFERENCE.frame().put(Layout.REFERENCE_TEXT, PREVIOUS_DETAIL);
+                message.attach(Layout.putId(detail, Layout.ID_LO, key.previous(operation.text)), 1);
+            }
         } else if (key.isEmpty()) {
             message.add(frame);
+            fees.forEach(line -> message.attach(line, 1));
         } else {
             throw new IllegalArgumentException("id: " + operation.text + " has no id, reference or attempt of its own");
         }

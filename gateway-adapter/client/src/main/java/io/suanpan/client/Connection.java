@@ -3,7 +3,6 @@ package io.suanpan.client;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.Selector;
@@ -52,11 +51,7 @@ final class Connection {
     private ByteBuffer leaving = buffer(BUFFER_BYTES);
     private volatile boolean isLeftToClient;
 
-    Connection(final String host, final int port, final byte[] key, final SSLContext tls, final Selector selector) throws IOException {
-        final InetSocketAddress address = new InetSocketAddress(host, port);
-        if (address.isUnresolved()) {
-            throw new UnknownHostException("no such host: " + host);
-        }
+    Connection(final InetSocketAddress address, final byte[] key, final SSLContext tls, final Selector selector) throws IOException {
         leaving.limit(0);
         waiting.putInt(MAGIC).putInt(VERSION).put(key);
         transport = new Transport(address, tls, selector);

@@ -26,12 +26,14 @@ public final class DerivedIds {
      * Id of a command that was sent with a reference and without an id.
      *
      * @param operation {@code transfer}, {@code hold}, {@code capture}, {@code release}, {@code increment},
-     *                  {@code refund}, {@code reverse}, or {@code entry} for a payment with legs
+     *                  {@code refund}, {@code reverse}, or {@code entry} for a payment with legs; {@code pay} has the ids of
+     *                  {@code entry}
      * @param reference the reference
      * @param attempt   number of the attempt, from 1
      */
     public static UUID of(final String operation, final String reference, final int attempt) {
-        final String lines = operation + '\n' + Integer.toUnsignedString(attempt) + '\n' + reference;
+        final String lines = (operation.equals("pay") ? "entry" : operation) + '\n' + Integer.toUnsignedString(attempt) + '\n'
+            + reference;
         final ByteBuffer digest = ByteBuffer.wrap(sha256().digest(lines.getBytes(StandardCharsets.UTF_8)));
         return new UUID((digest.getLong() & ~0xF000L) | VERSION_8, (digest.getLong() & -1L >>> 2) | Long.MIN_VALUE);
     }

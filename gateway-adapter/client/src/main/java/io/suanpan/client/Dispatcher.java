@@ -1,6 +1,7 @@
 package io.suanpan.client;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -26,8 +27,7 @@ final class Dispatcher implements Runnable {
     private static final int LONGEST_PAUSE = 7;
     private static final long MAX_OPEN_BYTES = 64L << 20;
 
-    private final String[] hosts;
-    private final int[] ports;
+    private final Address[] nodes;
     private final byte[] key;
     private final SSLContext tls;
     private final Selector selector;
@@ -57,12 +57,11 @@ final class Dispatcher implements Runnable {
     /** Why the node takes no more requests; null = it does. The connection stays until it has answered all. */
     private String refusal;
 
-    Dispatcher(final String[] hosts, final int[] ports, final byte[] key, final SSLContext tls) {
-        this.hosts = hosts;
-        this.ports = ports;
+    Dispatcher(final Address[] nodes, final byte[] key, final SSLContext tls) {
+        this.nodes = nodes;
         this.key = key;
         this.tls = tls;
-        this.withoutOptions = new int[hosts.length];
+        this.withoutOptions = new int[nodes.length];
         try {
             selector = Selector.open();
         } catch (final IOException e) {
@@ -327,8 +326,13 @@ final class Dispatcher implements Runnable {
 
     private void connect(final long now) throws IOException {
         if (connection == null && now - nextConnectNs >= 0) {
-            connectedNs = now;
-            connection = new Connection(hosts[node], ports[node], key, tls, selector);
+            final InetSocketAddress address = nodes[node].resolved();
+            if (address != null) {
+                connectedNs = now;
+                connection = new Connection(address, key, tls, selector);
+            } else if (now - nextConnectNs > CONNECT_NS) {
+                throw new IOException("the name server does not answer");
+            }
         } else if (connection != null && now - connectedNs > CONNECT_NS) {
             throw new IOException("the node does not accept the connection");
         }
@@ -336,7 +340,7 @@ final class Dispatcher implements Runnable {
 
     /** Ends the connection, and turns to the next node. Calls without an answer will be sent again. */
     private void lose(final Throwable cause) {
-        trouble = hosts[node] + ":" + ports[node] + ": " + (cause.getMessage() == null ? cause : cause.getMessage());
+        trouble = nodes[node] + ": " + (cause.getMessage() == null ? cause : cause.getMessage());
         refusal = null;
         synchronized (open) {
             ready = null;
@@ -350,9 +354,9 @@ final class Dispatcher implements Runnable {
             connection.close();
             connection = null;
         }
-        node = (node + 1) % hosts.length;
+        node = (node + 1) % nodes.length;
         failures++;
-        nextConnectNs = System.nanoTime() + (failures <= hosts.length ? 0 : pauseNs(failures - hosts.length));
+        nextConnectNs = System.nanoTime() + (failures <= nodes.length ? 0 : pauseNs(failures - nodes.length));
     }
 
     private void end() {

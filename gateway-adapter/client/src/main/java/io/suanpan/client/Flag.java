@@ -1,6 +1,6 @@
 package io.suanpan.client;
 
-/** Flag of an account, or of a transfer or hold. {@code docs/reference/money-rules.md} says what each one does. */
+/** Flag of an account, a transfer, a hold or a day-cut. {@code docs/reference/money-rules.md} says what each one does. */
 public enum Flag {
     /** The account cannot spend more than it has, such as a wallet. */
     DEBITS_MUST_NOT_EXCEED_CREDITS(Layout.OF_ACCOUNT, 1),
@@ -19,7 +19,9 @@ public enum Flag {
     /** The hold closes its debit account as long as it is open. */
     CLOSING_DEBIT(Layout.OF_TRANSFER, 3),
     /** The hold closes its credit account as long as it is open. */
-    CLOSING_CREDIT(Layout.OF_TRANSFER, 4);
+    CLOSING_CREDIT(Layout.OF_TRANSFER, 4),
+    /** The date of a day-cut is meant, although it is far ahead of the node's clock. */
+    FAR_AHEAD(Layout.OF_BOOKS, 1);
 
     final int template;
     final int bit;

@@ -4,6 +4,9 @@ import java.util.UUID;
 
 /** Idempotency key of a command or payment: an id, or a reference from which the id follows. */
 final class Key {
+    /** Highest attempt of a command on a hold or an original that the ledger recognises by the id alone. */
+    private static final int FOUND_ATTEMPTS = 16;
+
     private UUID id;
     private UUID previous;
     private String reference;
@@ -14,11 +17,12 @@ final class Key {
     }
 
     void previousId(final UUID value) {
-        previous = value;
+        previous = value.equals(new UUID(0, 0)) ? null : value;
     }
 
     void reference(final String value) {
-        reference = Message.checkedReference(value);
+        Layout.utf8("reference", value, 1, Layout.REFERENCE_BYTES);
+        reference = value;
     }
 
     void attempt(final int value) {
@@ -45,6 +49,11 @@ final class Key {
             throw new IllegalArgumentException("attempt: needs a reference, and cannot stand beside an id");
         }
         return id != null ? id : DerivedIds.of(operation, reference, Math.max(1, attempt));
+    }
+
+    /** Whether a command on a hold or an original must name the attempt before it. */
+    boolean needsDetail() {
+        return attempt > FOUND_ATTEMPTS || previous != null;
     }
 
     /** Id of the attempt before; null = this is the first. */

@@ -1,6 +1,7 @@
 package io.suanpan.client;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.UUID;
 
@@ -10,6 +11,8 @@ final class Layout {
     static final int RESULT_BYTES = 176;
     static final int ROW_BYTES = 208;
     static final int MAX_COMMANDS = 8_190;
+    static final int REFERENCE_BYTES = 100;
+    static final int RULE_BYTES = 32;
 
     // Templates of commands
     static final int OF_ACCOUNT = 1;
@@ -17,6 +20,8 @@ final class Layout {
     static final int OF_LOOKUP = 3;
     static final int OF_BOOKS = 4;
     static final int OF_REFERENCE = 6;
+    static final int OF_RULE = 8;
+    static final int OF_NAME = 20;
 
     static final int TEMPLATE = 2;
     static final int FLAGS = 10;
@@ -25,9 +30,11 @@ final class Layout {
     static final int CODE = 12;
     static final int REFERENCE_TEXT = 12;
     static final int OVERCAPTURE = 14;
+    static final int TRANSFER_CODE = 14;
     static final int ID_LO = 16;
     static final int DEBIT_ACCOUNT = 32;
     static final int MAX_DEBIT_AMOUNT = 32;
+    static final int TEXT = 32;
     static final int FROM = 32;
     static final int CREDIT_ACCOUNT = 40;
     static final int TO = 40;
@@ -39,14 +46,19 @@ final class Layout {
     static final int TIMEOUT = 100;
     static final int ROW_LIMIT = 100;
     static final int MAX_DEBIT_COUNT = 100;
+    static final int RULE_VERSION = 100;
+    static final int RULE_KEY_LO = 100;
     static final int LEDGER = 104;
     static final int BOOK_DATE = 108;
+    static final int RULE_KEY_HI = 108;
 
     // Results
     static final int MARKS = 9;
     static final int RESULT_CODE = 10;
     static final int RESULT_REASON = 12;
     static final int ROW_COUNT = 12;
+    static final int LEG = 14;
+    static final int LEGS = 15;
     static final int SEQUENCE = 16;
     static final int TIMESTAMP = 24;
     static final int RESULT_ID_LO = 32;
@@ -54,7 +66,17 @@ final class Layout {
     static final int TRUNCATED_AT = 48;
     static final int AVAILABLE = 56;
     static final int LIMIT = 64;
+
+    // Templates of results
+    static final int RECORD = 103;
+    static final int PAGE = 104;
     static final int DECLINED_BY_AMOUNT = 106;
+    static final int NAMES = 120;
+
+    // Marks of results
+    static final int HAS_BALANCES = 2;
+    static final int LEGS_OMITTED = 4;
+    static final int WAS_DRY = 8;
 
     private Layout() {}
 
@@ -65,6 +87,31 @@ final class Layout {
 
     static ByteBuffer putId(final ByteBuffer bytes, final int offset, final UUID id) {
         return bytes.putLong(offset, id.getLeastSignificantBits()).putLong(offset + Long.BYTES, id.getMostSignificantBits());
+    }
+
+    /** Text that ends with zeros or at its limit; null = it is empty. */
+    static String text(final ByteBuffer bytes, final int offset, final int most) {
+        final byte[] text = new byte[most];
+        int length = 0;
+        for (; length < most && bytes.get(offset + length) != 0; length++) {
+            text[length] = bytes.get(offset + length);
+        }
+        return length == 0 ? null : new String(text, 0, length, StandardCharsets.UTF_8);
+    }
+
+    static ByteBuffer putText(final ByteBuffer bytes, final int offset, final byte[] text) {
+        bytes.position(offset);
+        return bytes.put(text);
+    }
+
+    /** Refuses a text that would arrive as another: UTF-8 has no bytes for half a surrogate pair, and a zero ends a text. */
+    static byte[] utf8(final String name, final String text, final int least, final int most) {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length < least || bytes.length > most
+            || text.codePoints().anyMatch(c -> c < ' ' || c == 0x7F || Character.getType(c) == Character.SURROGATE)) {
+            throw new IllegalArgumentException(name + ": must be " + least + " to " + most + " bytes of UTF-8 without control characters");
+        }
+        return bytes;
     }
 
     static int epochDay(final LocalDate date) {

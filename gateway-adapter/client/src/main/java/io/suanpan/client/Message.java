@@ -19,11 +19,11 @@ final class Message {
     private static final int OPTIONS = 6;
     private static final int NUMBER = 8;
     private static final int HAS_REFERENCE = 1 << 6;
-    private static final int MAX_REFERENCE_BYTES = 100;
 
     private final ByteBuffer bytes;
-    private final List<String> references = new ArrayList<>();
-    private final List<Integer> referenced = new ArrayList<>();
+    /** References and details, and the indexes of their commands. */
+    private final List<ByteBuffer> attached = new ArrayList<>();
+    private final List<Integer> owners = new ArrayList<>();
     private final int options;
     private final int start;
     private int count;
@@ -40,12 +40,9 @@ final class Message {
         bytes = ByteBuffer.allocate(start + frames * Layout.COMMAND_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putInt(0, bytes.capacity()).putInt(4, frames).putLong(HEADER_BYTES, minSequence); // or the first frame overwrites it
         request.write(this);
-        for (int i = 0; i < references.size(); i++) {
-            final int distance = count - referenced.get(i);
-            final int offset = add(Operation.REFERENCE.frame());
-            bytes.putShort(offset + Layout.FLAGS, (short) (distance << 1));
-            bytes.position(offset + Layout.REFERENCE_TEXT);
-            bytes.put(references.get(i).getBytes(StandardCharsets.UTF_8));
+        for (int i = 0; i < attached.size(); i++) {
+            final int distance = count - owners.get(i);
+            bytes.putShort(add(attached.get(i)) + Layout.FLAGS, (short) (distance << 1));
         }
     }
 
@@ -76,18 +73,16 @@ final class Message {
         if (text == null) {
             return;
         }
-        references.add(text);
-        referenced.add(count - commands);
+        attach(Layout.putText(Operation.REFERENCE.frame(), Layout.REFERENCE_TEXT, text.getBytes(StandardCharsets.UTF_8)), commands);
         for (int i = 1; i <= commands; i++) {
             addFlags(start + (count - i) * Layout.COMMAND_BYTES, HAS_REFERENCE);
         }
     }
 
-    static String checkedReference(final String text) {
-        if (text.isEmpty() || text.getBytes(StandardCharsets.UTF_8).length > MAX_REFERENCE_BYTES) {
-            throw new IllegalArgumentException("reference: must be 1 to " + MAX_REFERENCE_BYTES + " bytes of UTF-8");
-        }
-        return text;
+    /** Adds a frame behind all commands. It belongs to the first of the last commands. */
+    void attach(final ByteBuffer frame, final int commands) {
+        attached.add(frame);
+        owners.add(count - commands);
     }
 
     /** Whether references are the only option. A node without options can answer the rest of such a request. */

@@ -24,7 +24,12 @@ enum Operation {
     LOOKUP_TRANSFER(21, Layout.OF_LOOKUP),
     ACCOUNT_TRANSFERS(22, Layout.OF_BOOKS),
     BALANCES_AT(24, Layout.OF_BOOKS),
-    TRIAL_BALANCE(25, Layout.OF_BOOKS);
+    TRIAL_BALANCE(25, Layout.OF_BOOKS),
+    PAY(27, Layout.OF_TRANSFER),
+    SET_RULE(28, Layout.OF_RULE),
+    SET_NAME(29, Layout.OF_NAME),
+    LOOKUP_RULE(30, Layout.OF_RULE),
+    LOOKUP_NAME(31, Layout.OF_NAME);
 
     private static final int SCHEMA = 8711;
     private static final int VERSION = 1;

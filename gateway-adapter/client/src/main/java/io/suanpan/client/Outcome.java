@@ -29,7 +29,6 @@ public final class Outcome {
     }
 
     private static final ByteBuffer NO_ANSWER = ByteBuffer.allocate(Layout.RESULT_BYTES);
-    private static final int HAS_BALANCES = 2;
     private static final String[] UNDONE = {"", "hold", "posting", "tombstone"};
 
     private final Status status;
@@ -37,17 +36,19 @@ public final class Outcome {
     private final String text;
     private final int leg;
     private final ByteBuffer frame;
+    private final Legs legs;
 
-    private Outcome(final Status status, final Reason reason, final String text, final int leg, final ByteBuffer frame) {
+    private Outcome(final Status status, final Reason reason, final String text, final int leg, final ByteBuffer frame, final Legs legs) {
         this.status = status;
         this.reason = reason;
         this.text = text;
         this.leg = leg;
         this.frame = frame;
+        this.legs = legs;
     }
 
     static Outcome missing(final boolean isUnknown, final String why) {
-        return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, NO_ANSWER);
+        return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, NO_ANSWER, Legs.NONE);
     }
 
     /** Combines the results of the legs of a payment. A single command has one. */
@@ -55,25 +56,32 @@ public final class Outcome {
         final int broken = brokenLeg(answer, first, legs);
         final ByteBuffer frame = answer.frame(first + Math.max(0, broken - 1));
         Reason code = answer.reason(first + Math.max(0, broken - 1));
+        if (frame.getChar(Layout.TEMPLATE) == Layout.NAMES) { // its texts stand where other results have figures
+            Layout.putText(frame, Layout.RESULT_ID_LO + Long.BYTES, new byte[Layout.RESULT_BYTES - Layout.RESULT_ID_LO - Long.BYTES]);
+        }
         if (broken == 0) {
-            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, frame);
+            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, frame, legs == 1 ? answer.legs(first) : Legs.NONE);
         }
         if (code == Reason.EXISTS) { // this leg was done, but not as a part of this payment
             code = Reason.EXISTS_WITH_DIFFERENT_FLAGS;
         }
-        final int leg = legs == 1 ? 0 : broken;
+        final int leg = frame.get(Layout.LEG) != 0 ? frame.get(Layout.LEG) & 0xFF : legs == 1 ? 0 : broken;
+        if (code == Reason.LEGS_EXHAUSTED) {
+            return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code,
+                "the batch has too many legs; send the command in a smaller one", leg, frame, Legs.NONE);
+        }
         if (code == Reason.RECALL_NEEDED) {
             return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code,
-                "the node has lost an old record that it needs; its operator must rebuild the history", leg, frame);
+                "the node has lost an old record that it needs; its operator must rebuild the history", leg, frame, Legs.NONE);
         }
         if (wasLost && !code.isFinal()) {
             return new Outcome(Status.UNKNOWN, code,
-                "the last attempt was declined as " + code.text() + ", but an earlier one may still arrive", leg, frame);
+                "the last attempt was declined as " + code.text() + ", but an earlier one may still arrive", leg, frame, Legs.NONE);
         }
         final int firstReason = frame.getChar(Layout.RESULT_REASON);
         final Reason told = code == Reason.ID_ALREADY_FAILED && firstReason != 0 ? Reason.ofNumber(firstReason) : code;
         final String text = told == Reason.OTHER ? "result code " + (int) frame.getChar(Layout.RESULT_CODE) : told.text();
-        return new Outcome(Status.DECLINED, told, text, leg, frame);
+        return new Outcome(Status.DECLINED, told, text, leg, frame, Legs.NONE);
     }
 
     /** Number of the leg that broke the payment, from 1; 0 = all legs are done, now or earlier. */
@@ -115,6 +123,16 @@ public final class Outcome {
         return leg;
     }
 
+    /** Legs that the ledger has made of one command: fees, or those of a payment that is undone or captured whole. */
+    public Legs legs() {
+        return legs;
+    }
+
+    /** Whether the ledger has answered a {@link Command#dryRun}. The status then says what would happen; no money has moved. */
+    public boolean isDryRun() {
+        return (frame.get(Layout.MARKS) & Layout.WAS_DRY) != 0;
+    }
+
     /** Id of the command; of a payment that succeeded, the id of its first leg. All zeros if the ledger has not answered. */
     public UUID id() {
         return Layout.id(frame, Layout.RESULT_ID_LO);
@@ -147,12 +165,12 @@ public final class Outcome {
 
     /** Balances of the debit account after the command; null = it has changed none in this call. */
     public Balances debitAccount() {
-        return (frame.get(Layout.MARKS) & HAS_BALANCES) == 0 ? null : new Balances(frame, 72);
+        return (frame.get(Layout.MARKS) & Layout.HAS_BALANCES) == 0 ? null : new Balances(frame, 72);
     }
 
     /** Balances of the credit account, as in {@link #debitAccount()}. */
     public Balances creditAccount() {
-        return (frame.get(Layout.MARKS) & HAS_BALANCES) == 0 ? null : new Balances(frame, 120);
+        return (frame.get(Layout.MARKS) & Layout.HAS_BALANCES) == 0 ? null : new Balances(frame, 120);
     }
 
     /** Object that a reversal has found: {@code hold}, {@code posting}, or {@code tombstone} for none. Empty for other commands. */

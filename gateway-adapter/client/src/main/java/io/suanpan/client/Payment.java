@@ -19,6 +19,7 @@ public final class Payment extends Request<Outcome> {
 
     private final Command[] legs;
     private final Key key = new Key();
+    private int flags;
 
     private Payment(final Command[] legs) {
         this.legs = legs;
@@ -33,12 +34,16 @@ public final class Payment extends Request<Outcome> {
         if (legs.length < 1 || legs.length > MAX_LEGS) {
             throw new IllegalArgumentException("legs: must be 1 to " + MAX_LEGS + ", are " + legs.length);
         }
+        return new Payment(checked(legs.clone()));
+    }
+
+    private static Command[] checked(final Command[] legs) {
         for (final Command leg : legs) {
             if (!leg.isLeg()) {
                 throw new IllegalArgumentException("legs: must be transfers and holds without an id or reference; the payment has it");
             }
         }
-        return new Payment(legs.clone());
+        return legs;
     }
 
     /** Sets the id of the payment, which you choose and store before the first attempt. */
@@ -70,6 +75,12 @@ public final class Payment extends Request<Outcome> {
         return this;
     }
 
+    /** Only asks what would happen, as in {@link Command#dryRun}. */
+    public Payment dryRun() {
+        flags = Command.DRY_RUN;
+        return this;
+    }
+
     @Override
     int commands() {
         return legs.length;
@@ -82,10 +93,12 @@ public final class Payment extends Request<Outcome> {
 
     @Override
     void write(final Message message) {
+        checked(legs); // they can have changed
         final UUID id = key.id("entry");
         final UUID previous = key.previous("entry");
         for (int i = 0; i < legs.length; i++) {
             legs[i].writeLeg(message, DerivedIds.leg(id, i + 1), previous, i == legs.length - 1);
+            message.addFlags(message.last(), flags);
         }
         message.reference(key.reference(), legs.length);
     }

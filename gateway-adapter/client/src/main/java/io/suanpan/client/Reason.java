@@ -31,6 +31,7 @@ public enum Reason {
     EXISTS_WITH_DIFFERENT_LEDGER(20, true),
     EXISTS_WITH_DIFFERENT_CODE(21, true),
     EXISTS_WITH_DIFFERENT_OVERCAPTURE_BPS(22, true),
+    EXISTS_WITH_DIFFERENT_RULE(23, true),
     FLAGS_ARE_MUTUALLY_EXCLUSIVE(30, true),
     LEDGER_MUST_NOT_BE_ZERO(31, true),
     CODE_MUST_NOT_BE_ZERO(32, true),
@@ -79,10 +80,12 @@ public enum Reason {
     ORIGINAL_NOT_FOUND(93, true),
     ORIGINAL_NOT_REFUNDABLE(94, true),
     EXCEEDS_ORIGINAL_AMOUNT(95, false),
+    RULE_NOT_FOUND(96, true),
     ACCOUNT_NOT_FOUND(110, false),
     BOOK_DATE_MUST_ADVANCE(111, false),
     BOOK_DATE_NOT_CLOSED(112, false),
     BOOK_DATE_FORGOTTEN(113, false),
+    BOOK_DATE_TOO_FAR(114, false),
     NOT_FOUND(200, false),
     ACCOUNTS_EXHAUSTED(201, false),
     HOLDS_EXHAUSTED(202, false),
@@ -91,6 +94,9 @@ public enum Reason {
     PAGES_EXHAUSTED(205, false),
     RECALL_NEEDED(206, false),
     DECLINED(207, false),
+    LEGS_EXHAUSTED(208, false),
+    RULES_EXHAUSTED(209, false),
+    NAMES_EXHAUSTED(210, false),
     /** A code that this client does not know. {@link Outcome#text()} has its number. */
     OTHER(-1, false);
 

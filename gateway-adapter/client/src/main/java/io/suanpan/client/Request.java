@@ -11,7 +11,7 @@ public abstract class Request<T> {
     /** Number of commands. Each has a result. */
     abstract int commands();
 
-    /** Number of references. Each takes a frame behind the commands. */
+    /** Number of references, previous ids, fees and bands. Each takes a frame behind the commands. */
     int references() {
         return 0;
     }
@@ -19,6 +19,11 @@ public abstract class Request<T> {
     /** Options that the request can have, see {@link Message}. */
     int options() {
         return 0;
+    }
+
+    /** This request, or a copy if later changes could spoil the reading of its answer. */
+    Request<T> asSent() {
+        return this;
     }
 
     /** Appends the commands. */

@@ -7,7 +7,7 @@ public final class StatementRow extends Transfer {
     private final Balances after;
 
     StatementRow(final ByteBuffer row, final String reference) {
-        super(row, reference);
+        super(row, reference, Legs.NONE);
         after = new Balances(row, Layout.RESULT_BYTES);
     }
 

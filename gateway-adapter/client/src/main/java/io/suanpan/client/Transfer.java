@@ -1,7 +1,6 @@
 package io.suanpan.client;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,10 +13,12 @@ public class Transfer {
 
     private final ByteBuffer frame;
     private final String reference;
+    private final Legs legs;
 
-    Transfer(final ByteBuffer frame, final String reference) {
+    Transfer(final ByteBuffer frame, final String reference, final Legs legs) {
         this.frame = frame;
         this.reference = reference;
+        this.legs = legs;
     }
 
     /** Reads the record of an id. */
@@ -30,19 +31,19 @@ public class Transfer {
      * has made before. The node needs a history.
      */
     public static Request<List<Transfer>> search(final String reference) {
-        final byte[] text = Message.checkedReference(reference).getBytes(StandardCharsets.UTF_8);
+        final byte[] text = Layout.utf8("reference", reference, 1, Layout.REFERENCE_BYTES);
         return new Read<>(Message.SEARCH | Message.REFERENCES, Transfer::all, ByteBuffer.wrap(Arrays.copyOf(text, Layout.COMMAND_BYTES)));
     }
 
     private static List<Transfer> all(final Answer answer) {
-        final List<String> references = answer.references(0);
+        final List<String> references = answer.references();
         final List<Transfer> records = new ArrayList<>();
         for (int i = 0; i < answer.results(); i++) {
             final Reason code = answer.reason(i);
             if (code != Reason.OK && code != Reason.DECLINED && code != Reason.ALREADY_REVERSED && code != Reason.NOT_FOUND) {
                 throw new UnansweredException(code.text());
             }
-            records.add(new Transfer(answer.frame(i), references.get(i)));
+            records.add(new Transfer(answer.frame(i), references.get(i), answer.legs(i)));
         }
         return records;
     }
@@ -55,6 +56,16 @@ public class Transfer {
     /** Reason of a decline; {@code OK} if there was none. */
     public Reason reason() {
         return Reason.ofNumber(frame.getChar(Layout.RESULT_REASON));
+    }
+
+    /** Number of the leg that was declined, from 1; 0 = none, or the command has only one. */
+    public int leg() {
+        return frame.get(Layout.LEG) & 0xFF;
+    }
+
+    /** All legs of the payment, each with what was refunded of it. Rows of statements have none. */
+    public Legs legs() {
+        return legs;
     }
 
     /** Id of the command. */

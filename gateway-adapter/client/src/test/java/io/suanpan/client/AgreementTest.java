@@ -7,6 +7,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,8 @@ class AgreementTest {
     @Test
     void shouldCalculateTheSameIds() {
         assertEquals(UUID.fromString("36860922-6718-80fc-8ab9-b61c42ebe330"), DerivedIds.of("transfer", "ORDER-1", 1));
+        assertEquals(DerivedIds.of("entry", "ORDER-1", 1), DerivedIds.of("pay", "ORDER-1", 1));
+        assertEquals(RuleNames.key("标准 rate"), Rule.key("标准 rate"));
         final Random random = new Random(1);
         for (int i = 0; i < 1_000; i++) {
             final UUID id = new UUID(random.nextLong(), random.nextLong());

@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.suanpan.client.Command.Side;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.FrameCheck;
+import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RuleNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,12 +42,13 @@ class CompletenessTest {
             Stream.of(Flag.values()).filter(flag -> flag.bit(operation) != 0 && flag != Flag.LINKED && flag != Flag.HISTORY)
                 .forEach(flag -> needed.add(operation.text() + ' ' + flag.text()));
         }
+        OPERATIONS.stream().filter(Operation::isRead).forEach(read -> needed.remove(read.text() + " dry_run")); // it has no effect
         needed.remove("transfer timeout_s"); // the ledger declines every value
         return needed;
     }
 
     private static Command order(final Command command) {
-        return command.reference("ORDER-1").attempt(2).userData128(ID).userData64(3).userData32(4);
+        return command.reference("ORDER-1").attempt(17).userData128(ID).userData64(3).userData32(4);
     }
 
     private static Command posting(final Command command) {
@@ -55,7 +60,14 @@ class CompletenessTest {
     }
 
     private static List<Request<?>> fullRequests() {
-        return List.of(
+        final List<Subject> subjects = List.of(Subject.account(1), Subject.ledger(2), Subject.accountCode(3), Subject.transferCode(4));
+        final List<Request<?>> requests = new ArrayList<>();
+        subjects.forEach(subject -> requests.addAll(List.of(subject.setName("name"), subject.readName())));
+        requests.addAll(List.of(
+            posting(Command.pay("r")).flags(io.suanpan.client.Flag.BALANCING_DEBIT, io.suanpan.client.Flag.BALANCING_CREDIT),
+            Command.capture(ID).id(1).whole(), Command.release(ID).id(1).whole(), Command.capture(ID).id(1).rule("r"),
+            Command.refund(ID).id(1).proportionalFees(), Command.setRule("r", Fee.to(1, 2)), Rule.read("r", 1),
+            Subject.account(1).setOwner("owner"), Command.dayCut(DATE).flags(flags(Layout.OF_BOOKS)),
             Command.openAccount(1).ledger(2).code(3).creditLimit(4).userData128(ID).userData64(5).userData32(6)
                 .flags(flags(Layout.OF_ACCOUNT)),
             posting(Command.transfer()).flags(flags(Layout.OF_TRANSFER)),
@@ -64,19 +76,19 @@ class CompletenessTest {
             order(Command.refund(ID)).amount(1), order(Command.reverse(ID)),
             Command.setLimit(1, 2), Command.freeze(1, Side.DEBIT), Command.unfreeze(1, Side.BOTH), Command.setVelocity(1, 2, 3),
             Command.dayCut(DATE), Account.read(1), Transfer.read(ID), Statement.of(1).fromNs(2).toNs(3).limit(4).newestFirst(),
-            Balances.at(1, DATE), TrialBalance.at(DATE));
+            Balances.at(1, DATE), TrialBalance.at(DATE)));
+        return requests;
     }
 
     @Test
     void shouldSendEverythingFromJava() {
         final Set<String> lacking = needed();
         for (final Request<?> request : fullRequests()) {
-            final byte[] bytes = new Message(request, -1).bytes(1, true);
-            final UnsafeBuffer frame = new UnsafeBuffer(bytes, Message.HEADER_BYTES, CommandFrame.BYTES);
+            final byte[] bytes = new Message(request instanceof Command command ? command.dryRun() : request, -1).bytes(1, true);
+            final UnsafeBuffer frame = new UnsafeBuffer(bytes, Message.HEADER_BYTES, bytes.length - Message.HEADER_BYTES);
             final Operation operation = Operation.ofNumber(CommandFrame.operation(frame, 0));
             assertNull(FrameCheck.fault(frame, 0, CommandFrame.BYTES), operation.text());
-            // An attempt shows only in the id, and the next page is a request of its own.
-            Fields.of(operation).list().stream().filter(field -> field.lo(frame, 0) != 0 || field == Field.ATTEMPT || field == Field.NEXT)
+            Fields.of(operation).list().stream().filter(field -> isSent(field, frame))
                 .forEach(field -> lacking.remove(operation.text() + ' ' + field.text()));
             Stream.of(Flag.values()).filter(flag -> (CommandFrame.flags(frame, 0) & flag.bit(operation)) != 0)
                 .forEach(flag -> lacking.remove(operation.text() + ' ' + flag.text()));
@@ -85,11 +97,23 @@ class CompletenessTest {
         assertEquals(Set.of(), lacking);
     }
 
+    private static boolean isSent(final Field field, final UnsafeBuffer frames) {
+        return switch (field) {
+            case ATTEMPT, NEXT -> true; // an attempt shows only in the id, and the next page is a request of its own
+            case RULE -> !RuleNames.read(frames, 0).isEmpty();
+            case NAME, OWNER -> NameFrames.sets(field, frames, 0);
+            case FEES, PREVIOUS_DETAIL ->
+                frames.capacity() > CommandFrame.BYTES && DetailFrames.kind(frames, frames.capacity() - CommandFrame.BYTES) != 0;
+            default -> field.lo(frames, 0) != 0;
+        };
+    }
+
     @Test
     void shouldHaveMethodsAndTypesForEverythingInPython() throws IOException {
         final String source = Files.readString(Path.of("../../clients/python/suanpan.py"));
         assertEquals(Set.of(), lacking(source, "(?m)^(?:class %1$s\\b.*\\n(?:(?: .*)?\\n)*|%1$s = .*)",
-            op -> "def \\w+\\(self, .*Unpack\\[(.*)]\\) -> Outcome:\\n(?:        .*\\n)*? +return self.execute\\(.*\"" + op + '"'));
+            op -> "def \\w+\\(self, .*Unpack\\[(.*)]\\) -> Outcome:.*\\n(?:(?!    def \\w+\\(self, \\*\\*).*\\n)*?"
+                + " +return self.execute\\(\"" + op + '"'));
     }
 
     @Test

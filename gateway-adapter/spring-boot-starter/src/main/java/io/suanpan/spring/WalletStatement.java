@@ -79,6 +79,11 @@ public final class WalletStatement {
             return row.id();
         }
 
+        /** Business number of the call; null = the node has no history, or is too old to tell it. */
+        public String number() {
+            return row.reference();
+        }
+
         /** {@code credit}, {@code pay} (also for a debit), {@code refund}, {@code freeze}, {@code unfreeze}, or the ledger's name. */
         public String operation() {
             return Stream.of(Movement.Kind.values()).filter(kind -> kind.code == row.code() && "transfer".equals(row.kind()))

@@ -1,0 +1,190 @@
+package io.suanpan.client;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Fee of a rule, or a band of a fee. Each fee is one leg of a payment. Not thread-safe; {@link Command#setRule} copies it.
+ *
+ * <pre>{@code
+ * Command.setRule("standard",
+ *     Fee.to(FEES, 2).ratePpm(6_000).min(10).band(Fee.from(100_000).ratePpm(4_000)),
+ *     Fee.to(AGENT, 3).shareOf(1).ratePpm(300_000).rounding(Fee.Rounding.DOWN))
+ * }</pre>
+ */
+public final class Fee {
+    /** Rounding of the rate's part to minor units. The order is that of the protocol. */
+    public enum Rounding {
+        /** To the nearest unit; a half goes up. */
+        HALF_UP,
+        /** To the nearest unit; a half goes to the even one. */
+        HALF_EVEN,
+        /** Toward zero. */
+        DOWN,
+        /** Away from zero. */
+        UP
+    }
+
+    private static final int MAX_FEES = 15;
+    private static final int MAX_LINES = 255;
+    private static final byte LINE = 2;
+    private static final int ROUNDING = 13;
+    private static final int CODE = 14;
+    private static final int ACCOUNT = 16;
+    private static final int FROM = 24;
+    private static final int FIXED = 32;
+    private static final int MIN = 40;
+    private static final int MAX = 48;
+    private static final int RATE = 56;
+    private static final int OF = 60;
+
+    private final ByteBuffer frame;
+    private final List<Fee> bands = new ArrayList<>();
+
+    private Fee(final ByteBuffer frame) {
+        this.frame = frame;
+    }
+
+    /** Creates a fee of 0 for an account. Its leg has the code, 1 to 65,535. */
+    public static Fee to(final long creditAccountId, final int code) {
+        return new Fee(newLine().putChar(CODE, (char) Layout.inRange("code", code, 1, 0xFFFF)))
+            .put("credit_account_id", ACCOUNT, creditAccountId, 1);
+    }
+
+    /** Creates a band: its terms replace those of its fee for payments of this amount or more. */
+    public static Fee from(final long amount) {
+        return new Fee(newLine()).put("from", FROM, amount, 1);
+    }
+
+    /** Least amount of a band; 0 = this is a fee. */
+    public long from() {
+        return frame.getLong(FROM);
+    }
+
+    /** Account that receives the fee. */
+    public long creditAccountId() {
+        return frame.getLong(ACCOUNT);
+    }
+
+    /** Code of the fee's leg. */
+    public int code() {
+        return frame.getChar(CODE);
+    }
+
+    /** Sets the fixed part, in minor units. */
+    public Fee fixed(final long value) {
+        return put("fixed", FIXED, value, 0);
+    }
+
+    public long fixed() {
+        return frame.getLong(FIXED);
+    }
+
+    /** Sets the rate in millionths: 6,000 is 0.6 %. */
+    public Fee ratePpm(final int value) {
+        frame.putInt(RATE, (int) Layout.inRange("rate_ppm", value, 0, 1_000_000));
+        return this;
+    }
+
+    public int ratePpm() {
+        return frame.getInt(RATE);
+    }
+
+    /** Sets the least fee, in minor units. */
+    public Fee min(final long value) {
+        return put("min", MIN, value, 0);
+    }
+
+    public long min() {
+        return frame.getLong(MIN);
+    }
+
+    /** Sets the largest fee, in minor units; 0 = none. */
+    public Fee max(final long value) {
+        return put("max", MAX, value, 0);
+    }
+
+    public long max() {
+        return frame.getLong(MAX);
+    }
+
+    /** Sets the rounding of a fee and its bands. The default is {@link Rounding#HALF_UP}. */
+    public Fee rounding(final Rounding value) {
+        frame.put(ROUNDING, (byte) value.ordinal());
+        return this;
+    }
+
+    public Rounding rounding() {
+        return Rounding.values()[frame.get(ROUNDING)];
+    }
+
+    /** Makes the fee a share of an earlier fee of the rule, whose number counts from 1; 0 = of the payment. */
+    public Fee shareOf(final int fee) {
+        frame.put(OF, (byte) Layout.inRange("of", fee, 0, MAX_FEES - 1));
+        return this;
+    }
+
+    public int shareOf() {
+        return frame.get(OF);
+    }
+
+    /** Adds a band from {@link #from(long)}, for larger amounts than the bands before it. */
+    public Fee band(final Fee band) {
+        if (from() != 0 || band.from() <= (bands.isEmpty() ? 0 : bands.get(bands.size() - 1).from())) {
+            throw new IllegalArgumentException("bands: only a fee has them, and their from must rise");
+        }
+        bands.add(band);
+        return this;
+    }
+
+    /** Bands in their order. */
+    public List<Fee> bands() {
+        return Collections.unmodifiableList(bands);
+    }
+
+    /** Copies the frames of a rule's fees and bands. */
+    static List<ByteBuffer> lines(final Fee... fees) {
+        final List<ByteBuffer> lines = new ArrayList<>();
+        Layout.inRange("fees: their number", fees.length, 0, MAX_FEES);
+        for (int i = 0; i < fees.length; i++) {
+            Layout.inRange("fees: from of fee " + (i + 1), fees[i].from(), 0, 0);
+            Layout.inRange("fees: of, in fee " + (i + 1), fees[i].shareOf(), 0, i);
+            lines.add(fees[i].line());
+            fees[i].bands.forEach(band -> lines.add(band.line()));
+        }
+        Layout.inRange("fees: their number with all bands", lines.size(), 0, MAX_LINES);
+        return lines;
+    }
+
+    /** Reads the rows of a rule. */
+    static List<Fee> of(final List<ByteBuffer> rows) {
+        final List<Fee> fees = new ArrayList<>();
+        for (final ByteBuffer row : rows) {
+            final Fee line = new Fee(row);
+            (line.from() == 0 ? fees : fees.get(fees.size() - 1).bands).add(line);
+        }
+        return Collections.unmodifiableList(fees);
+    }
+
+    private ByteBuffer line() {
+        if (max() != 0) {
+            Layout.inRange("max", max(), min(), Long.MAX_VALUE);
+        }
+        final ByteBuffer line = newLine();
+        for (int at = ROUNDING; at <= OF; at++) {
+            line.put(at, frame.get(at));
+        }
+        return line;
+    }
+
+    private static ByteBuffer newLine() {
+        return Operation.REFERENCE.frame().put(Layout.REFERENCE_TEXT, LINE);
+    }
+
+    private Fee put(final String name, final int offset, final long value, final long least) {
+        frame.putLong(offset, Layout.inRange(name, value, least, Long.MAX_VALUE));
+        return this;
+    }
+}
