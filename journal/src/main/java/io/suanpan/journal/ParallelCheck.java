@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.journal.archive.ArchiveCheck;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.RollCheck;
@@ -11,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Checks several roll files at the same time, with one thread for each core. Returns the results in the order of the
@@ -77,16 +77,6 @@ final class ParallelCheck implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        boolean interrupted = false;
-        while (!threads.isTerminated()) {
-            try {
-                threads.awaitTermination(1, TimeUnit.SECONDS);
-            } catch (final InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        ThreadEnd.await(threads);
     }
 }

@@ -72,7 +72,7 @@ class ArchiveTest {
     void shouldReadAndVerifyAnArchiveInPlace() {
         final List<Path> files = CycleFiles.list(queue());
         final long last = verify(null).lastSequence();
-        final List<ArchiveOutcome> outcomes = new JournalArchiver(archiving().force(true)).run();
+        final List<ArchiveOutcome> outcomes = new JournalArchiver(archiving().floor(Long.MAX_VALUE)).run();
         assertEquals(files.size() - 1, outcomes.size());
         assertEquals(files.subList(files.size() - 1, files.size()), CycleFiles.list(queue()));
         final VerifyReport report = verify(null);
@@ -111,7 +111,7 @@ class ArchiveTest {
     @Test
     void shouldAskForTheSignatureOfTheKey() throws GeneralSecurityException {
         final KeyPair key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        new JournalArchiver(archiving().force(true).signingKey(key.getPrivate())).run();
+        new JournalArchiver(archiving().floor(Long.MAX_VALUE).signingKey(key.getPrivate())).run();
         assertTrue(verify(key).valid());
         final VerifyReport other = verify(KeyPairGenerator.getInstance("Ed25519").generateKeyPair());
         assertEquals("the signature does not match this manifest and key", other.fault());
@@ -124,7 +124,7 @@ class ArchiveTest {
 
     @Test
     void shouldRefuseAFlippedBitAndATruncatedArchive() throws IOException {
-        new JournalArchiver(archiving().force(true)).run();
+        new JournalArchiver(archiving().floor(Long.MAX_VALUE)).run();
         final Path file = first().archive();
         final byte[] whole = Files.readAllBytes(file);
         for (int i = 0; i < FLIPS; i++) {
@@ -142,7 +142,7 @@ class ArchiveTest {
 
     @Test
     void shouldRefuseSwappedMissingAndEditedFiles() throws IOException {
-        new JournalArchiver(archiving().force(true)).run();
+        new JournalArchiver(archiving().floor(Long.MAX_VALUE)).run();
         final List<ArchivedFile> archived = ArchivedFile.list(archive);
         final ArchivedFile middle = archived.get(1);
         final Path aside = home.resolve("aside");

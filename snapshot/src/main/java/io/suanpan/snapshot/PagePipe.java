@@ -69,7 +69,7 @@ final class PagePipe implements AutoCloseable {
             sink.write(first);
             PageSlot slot = filled.take();
             while (slot != end) {
-                sink.write(encoder.page(slot.table(), slot.from(), slot.count(), slot.bytes()));
+                sink.write(slot.encode(encoder));
                 free.add(slot);
                 slot = filled.take();
             }

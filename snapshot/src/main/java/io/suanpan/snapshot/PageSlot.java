@@ -1,6 +1,7 @@
 package io.suanpan.snapshot;
 
 import io.suanpan.engine.state.StatePages;
+import io.suanpan.snapshot.format.PageEncoder;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
@@ -42,25 +43,13 @@ final class PageSlot {
         return true;
     }
 
-    int table() {
-        return table;
-    }
-
-    int from() {
-        return from;
-    }
-
-    int count() {
-        return count;
-    }
-
     /** Bytes that there is something in. */
     int usedBytes() {
         return zero ? 0 : count * Long.BYTES;
     }
 
-    /** The words as bytes; null if all are 0. */
-    ByteBuffer bytes() {
-        return zero ? null : bytes;
+    /** Record of this page; valid until the encoder's next one. */
+    ByteBuffer encode(final PageEncoder encoder) {
+        return encoder.page(table, from, count, zero ? null : bytes);
     }
 }

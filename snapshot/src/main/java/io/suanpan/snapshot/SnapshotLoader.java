@@ -94,7 +94,7 @@ public final class SnapshotLoader {
 
     private ByteBuffer nextBuffer() {
         requireNoFailure();
-        return take(free);
+        return ThreadEnd.take(free);
     }
 
     private void requireNoFailure() {
@@ -105,7 +105,7 @@ public final class SnapshotLoader {
 
     private void decode() {
         final PageDecoder decoder = new PageDecoder(file.header(), source);
-        Chunk chunk = take(filled);
+        Chunk chunk = ThreadEnd.take(filled);
         while (chunk.bytes != null) {
             try {
                 decode(decoder, chunk);
@@ -113,7 +113,7 @@ public final class SnapshotLoader {
                 failure.compareAndSet(null, e);
             }
             free.add(chunk.bytes);
-            chunk = take(filled);
+            chunk = ThreadEnd.take(filled);
         }
     }
 
@@ -122,21 +122,6 @@ public final class SnapshotLoader {
         while (at < chunk.bytes.limit()) {
             at += decoder.decode(chunk.bytes, at, chunk.offset + at);
             restore.put(decoder);
-        }
-    }
-
-    private static <T> T take(final BlockingQueue<T> queue) {
-        boolean interrupted = false;
-        while (true) {
-            try {
-                final T taken = queue.take();
-                if (interrupted) {
-                    Thread.currentThread().interrupt();
-                }
-                return taken;
-            } catch (final InterruptedException e) {
-                interrupted = true;
-            }
         }
     }
 }

@@ -16,8 +16,6 @@ import io.suanpan.snapshot.format.TableLength;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.LongBuffer;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
@@ -80,25 +78,11 @@ public final class StillState {
         final ByteBuffer first = HeaderCodec.encode(header);
         records.accept(first.duplicate());
         final PageEncoder encoder = new PageEncoder(header, first);
-        final ByteBuffer page = ByteBuffer.allocateDirect(PAGE_WORDS * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        final LongBuffer words = page.asLongBuffer();
+        final PageSlot page = new PageSlot(PAGE_WORDS);
         final StatePages pages = new StatePages(capture, PAGE_WORDS);
         while (pages.next()) {
-            final boolean isZero = isZero(pages.words(), pages.count());
-            if (!isZero) {
-                words.put(0, pages.words(), 0, pages.count());
-            }
-            records.accept(encoder.page(pages.table().number(), pages.from(), pages.count(), isZero ? null : page));
+            records.accept(page.fill(pages).encode(encoder));
         }
         records.accept(encoder.trailer());
-    }
-
-    private static boolean isZero(final long[] words, final int count) {
-        for (int i = 0; i < count; i++) {
-            if (words[i] != 0) {
-                return false;
-            }
-        }
-        return true;
     }
 }

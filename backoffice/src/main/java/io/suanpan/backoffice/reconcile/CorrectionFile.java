@@ -20,7 +20,7 @@ final class CorrectionFile implements Match.Listener {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int LINE_BYTES = 512;
 
-    private final ReconcileContext context;
+    private final ReconcileSettings context;
     private final long suspense;
     private final OutputStream out;
     private final JsonBytes json = new JsonBytes(LINE_BYTES);
@@ -32,7 +32,7 @@ final class CorrectionFile implements Match.Listener {
      * @param suspense account for unexplained amounts
      * @param out      receives the corrections; not closed
      */
-    CorrectionFile(final ReconcileContext context, final long suspense, final OutputStream out) {
+    CorrectionFile(final ReconcileSettings context, final long suspense, final OutputStream out) {
         this.context = context;
         this.suspense = suspense;
         this.out = new BufferedOutputStream(out, BUFFER_BYTES);

@@ -20,11 +20,11 @@ final class KeyRegistry implements Closeable {
     private static final List<String> COLUMNS = List.of("transfer_id", "merchant_order_no");
     private static final char TAB = '\t';
 
-    private final ReconcileContext context;
+    private final ReconcileSettings context;
     private final SortedLines postings;
     private final SortedLines lines;
 
-    KeyRegistry(final ReconcileContext context) {
+    KeyRegistry(final ReconcileSettings context) {
         this.context = context;
         this.postings = context.sortedLines();
         this.lines = context.sortedLines();
@@ -55,7 +55,7 @@ final class KeyRegistry implements Closeable {
     }
 
     private void read(final ReconcileProgress progress) throws IOException {
-        try (BillText text = BillText.open(context.registry(), StandardCharsets.UTF_8);
+        try (BillText text = BillText.open(context.keys().registry(), StandardCharsets.UTF_8);
             CsvRecords records = CsvRecords.open(text, ',', '"', CommentStrategy.NONE)) {
             final Cells cells = new Cells(text.name(), COLUMNS);
             if (!records.next()) {
@@ -77,7 +77,7 @@ final class KeyRegistry implements Closeable {
     private String nextLine(final String line) throws IOException {
         final String next = lines.next();
         if (next != null && id(next).equals(id(line)) && !next.equals(line)) {
-            throw new BadInputException(context.registry() + ": transfer " + OrderNumber.ofHex(id(line))
+            throw new BadInputException(context.keys().registry() + ": transfer " + OrderNumber.ofHex(id(line))
                 + " has two numbers: " + line.substring(id(line).length() + 1) + " and " + next.substring(id(next).length() + 1));
         }
         return next;
@@ -89,7 +89,7 @@ final class KeyRegistry implements Closeable {
 
     private Row known(final Row row, final String line) {
         final String number = line.substring(line.indexOf(TAB) + 1);
-        return row.withKey(context.keyOf(number), number);
+        return row.withKey(context.keys().keyOf(number), number);
     }
 
     /** Row for a transfer that the registry does not have. Its key matches no number. */

@@ -37,7 +37,7 @@ final class OurExport {
     private static final int REFERENCE = column("reference");
     private static final String DEBIT = "debit";
 
-    private final ReconcileContext context;
+    private final ReconcileSettings context;
     private final Listener listener;
     private final Cells cells;
     private final BillText text;
@@ -50,12 +50,12 @@ final class OurExport {
         void onRow(Id128 transferId, Row row) throws IOException;
     }
 
-    private OurExport(final ReconcileContext context, final BillText text, final List<String> header, final Listener listener) {
+    private OurExport(final ReconcileSettings context, final BillText text, final List<String> header, final Listener listener) {
         this.context = context;
         this.listener = listener;
         this.text = text;
         this.cells = new Cells(text.name(), PostingLine.columns(header.size()));
-        this.usesReferences = context.comparesReferences() && REFERENCE < header.size();
+        this.usesReferences = context.keys().comparesReferences() && REFERENCE < header.size();
         cells.requireHeader(1, header);
     }
 
@@ -64,7 +64,7 @@ final class OurExport {
     }
 
     /** Reads an export to its end. Returns how many lines of the account were left out. */
-    static long read(final ReconcileContext context, final Path file, final ReconcileProgress progress, final Listener listener)
+    static long read(final ReconcileSettings context, final Path file, final ReconcileProgress progress, final Listener listener)
         throws IOException {
         try (BillText text = BillText.open(file, StandardCharsets.UTF_8);
             CsvRecords records = CsvRecords.open(text, ',', '"', CommentStrategy.SKIP)) {
@@ -120,7 +120,7 @@ final class OurExport {
     }
 
     private Id128 carried() {
-        return switch (context.keyField()) {
+        return switch (context.keys().field()) {
             case USER_DATA_128 -> reference().isEmpty() ? id(USER_DATA_128) : OrderNumber.hash(reference());
             case USER_DATA_64 -> id(USER_DATA_64);
             case TRANSFER_ID, REGISTRY -> cells.text(TRANSFER_ID).isEmpty() ? id(REFERENCE_ID) : id(TRANSFER_ID);

@@ -17,7 +17,7 @@ import java.util.List;
  * on one thread.
  */
 public final class Reconciliation {
-    private final ReconcileContext context;
+    private final ReconcileSettings context;
     private final ReconcileProgress progress;
     private final Summary summary = new Summary();
     private final List<Match.Listener> listeners = new ArrayList<>();
@@ -25,11 +25,11 @@ public final class Reconciliation {
     /**
      * Creates a reconciliation.
      *
-     * @param context  concluded settings
+     * @param context  settings
      * @param progress receives every row
      */
-    public Reconciliation(final ReconcileContext context, final ReconcileProgress progress) {
-        this.context = context.conclude();
+    public Reconciliation(final ReconcileSettings context, final ReconcileProgress progress) {
+        this.context = context;
         this.progress = progress;
     }
 
@@ -82,7 +82,7 @@ public final class Reconciliation {
     }
 
     private long readOurs(final Path export, final SortedLines ours) throws IOException {
-        if (context.keyField() != KeyField.REGISTRY) {
+        if (context.keys().field() != KeyField.REGISTRY) {
             return OurExport.read(context, export, progress, (id, row) -> ours.add(row.line()));
         }
         try (KeyRegistry registry = new KeyRegistry(context)) {
@@ -102,7 +102,7 @@ public final class Reconciliation {
 
     private void addTheirs(final BillRow row, final BillText text, final SortedLines theirs) {
         try {
-            theirs.add(Row.of(row, context.keyOf(number(row))).line());
+            theirs.add(Row.of(row, context.keys().keyOf(number(row))).line());
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -110,16 +110,16 @@ public final class Reconciliation {
     }
 
     private String number(final BillRow row) {
-        if (context.byChannelNo() && row.channelNo().isEmpty()) {
+        if (context.keys().byChannelNo() && row.channelNo().isEmpty()) {
             throw new BadInputException("line " + row.line() + " of the bill: the channel's number is empty");
         }
-        return context.byChannelNo() ? row.channelNo() : row.merchantNo();
+        return context.keys().byChannelNo() ? row.channelNo() : row.merchantNo();
     }
 
     private void match(final SortedLines ours, final SortedLines theirs) throws IOException {
         final long whole = ours.bytes() + theirs.bytes();
         final long rowBytes = whole / Math.max(1, ours.count() + theirs.count());
-        final Side ourSide = new Side(ours, true, context.addLegs());
+        final Side ourSide = new Side(ours, true, context.keys().addLegs());
         final Side theirSide = new Side(theirs, false, false);
         final Matcher matcher = new Matcher(ourSide, theirSide, match -> {
             summary.add(match);

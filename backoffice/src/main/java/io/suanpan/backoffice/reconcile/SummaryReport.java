@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** Prints a summary, for people and as JSON. */
 public final class SummaryReport {
-    private final ReconcileContext context;
+    private final ReconcileSettings context;
     private final Summary summary;
 
     /**
@@ -16,7 +16,7 @@ public final class SummaryReport {
      * @param context settings of the reconciliation
      * @param summary result of the reconciliation
      */
-    public SummaryReport(final ReconcileContext context, final Summary summary) {
+    public SummaryReport(final ReconcileSettings context, final Summary summary) {
         this.context = context;
         this.summary = summary;
     }

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.backoffice.export.PostingLine;
+import io.suanpan.backoffice.reconcile.ReconcileSettings.Keys;
 import io.suanpan.backoffice.reconcile.bill.BadInputException;
 import io.suanpan.backoffice.reconcile.bill.BillWriter;
 import io.suanpan.backoffice.reconcile.bill.ColumnMap;
@@ -42,13 +43,24 @@ class ReconciliationTest {
     private final ByteArrayOutputStream corrections = new ByteArrayOutputStream();
     @TempDir
     private Path directory;
-    private ReconcileContext context;
+    private LocalDate bookDate = LocalDate.parse(WrittenExport.DATE);
+    private int ledger = 156;
+    private Set<Integer> codes = Set.of();
+    private Keys keys = Keys.USUAL;
+    private long sortBytes = ReconcileSettings.SORT_BYTES;
     private long equalCount;
 
     @BeforeEach
     void prepare() throws IOException {
-        context = new ReconcileContext().bookDate(LocalDate.parse(WrittenExport.DATE)).account(WrittenExport.ACCOUNT).ledger(156)
-            .correctionCode(70).work(Files.createDirectory(directory.resolve("work")));
+        Files.createDirectory(directory.resolve("work"));
+    }
+
+    private ReconcileSettings settings() {
+        return new ReconcileSettings(bookDate, WrittenExport.ACCOUNT, ledger, codes, 70, keys, directory.resolve("work"), sortBytes);
+    }
+
+    private void register(final Path registry) {
+        keys = new Keys(KeyField.REGISTRY, OrderNumber.HASH, false, false, registry);
     }
 
     /** Ours as {@code kind side amount}, theirs as {@code kind status amount}, all of one number; several with a plus between. */
@@ -159,7 +171,7 @@ class ReconciliationTest {
     private Summary run(final Path export, final List<String> rows) throws IOException {
         final Path bill = BillWriter.write(directory.resolve("bill.csv"), "no,ref,fen,kind,status\n" + String.join("\n", rows));
         final ColumnMap map = ColumnMap.read(Files.writeString(directory.resolve("map.conf"), MAP));
-        final Summary summary = new Reconciliation(context, (task, done, part, whole) -> {}).differences(differences)
+        final Summary summary = new Reconciliation(settings(), (task, done, part, whole) -> {}).differences(differences)
             .corrections(SUSPENSE, corrections).run(export, new MappedBill(map, "CNY"), bill);
         equalCount = summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT).count() + summary.tally(MatchOutcome.EQUAL, Kind.REFUND).count();
         return summary;
@@ -175,7 +187,7 @@ class ReconciliationTest {
         final Summary.Tally equal = summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT);
         assertEquals(2, equal.count());
         assertEquals("18446744073709551614", equal.ours().toString());
-        final Map<String, String> json = FlatJson.of(new SummaryReport(context, summary).json());
+        final Map<String, String> json = FlatJson.of(new SummaryReport(settings(), summary).json());
         assertEquals("18446744073709551614", json.get("outcomes.equal.payments.theirs"));
         assertEquals("5", json.get("outcomes.amount_differs.refunds.ours"));
         assertEquals("6", json.get("outcomes.amount_differs.refunds.theirs"));
@@ -200,7 +212,7 @@ class ReconciliationTest {
     @Test
     void shouldAddLegsWhereAsked() throws IOException {
         final WrittenExport export = new WrittenExport().line("transfer", "debit", "A", 9_940).line("transfer", "debit", "A", 60);
-        context.addLegs(true);
+        keys = new Keys(KeyField.USER_DATA_128, OrderNumber.HASH, false, true, null);
         final Summary summary = run(export.write(directory.resolve("ours.csv")), List.of("A,1,10000,P,S"));
         assertTrue(summary.isEqual());
         assertEquals(1, summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT).count());
@@ -209,7 +221,7 @@ class ReconciliationTest {
     @Test
     void shouldRefuseLegsThatOverflow() throws IOException {
         final WrittenExport export = new WrittenExport().line("transfer", "debit", "A", Long.MAX_VALUE).line("transfer", "debit", "A", 1);
-        context.addLegs(true);
+        keys = new Keys(KeyField.USER_DATA_128, OrderNumber.HASH, false, true, null);
         final Path ours = export.write(directory.resolve("ours.csv"));
         assertEquals("the legs of 702 and 701 add up to more than 2^63-1",
             assertThrows(BadInputException.class, () -> run(ours, List.of("A,1,10000,P,S"))).getMessage());
@@ -224,7 +236,7 @@ class ReconciliationTest {
         final Summary summary = run(export.write(directory.resolve("ours.csv")), List.of());
         assertEquals(2, summary.tally(MatchOutcome.ONLY_OURS, Kind.PAYMENT).count());
         assertEquals(1, summary.notCompared());
-        context.codes(Set.of(4));
+        codes = Set.of(4);
         assertEquals(1, run(directory.resolve("ours.csv"), List.of()).tally(MatchOutcome.ONLY_OURS, Kind.PAYMENT).count());
     }
 
@@ -232,7 +244,7 @@ class ReconciliationTest {
     void shouldMatchByDecimalsInUserData64AndByTheChannelsNumber() throws IOException {
         final WrittenExport export = new WrittenExport().line("transfer", "debit", "0", "18446744073709551615", 5, 1, WrittenExport.ACCOUNT)
             .line("transfer", "debit", "0", "77", 5, 1, WrittenExport.ACCOUNT);
-        context.keyField(KeyField.USER_DATA_64).numberForm(OrderNumber.DECIMAL).byChannelNo(true);
+        keys = new Keys(KeyField.USER_DATA_64, OrderNumber.DECIMAL, true, false, null);
         final Summary summary = run(export.write(directory.resolve("ours.csv")),
             List.of("A,18446744073709551615,5,P,S", "B,77,5,P,S", "C,18446744073709551616,5,P,S", "D,X,5,P,S", "E,X,5,P,S"));
         assertEquals(2, summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT).count());
@@ -244,7 +256,7 @@ class ReconciliationTest {
     void shouldMatchByARegistry() throws IOException {
         final WrittenExport export = new WrittenExport().line("transfer", "debit", "", 5).line("transfer", "debit", "", 6)
             .line("refund", "credit", "", 2);
-        context.keyField(KeyField.REGISTRY).registry(Files.writeString(directory.resolve("keys.csv"),
+        register(Files.writeString(directory.resolve("keys.csv"),
             "transfer_id,merchant_order_no\n9,Z\n703,R\n701,A\n701,A\n01932c07-209c-7f3e-8a5e-5d1f0a5b6c7d,Y\n"));
         final Summary summary = run(export.write(directory.resolve("ours.csv")), List.of("A,1,5,P,S", "R,2,2,R,S", "Z,3,1,P,S"));
         assertEquals(1, summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT).count());
@@ -263,7 +275,7 @@ class ReconciliationTest {
     })
     void shouldRefuseRegistries(final String lines, final String expected) throws IOException {
         final Path ours = new WrittenExport().line("transfer", "debit", "", 5).write(directory.resolve("ours.csv"));
-        context.keyField(KeyField.REGISTRY).registry(Files.writeString(directory.resolve("keys.csv"),
+        register(Files.writeString(directory.resolve("keys.csv"),
             "transfer_id,merchant_order_no\n" + lines.replace(';', '\n') + "\n"));
         assertEquals(directory + "/" + expected, assertThrows(BadInputException.class, () -> run(ours, List.of())).getMessage());
     }
@@ -284,9 +296,10 @@ class ReconciliationTest {
         assertRefused(text.substring(0, text.indexOf("#footer")),
             "has no footer: it is not a CSV export, or it is incomplete" + PostingLine.IF_CHANGED);
         assertRefused("", "has no footer: it is not a CSV export, or it is incomplete" + PostingLine.IF_CHANGED);
-        context.bookDate(LocalDate.parse("2026-11-25"));
+        bookDate = LocalDate.parse("2026-11-25");
         assertRefused(text, "is of book date 2026-11-24, not 2026-11-25");
-        context.bookDate(LocalDate.parse("2026-11-24")).ledger(840);
+        bookDate = LocalDate.parse("2026-11-24");
+        ledger = 840;
         assertRefused(text, "line 2: ledger: account 10010001 must be in ledger 840; is '156'");
     }
 
@@ -329,7 +342,7 @@ class ReconciliationTest {
                     + ",P," + (outcome == MatchOutcome.STATUS_DIFFERS.ordinal() ? "F" : "S"));
             }
         }
-        context.sortBytes(20_000);
+        sortBytes = 20_000;
         final Summary summary = run(export.write(directory.resolve("ours.csv")), rows);
         for (final MatchOutcome outcome : MatchOutcome.values()) {
             assertEquals(expected[outcome.ordinal()], summary.tally(outcome, Kind.PAYMENT).count(), () -> outcome + ", seed " + seed);

@@ -1,7 +1,7 @@
 package io.suanpan.benchmarks.reconcile;
 
 import io.suanpan.backoffice.reconcile.MatchOutcome;
-import io.suanpan.backoffice.reconcile.ReconcileContext;
+import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.Reconciliation;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
@@ -17,6 +17,7 @@ import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -60,8 +61,8 @@ public final class ReconcileRun {
             onTask.accept("writing");
             orders.writeExport(export);
             orders.writeBill(bill);
-            final ReconcileContext context = new ReconcileContext().bookDate(LocalDate.parse(Orders.DATE)).account(Orders.ACCOUNT)
-                .ledger(LEDGER).correctionCode(CORRECTION_CODE).work(work.path());
+            final ReconcileSettings context = new ReconcileSettings(LocalDate.parse(Orders.DATE), Orders.ACCOUNT, LEDGER, Set.of(),
+                CORRECTION_CODE, ReconcileSettings.Keys.USUAL, work.path(), ReconcileSettings.SORT_BYTES);
             final long start = System.nanoTime();
             final Summary summary = reconcile(context, files.path(), export, bill);
             final long end = System.nanoTime();
@@ -74,7 +75,7 @@ public final class ReconcileRun {
         }
     }
 
-    private Summary reconcile(final ReconcileContext context, final Path files, final Path export, final Path bill) throws IOException {
+    private Summary reconcile(final ReconcileSettings context, final Path files, final Path export, final Path bill) throws IOException {
         try (OutputStream differences = Files.newOutputStream(files.resolve("differences.csv"));
             OutputStream corrections = Files.newOutputStream(files.resolve("corrections.ndjson"))) {
             return new Reconciliation(context, (task, done, part, whole) -> onProgress(task)).differences(differences)

@@ -1,6 +1,10 @@
 package io.suanpan.engine.ring;
 
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -42,6 +46,18 @@ public final class ThreadEnd {
      */
     public static void await(final CountDownLatch working) {
         await(() -> working.getCount() != 0, working::await, () -> {});
+    }
+
+    /** Waits until an executor that was shut down has ended all its tasks. */
+    public static void await(final ExecutorService threads) {
+        await(() -> !threads.isTerminated(), () -> threads.awaitTermination(1, TimeUnit.SECONDS), () -> {});
+    }
+
+    /** Takes the next element from a queue that another thread is sure to fill. */
+    public static <T> T take(final BlockingQueue<T> queue) {
+        final AtomicReference<T> taken = new AtomicReference<>();
+        await(() -> taken.get() == null, () -> taken.set(queue.take()), () -> {});
+        return taken.get();
     }
 
     private static void await(final BooleanSupplier works, final Wait wait, final Runnable closing) {

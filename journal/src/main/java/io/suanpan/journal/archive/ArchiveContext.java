@@ -12,7 +12,6 @@ public final class ArchiveContext extends Context<ArchiveContext> {
     private Path target;
     private long upTo = Long.MAX_VALUE;
     private long floor;
-    private boolean force;
     private PrivateKey signingKey;
     private LongConsumer progress = bytes -> {};
     private Consumer<ArchiveStep> onStep = step -> {};
@@ -71,23 +70,13 @@ public final class ArchiveContext extends Context<ArchiveContext> {
     }
 
     /**
-     * Allows deleting originals that recovery needs. Never use it on the journal of a running node.
-     *
-     * @param value true = ignore the floor
-     */
-    public ArchiveContext force(final boolean value) {
-        force = value;
-        return this;
-    }
-
-    /**
      * Whether an original may be deleted after it was archived.
      *
      * @param lastSequence last sequence in the file
      * @return false = it must stay
      */
     boolean mayRemove(final long lastSequence) {
-        return force || lastSequence <= floor;
+        return lastSequence <= floor;
     }
 
     /**

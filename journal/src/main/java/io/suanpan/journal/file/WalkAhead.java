@@ -75,29 +75,12 @@ public final class WalkAhead implements AutoCloseable {
             made++;
             return new Window(DocumentScanner.WINDOW_BYTES);
         }
-        final Window next = take(free);
+        final Window next = ThreadEnd.take(free);
         if (next == END) {
             throw new Closed();
         }
         next.entries = 0;
         return next;
-    }
-
-    private static Window take(final BlockingQueue<Window> queue) {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return queue.take();
-                } catch (final InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     /** Moves to the next entry of commands; false = the end, or a fault: see {@link #walk()}. */
@@ -119,7 +102,7 @@ public final class WalkAhead implements AutoCloseable {
         if (window != null) {
             free.add(window);
         }
-        window = take(filled);
+        window = ThreadEnd.take(filled);
         index = 0;
         if (window == END) {
             throwFailure();

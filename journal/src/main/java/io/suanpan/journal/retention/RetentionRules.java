@@ -10,8 +10,6 @@ package io.suanpan.journal.retention;
  * @param mustKeepForS age in seconds up to which a file must be kept unless it was archived
  */
 public record RetentionRules(long keepForS, long keepBytes, long mustKeepForS) {
-    /** Five years in seconds: the time for which an acquirer must keep records of its orders. */
-    public static final long FIVE_YEARS_S = 5 * 366 * 86_400L;
     /** Checks that nothing is negative. */
     public RetentionRules {
         if (keepForS < 0 || keepBytes < 0 || mustKeepForS < 0) {

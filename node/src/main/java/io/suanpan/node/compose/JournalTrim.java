@@ -1,5 +1,6 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.archive.ArchiveCheck;
@@ -178,17 +179,6 @@ public final class JournalTrim implements AutoCloseable {
     public void close() {
         closing = true;
         runner.shutdown();
-        boolean interrupted = false;
-        boolean ended = false;
-        while (!ended) {
-            try {
-                ended = runner.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
-            } catch (final InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        ThreadEnd.await(runner);
     }
 }

@@ -77,12 +77,16 @@ final class RecordReader {
         expected = Expected.HEADER;
     }
 
-    private void header() {
+    static SnapshotHeader decodeHeader(final ByteBuffer record) {
         if (record.limit() < SnapshotLayout.FIXED_HEADER_BYTES || HeaderCodec.length(record, SOURCE) != record.limit()) {
             throw SnapshotException.damaged(SOURCE, 0, "the header is incomplete");
         }
+        return HeaderCodec.decode(record, SOURCE);
+    }
+
+    private void header() {
         final int length = record.limit();
-        final SnapshotHeader header = HeaderCodec.decode(record, SOURCE);
+        final SnapshotHeader header = decodeHeader(record);
         if (!isMigrating && FormatOneParameters.are(header.parameters())) {
             throw SnapshotException.unfit(SOURCE, "it has format 1. " + FormatOneJournal.advice("OLD"));
         }

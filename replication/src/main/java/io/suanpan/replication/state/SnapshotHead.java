@@ -3,10 +3,8 @@ package io.suanpan.replication.state;
 import io.aeron.Image;
 import io.aeron.ImageFragmentAssembler;
 import io.suanpan.journal.entry.JournalPoint;
-import io.suanpan.snapshot.format.HeaderCodec;
 import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotHeader;
-import io.suanpan.snapshot.format.SnapshotLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -48,14 +46,7 @@ public record SnapshotHead(long sequence, JournalPoint journal, SortedMap<String
             idle.idle(fragments);
         }
         final Preamble preamble = Preamble.decode(messages.get(0), RecordReader.SOURCE);
-        return of(preamble, messages.get(1));
-    }
-
-    private static SnapshotHead of(final Preamble preamble, final ByteBuffer record) {
-        if (record.limit() < SnapshotLayout.FIXED_HEADER_BYTES || HeaderCodec.length(record, RecordReader.SOURCE) != record.limit()) {
-            throw SnapshotException.damaged(RecordReader.SOURCE, 0, "the header is incomplete");
-        }
-        final SnapshotHeader header = HeaderCodec.decode(record, RecordReader.SOURCE);
+        final SnapshotHeader header = RecordReader.decodeHeader(messages.get(1));
         return new SnapshotHead(header.facts().sequence(), preamble.journal(), header.parameters());
     }
 }

@@ -2,7 +2,7 @@ package io.suanpan.node.cli.books;
 
 import io.suanpan.backoffice.reconcile.KeyField;
 import io.suanpan.backoffice.reconcile.OrderNumber;
-import io.suanpan.backoffice.reconcile.ReconcileContext;
+import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.nio.file.Path;
@@ -82,17 +82,16 @@ final class MatchOptions {
             .orElseThrow(() -> VerbException.badInput("--ledger: " + ledger + " is not a currency of ISO 4217"));
     }
 
-    ReconcileContext context() {
+    ReconcileSettings settings(final Path work) {
         require(account > 0, "--account: must be the id of an account");
         require(correctionCode > 0 && correctionCode <= MOST_CODE, "--correction-code: must be 1 to " + MOST_CODE);
         require(!codes.contains(correctionCode), "--code: " + correctionCode + " is the code of corrections");
         require(key != KeyField.REGISTRY, "--key: use --keys FILE for a registry");
         require(keys == null || number == null, "--keys and --number cannot be combined");
         final int day = epochDay();
-        return new ReconcileContext().bookDate(day == 0 ? null : LocalDate.ofEpochDay(day)).account(account)
-            .ledger(ledger).codes(codes).correctionCode(correctionCode)
-            .keyField(keys == null ? key : KeyField.REGISTRY).registry(keys).numberForm(form())
-            .byChannelNo(by == Party.CHANNEL).addLegs(addLegs);
+        return new ReconcileSettings(day == 0 ? null : LocalDate.ofEpochDay(day), account, ledger, codes, correctionCode,
+            new ReconcileSettings.Keys(keys == null ? key : KeyField.REGISTRY, form(), by == Party.CHANNEL, addLegs, keys), work,
+            ReconcileSettings.SORT_BYTES);
     }
 
     private OrderNumber form() {

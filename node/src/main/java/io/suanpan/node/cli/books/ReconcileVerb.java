@@ -6,7 +6,7 @@ import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.reconcile.ReconcileContext;
+import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.Reconciliation;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.SummaryReport;
@@ -70,7 +70,7 @@ public final class ReconcileVerb extends Verb {
             throw VerbException.badInput("--corrections needs --suspense, and --suspense needs --corrections");
         }
         try (WorkDirectory directory = new WorkDirectory(work)) {
-            final ReconcileContext context = matching.context().work(directory.path());
+            final ReconcileSettings context = matching.settings(directory.path());
             final Summary summary = reconcile(context, ours == null ? export(directory.path().resolve("ours.csv")) : ours);
             final SummaryReport report = new SummaryReport(context, summary);
             switch (output) {
@@ -96,7 +96,7 @@ public final class ReconcileVerb extends Verb {
     }
 
     /** The files get their names only when both are complete. */
-    private Summary reconcile(final ReconcileContext context, final Path export) throws IOException {
+    private Summary reconcile(final ReconcileSettings context, final Path export) throws IOException {
         try (TaskReports progress = new TaskReports(isInteractive());
             WholeFile differenceFile = differences == null ? null : new WholeFile(differences);
             WholeFile correctionFile = corrections == null ? null : new WholeFile(corrections)) {
