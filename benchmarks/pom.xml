@@ -51,6 +51,11 @@
             <artifactId>suanpan-node</artifactId>
         </dependency>
         <dependency>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-client</artifactId>
         </dependency>

@@ -29,6 +29,10 @@
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-node</artifactId>
         </dependency>
+        <dependency>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
+        </dependency>
         <!-- Tools. The scope provided puts a module, and those of its libraries that the node lacks, into the directory tools. -->
         <dependency>
             <groupId>io.suanpan</groupId>

@@ -88,6 +88,8 @@
         <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
+            <!-- An application that embeds a node has its own log. The distribution names it again. -->
+            <optional>true</optional>
         </dependency>
         <dependency>
             <groupId>me.tongfei</groupId>
@@ -118,7 +120,16 @@
                 <directory>src/main/resources</directory>
                 <excludes>
                     <exclude>**/build.properties</exclude>
+                    <exclude>reference.conf</exclude>
                 </excludes>
+            </resource>
+            <resource>
+                <!-- At the root of the jar, it would be merged with the files of that name in an embedding application. -->
+                <directory>src/main/resources</directory>
+                <includes>
+                    <include>reference.conf</include>
+                </includes>
+                <targetPath>io/suanpan/node/config</targetPath>
             </resource>
             <resource>
                 <directory>src/main/resources</directory>
@@ -128,6 +139,18 @@
                 <filtering>true</filtering>
             </resource>
         </resources>
+        <testResources>
+            <testResource>
+                <directory>src/test/resources</directory>
+            </testResource>
+            <testResource>
+                <!-- Tests log as the program does. -->
+                <directory>src/main/resources/io/suanpan/node</directory>
+                <includes>
+                    <include>logback.xml</include>
+                </includes>
+            </testResource>
+        </testResources>
         <plugins>
             <plugin>
                 <groupId>io.github.git-commit-id</groupId>

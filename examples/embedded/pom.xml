@@ -22,7 +22,7 @@
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-journal</artifactId>
+            <artifactId>suanpan-node</artifactId>
             <version>0.1.0-SNAPSHOT</version>
         </dependency>
     </dependencies>

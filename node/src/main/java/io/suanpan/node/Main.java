@@ -24,6 +24,7 @@ public final class Main {
             System.err.println("suanpan: " + JsonLog.fault());
             System.exit(ExitCode.USAGE);
         }
+        System.getProperties().putIfAbsent("logback.configurationFile", "io/suanpan/node/logback.xml");
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled"); // it takes 5 % of the TCP port's time
         final boolean isLogged = JsonLog.isOn() && args.length > 0 && SERVERS.contains(args[0]);
         final StandardOutput standardOutput = new StandardOutput();

@@ -1,7 +1,8 @@
 /**
  * Composition of the program: reads the configuration, recovers the state, opens the gateways, runs the command line.
  */
-@Internal
+@Internal(except = {"EmbeddedNode"})
 package io.suanpan.node;
 
 import io.suanpan.engine.api.Internal;
+

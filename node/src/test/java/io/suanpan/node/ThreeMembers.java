@@ -39,7 +39,7 @@ final class ThreeMembers implements AutoCloseable {
         }).join();
     }
 
-    private static int freePorts() {
+    static int freePorts() {
         return IntStream.iterate(14_000 + (int) (ProcessHandle.current().pid() % 100) * PORTS, first -> first + PORTS)
             .filter(first -> IntStream.range(first, first + PORTS).allMatch(ThreeMembers::isFree)).findFirst().orElseThrow();
     }

@@ -4,6 +4,7 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
+import io.suanpan.node.EmbeddedNode;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -20,8 +21,8 @@ class PaymentController {
 
     private final Suanpan suanpan;
 
-    PaymentController(final Suanpan suanpan) {
-        this.suanpan = suanpan;
+    PaymentController(final EmbeddedNode node) {
+        suanpan = node.engine();
         suanpan.execute(List.of( // answers "exists" from the second start on
             Command.of(Operation.OPEN_ACCOUNT).id(CHANNEL).ledger(CNY).code(1001).build(),
             Command.of(Operation.OPEN_ACCOUNT).id(MERCHANT).ledger(CNY).code(2001).build()));

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,7 @@ public final class NodeSettings {
     public static final String OWN_KEY = System.getenv().getOrDefault("SUANPAN_KEY", "").strip();
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeSettings.class);
-    private static final Config REFERENCE = ConfigFactory.parseResources(NodeSettings.class, "/reference.conf",
+    private static final Config REFERENCE = ConfigFactory.parseResources(NodeSettings.class, "reference.conf",
         ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
 
     private static final int BESIDE_HTTP = -1;
@@ -71,9 +72,17 @@ public final class NodeSettings {
         if (!Files.isRegularFile(file)) {
             throw new SettingsException(file + (Files.exists(file) ? ": is not a file" : ": no such file"), null);
         }
+        return checked(() -> ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false)));
+    }
+
+    /** Reads a text in HOCON, as {@link #read} does with a file. */
+    public static NodeSettings parse(final String text) {
+        return checked(() -> ConfigFactory.parseString(text, ConfigParseOptions.defaults().setOriginDescription("the settings")));
+    }
+
+    private static NodeSettings checked(final Supplier<Config> written) {
         try {
-            final Config written = ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false));
-            final Config given = DeprecatedSettings.remove(written.resolve(), LOG::warn);
+            final Config given = DeprecatedSettings.remove(written.get().resolve(), LOG::warn);
             SettingsReader.refuseUnknown(given, REFERENCE);
             final NodeSettings settings = new NodeSettings(given);
             settings.validate();

@@ -46,7 +46,7 @@ class DeprecatedSettingsTest {
 
     @Test
     void shouldNotShowThemAmongTheDefaults() {
-        final Config defaults = ConfigFactory.parseResources(NodeSettings.class, "/reference.conf");
+        final Config defaults = ConfigFactory.parseResources(NodeSettings.class, "reference.conf");
         assertEquals(defaults, DeprecatedSettings.remove(defaults, warning -> {
             throw new AssertionError(warning);
         }));
