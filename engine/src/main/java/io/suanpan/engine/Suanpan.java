@@ -132,8 +132,8 @@ public final class Suanpan implements AutoCloseable {
      *
      * @param commands one batch, up to {@link CommandBatch#MAX_COMMANDS}
      * @return completes on the common pool, with one result for each command. It completes exceptionally with
-     *         {@link OverloadedException} or {@link StoppedException} if the batch was not applied, and with
-     *         {@link UnknownOutcomeException} if that is unknown
+     *         {@link OverloadedException}, {@link ReadOnlyException} or {@link StoppedException} if the batch was not applied,
+     *         and with {@link UnknownOutcomeException} if that is unknown
      * @throws IllegalArgumentException if a command is malformed; names the field and the rule
      */
     public CompletableFuture<List<Result>> submit(final List<Command> commands) {
@@ -155,6 +155,7 @@ public final class Suanpan implements AutoCloseable {
      * @return result of the command
      * @throws IllegalArgumentException if the command is malformed; names the field and the rule
      * @throws OverloadedException      if the ring is full; the command was not applied
+     * @throws ReadOnlyException        if the engine is that of a node whose disk is almost full; the command was not applied
      * @throws StoppedException         if the engine is closed or stopped; the command was not applied
      * @throws UnknownOutcomeException  if the engine stopped before it answered
      */
@@ -296,7 +297,8 @@ public final class Suanpan implements AutoCloseable {
         return switch (submission) {
             case OVERLOADED -> new OverloadedException();
             case STOPPED -> new StoppedException(ring.fault());
-            case ACCEPTED, READ_ONLY, MALFORMED -> new IllegalStateException("submission: " + submission);
+            case READ_ONLY -> new ReadOnlyException();
+            case ACCEPTED, MALFORMED -> new IllegalStateException("submission: " + submission);
         };
     }
 }

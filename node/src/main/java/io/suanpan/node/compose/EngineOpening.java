@@ -7,6 +7,7 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
@@ -35,6 +36,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,7 +61,6 @@ public final class EngineOpening {
     private boolean takesSnapshots;
     private Consumer<SnapshotPhase> snapshotPhases = phase -> {};
     private final HistoryDamage damage = new HistoryDamage();
-    private volatile DiskHistory history;
 
     /** Starts with settings for an engine without a journal. It loses all data when it closes. */
     public EngineOpening(final NodeSettings settings) {
@@ -192,7 +193,7 @@ public final class EngineOpening {
         final LedgerContext ledger = fitting(settings.ledger(journaled));
         final SnapshotCatalog catalog = new SnapshotCatalog(data);
         final SnapshotChoice choice = new SnapshotChoice(catalog, ledger.parameters(), facts -> !fromGenesis);
-        if (fromGenesis && ledger.remembersAll()) {
+        if (fromGenesis && (ledger.remembersAll() || Files.isDirectory(data.resolve("history")))) {
             requireReadableUpTo(catalog.list().stream().mapToLong(CatalogEntry::sequence).max().orElse(0));
         }
         final JournalTrim trim = takesSnapshots ? new JournalTrim(data, settings.retention(), settings.archiveTo()) : null;
@@ -204,9 +205,9 @@ public final class EngineOpening {
         while (true) {
             final ChronicleCommandLog log = ChronicleCommandLog.open(journal(ledger));
             try {
-                history = history(ledger, log);
-                final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history)), ledger, log, history,
-                    choice, snapshotter, trim);
+                final DiskHistory history = history(ledger, journaled, log);
+                final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history)),
+                    history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim);
                 requireSameBooks(engine, choice);
                 grow(engine, settings.sizes(journaled));
                 if (history != null && history.lost() > 0) {
@@ -259,8 +260,9 @@ public final class EngineOpening {
         return HeapNeed.fit(history, ledger, Runtime.getRuntime().maxMemory()).directory(data.resolve("history"));
     }
 
-    private DiskHistory history(final LedgerContext ledger, final ChronicleCommandLog log) {
-        if (!ledger.remembersAll()) {
+    /** An embedded ledger can have got its history later than its journal, whose parameters then name none. */
+    private DiskHistory history(final LedgerContext ledger, final SortedMap<String, String> journaled, final ChronicleCommandLog log) {
+        if (!ledger.remembersAll() && !(FormatOneParameters.isWithoutHistory(journaled) && Files.isDirectory(data.resolve("history")))) {
             return null;
         }
         try {
@@ -290,18 +292,10 @@ public final class EngineOpening {
 
     /** Creates the snapshots. They may use only a quarter of the heap that the ledger leaves free. */
     private Snapshotter snapshotter(final LedgerContext ledger, final SnapshotCatalog catalog, final JournalTrim trim) {
-        final SnapshotContext snapshot = settings.snapshot().phaseListener(this::onPhase).whenTaken(trim::begin);
+        final SnapshotContext snapshot = settings.snapshot().phaseListener(snapshotPhases).whenTaken(trim::begin);
         final long spare = (Runtime.getRuntime().maxMemory() - HeapNeed.bytes(ledger)) / 4;
         snapshot.copiedBytes(Math.max(SnapshotContext.LEAST_COPIED_BYTES, Math.min(snapshot.copiedBytes(), spare)));
         return new Snapshotter(snapshot, catalog, ledger.parameters());
-    }
-
-    /** A snapshot counts only if the history has all references before it: the journal after it does not have them. */
-    private void onPhase(final SnapshotPhase phase) {
-        if (phase == SnapshotPhase.BEGUN && history != null) {
-            history.references().force();
-        }
-        snapshotPhases.accept(phase);
     }
 
     private static void start(final NodeEngine engine, final Snapshotter snapshotter, final SnapshotFacts recovered) {

@@ -2,7 +2,6 @@ package io.suanpan.node.compose;
 
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.journal.JournalContext;
-import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.archive.ArchiveCheck;
 import io.suanpan.journal.archive.ArchiveContext;
 import io.suanpan.journal.archive.ArchiveStep;
@@ -24,6 +23,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +63,15 @@ public final class JournalTrim implements AutoCloseable {
         queue = data.resolve(JournalContext.QUEUE_DIRECTORY);
     }
 
-    /** Starts the trim of a member or a standby. It notices their new snapshots itself. */
-    public static JournalTrim watching(final NodeSettings settings, final Path data) {
+    /**
+     * Starts the trim of a member or a standby. It notices their new snapshots itself.
+     *
+     * @param journaled last sequence in the journal; 0 while the node recovers, and no file may be deleted
+     */
+    static JournalTrim watching(final NodeSettings settings, final Path data, final LongSupplier journaled) {
         final JournalTrim trim = new JournalTrim(data, settings.retention(), settings.archiveTo());
         if (trim.isWanted()) {
-            final var unused = trim.runner.scheduleWithFixedDelay(trim::look, 0, LOOK_MS, TimeUnit.MILLISECONDS);
+            final var unused = trim.runner.scheduleWithFixedDelay(() -> trim.look(journaled), 0, LOOK_MS, TimeUnit.MILLISECONDS);
         }
         return trim;
     }
@@ -89,10 +93,10 @@ public final class JournalTrim implements AutoCloseable {
         return archive != null || rules.keepForS() > 0 || rules.keepBytes() > 0;
     }
 
-    private void look() {
+    private void look(final LongSupplier journaled) {
         try {
-            final List<Path> now = new ClusterFiles(data).list();
-            if (!now.equals(recordings) && JournaledParameters.hasJournal(data)) {
+            final List<Path> now = journaled.getAsLong() <= 0 ? recordings : new ClusterFiles(data).list();
+            if (!now.equals(recordings)) {
                 recordings = now;
                 run();
             }

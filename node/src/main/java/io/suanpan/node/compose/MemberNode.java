@@ -43,6 +43,7 @@ public final class MemberNode extends WatchedNode {
     private final boolean forwards;
     private final List<String> httpAddresses;
     private final long readyLagBytes;
+    private final JournalTrim trim;
 
     private MemberNode(
         final NodeSettings settings, final ClusterMemberContext context, final ClusterMember member, final AeronSessions sessions) {
@@ -56,6 +57,7 @@ public final class MemberNode extends WatchedNode {
         this.client = new ClusterClient(settings.cluster().client(), sessions);
         client.reportDisk(context.memberId(), disk().isBelowReserve());
         member.host().source(new WayToLeader());
+        trim = JournalTrim.watching(settings, context.directory(), member::journaled);
     }
 
     /** Source of ordered commands: the client of the leader. */
@@ -170,6 +172,11 @@ public final class MemberNode extends WatchedNode {
         return client;
     }
 
+    /** Archiving and deletion of old journal files. */
+    public JournalTrim trim() {
+        return trim;
+    }
+
     /** HTTP addresses of all members, by member id; empty = they are not set. */
     public List<String> httpAddresses() {
         return httpAddresses;
@@ -233,6 +240,6 @@ public final class MemberNode extends WatchedNode {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(client, sessions, member);
+        CloseHelper.closeAll(trim, client, sessions, member);
     }
 }

@@ -10,6 +10,7 @@ import io.suanpan.replication.standby.Standby;
 import io.suanpan.replication.standby.StandbyContext;
 import java.nio.file.Path;
 import java.util.function.LongPredicate;
+import org.agrona.CloseHelper;
 
 /** Running standby without its ports. It answers reads, and takes no commands. A full disk only makes it warn. */
 public final class StandbyNode extends WatchedNode {
@@ -17,12 +18,14 @@ public final class StandbyNode extends WatchedNode {
     public static final String ROLE = "standby";
 
     private final Standby standby;
+    private final JournalTrim trim;
     private volatile BackupStatus backup;
 
-    private StandbyNode(final Standby standby, final StandbyContext context, final DiskLimits limits) {
-        super(standby.host(), ROLE, context.ledger(), context.backup().directory(), new DiskLimits(limits.warnBytes(), 0));
+    private StandbyNode(final Standby standby, final StandbyContext context, final NodeSettings settings) {
+        super(standby.host(), ROLE, context.ledger(), context.backup().directory(), new DiskLimits(settings.disk().warnBytes(), 0));
         this.standby = standby;
         this.backup = standby.look();
+        trim = JournalTrim.watching(settings, context.backup().directory(), standby::journaled);
     }
 
     /**
@@ -42,13 +45,17 @@ public final class StandbyNode extends WatchedNode {
         final LedgerContext ledger = MemberNode.ledger(settings, directory);
         context.ledger(ledger).journal(settings.journal()).history(MemberNode.history(settings, ledger, directory))
             .localReads(Math.max(1, settings.http().requests() / 2));
-        return new StandbyNode(Standby.launch(ledger.remembersAll() ? context.historyCopy(historyCopy) : context), context,
-            settings.disk());
+        return new StandbyNode(Standby.launch(ledger.remembersAll() ? context.historyCopy(historyCopy) : context), context, settings);
     }
 
     /** The standby, open until this is closed. */
     public Standby standby() {
         return standby;
+    }
+
+    /** Archiving and deletion of old journal files. */
+    public JournalTrim trim() {
+        return trim;
     }
 
     /** Status of the backup at the last look. Any thread. */
@@ -76,6 +83,6 @@ public final class StandbyNode extends WatchedNode {
 
     @Override
     public void close() {
-        standby.close();
+        CloseHelper.closeAll(trim, standby);
     }
 }

@@ -18,6 +18,7 @@ import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
+import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.node.snapshots.SnapshotResource;
 import io.suanpan.node.tasks.TaskNotes;
 import io.suanpan.node.watch.WatchedNode;
@@ -77,6 +78,7 @@ public final class MemberRole extends NodeRole {
                 node.ledger().remembersAll() ? run.data().resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot))
             .resource(BackupReports.PATH, new BackupReports(new TaskNotes(run.data())));
         MemberMeters.of(node).forEach(http::meter);
+        SnapshotMeters.of(node.trim()).forEach(http::meter);
         new NodeMeters(http).ring(run.settings().cluster().client().ringCommands());
     }
 

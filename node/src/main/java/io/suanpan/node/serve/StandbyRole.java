@@ -6,6 +6,7 @@ import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.rules.UpgradeRefusedException;
 import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesResource;
+import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.backup.BackupStatus;
@@ -54,6 +55,7 @@ public final class StandbyRole extends NodeRole {
             .meter(Meter.gauge("suanpan_standby_lag_bytes", "Bytes of the log that the standby has not applied yet; -1 = unknown.",
                 view::lagBytes))
             .meter(Meter.gauge("suanpan_journal_sequence", "Last sequence in the standby's journal.", node.standby()::journaled));
+        SnapshotMeters.of(node.trim()).forEach(run.http()::meter);
     }
 
     @Override
