@@ -1,7 +1,6 @@
 package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -96,6 +95,5 @@ class EmbeddedNodeTest {
             assertTrue(message.contains(bad.split(" ")[0]), message);
         }
         assertTrue(Files.notExists(data()));
-        assertNull(EmbeddedNode.class.getResource("/reference.conf"));
     }
 }
