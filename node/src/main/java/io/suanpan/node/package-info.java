@@ -5,4 +5,3 @@
 package io.suanpan.node;
 
 import io.suanpan.engine.api.Internal;
-
