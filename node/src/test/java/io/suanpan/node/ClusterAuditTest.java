@@ -68,14 +68,15 @@ class ClusterAuditTest {
             final String leader = " --node http://127.0.0.1:" + member.port();
 
             pay(member, 1, PAYMENTS);
-            assertTrue(tools.run(0, "audit --data @standby --archive @standby-archive" + leader).contains("from genesis"));
+            tools.run(0, "cluster snapshot --nodes http://127.0.0.1:" + member.port());
             Await.until("both have archived", () -> isTrimmed(home.resolve("member")) && isTrimmed(home.resolve("standby")));
             assertTrue(member.metric("suanpan_journal_archived_files_total") > 0);
             assertTrue(Files.exists(Path.of(SnapshotRange.reached(home.resolve("member")).get(0).file().toString()
                 .replace("-0.rec", "-" + (16 << 20) + ".rec"))));
 
             pay(member, 1 + PAYMENTS, BATCH);
-            assertTrue(tools.run(0, "audit --data @member" + leader).contains(": 4,000 postings"));
+            assertTrue(tools.run(0, "audit --data @standby" + leader).contains(": 4,000 postings"));
+            assertTrue(tools.run(0, "audit --data @member").contains(": 4,000 postings"));
             assertEquals(0, member.metric("suanpan_journal_trim_failures_total"));
             assertEquals(0, member.terminate());
             try (ServingNode again = new ServingNode(home, home.resolve("member"), cluster)) {
