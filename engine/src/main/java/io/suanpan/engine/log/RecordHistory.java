@@ -46,7 +46,10 @@ public interface RecordHistory extends AutoCloseable {
     /** Notes the rules that the ledger follows from now on: they decide the format of the files. The ledger's thread only. */
     default void rules(final RulesVersion value) {}
 
-    /** Passes on the first fault that stops the writing of rows or references; at once if it has already happened. The handler runs on any thread. */
+    /**
+     * Passes on the first fault that stops the writing of rows or references; at once if it has already happened. The handler runs on
+     * any thread.
+     */
     default void onFault(final Consumer<RuntimeException> handler) {}
 
     /**
