@@ -3,6 +3,10 @@ package io.suanpan.tcp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.client.Account;
+import io.suanpan.client.Statement;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
@@ -24,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +158,23 @@ class LocalRequestsTest {
         open(0);
         ask(LOCAL | REFERENCES, 0, frame(Command.of(Operation.ACCOUNT_TRANSFERS).id(1).rowLimit(10).flags(PageFlags.DEBITS).build()));
         assertEquals(List.of("", "订单-1", "", "订单-1"), texts(results(1), 1, 3));
+    }
+
+    @Test
+    void shouldServeTheJavaClient() throws IOException {
+        open(60_000);
+        final long applied = engine.status().sequence();
+        try (SuanpanClient client = SuanpanClient.connect("127.0.0.1:" + door.port())) {
+            assertEquals(List.of("订单-1 7", "订单-1 9"),
+                client.execute(Transfer.search("订单-1")).stream().map(found -> found.reference() + " " + found.amount()).toList());
+            assertEquals(List.of(), client.execute(Transfer.search("none")));
+            assertEquals(Arrays.asList("订单-1", null, "订单-1"),
+                client.local(0).execute(Statement.of(1)).rows().stream().map(Transfer::reference).toList());
+            final CompletableFuture<Account> later = client.local(applied + 1).submit(Account.read(2));
+            assertEquals(24, client.local(applied).execute(Account.read(2)).creditsPosted());
+            engine.execute(pay(10, ""));
+            assertEquals(34, later.join().creditsPosted());
+        }
     }
 
     @Test
