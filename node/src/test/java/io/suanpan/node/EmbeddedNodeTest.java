@@ -92,7 +92,7 @@ class EmbeddedNodeTest {
     void shouldNameABadSettingAndCreateNothing() {
         for (final String bad : List.of("ledger.acounts = 1", "node.durability = memory", "cluster.members = [\"localhost:9100\"]")) {
             final String message = assertThrows(IllegalArgumentException.class, () -> EmbeddedNode.open(data(), bad)).getMessage();
-            assertTrue(message.contains(bad.split(" ")[0]), message);
+            assertTrue(message.contains(bad.substring(0, bad.indexOf(' '))), message);
         }
         assertTrue(Files.notExists(data()));
     }
