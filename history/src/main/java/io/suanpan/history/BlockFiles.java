@@ -306,7 +306,8 @@ final class BlockFiles implements AutoCloseable {
     /** All numbers that have blocks of rows, or of references, in order. Does not read the files, which may be damaged. */
     List<Long> numbers(final boolean ofReferences) {
         return database.getLiveFilesMetaData().stream().map(LiveFileMetaData::smallestKey).filter(key -> key.length == KEY_BYTES)
-            .map(key -> ByteBuffer.wrap(key).getLong()).filter(number -> (number >= REFERENCES) == ofReferences).sorted().distinct().toList();
+            .map(key -> ByteBuffer.wrap(key).getLong()).filter(number -> (number >= REFERENCES) == ofReferences).sorted().distinct()
+            .toList();
     }
 
     /** Deletes the files of some numbers. */

@@ -85,7 +85,8 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
                 missed = ByteBuffer.wrap(note).getLong();
             } else {
                 missed = beginsWithNone ? 0 : ordinal;
-                rows.files().writeNote(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING, ByteBuffer.allocate(Long.BYTES).putLong(missed).array());
+                rows.files().writeNote(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING,
+                    ByteBuffer.allocate(Long.BYTES).putLong(missed).array());
             }
         } catch (final DamagedHistoryException e) {
             rows.report(e);

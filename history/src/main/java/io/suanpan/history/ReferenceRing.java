@@ -117,15 +117,24 @@ final class ReferenceRing {
     /** Text of a record's reference; null = it is not here, or no longer. */
     String text(final long timestamp) {
         final long end = added.get();
-        for (long number = removed.get(); number < end; number++) {
+        final long first = removed.get();
+        if (first >= end || isBefore(timestamp, first)) {
+            return null;
+        }
+        for (long number = end - 1; number >= first; number--) { // an answer usually shows the newest
             if (Referenced.has(timestamp(number), stepNs(number), legs(number), timestamp)) {
                 final Referenced reference = readUnlessRemoved(number);
-                if (reference != null) {
-                    return reference.text();
-                }
+                return reference == null ? null : reference.text();
             }
         }
         return null;
+    }
+
+    /** Whether a time is certainly before a reference. */
+    private boolean isBefore(final long timestamp, final long number) {
+        final long firstNs = Referenced.firstNs(timestamp(number), stepNs(number), legs(number));
+        VarHandle.loadLoadFence();
+        return timestamp < firstNs && number >= removed.get();
     }
 
     /** The slot of a removed reference may have been used again. */

@@ -42,7 +42,8 @@ final class ReferenceWriter implements AutoCloseable {
     /** Ordinal up to which no runs are merged, because a merge found damage. */
     private long damaged;
 
-    ReferenceWriter(final ReferenceStore store, final ReferenceRing ring, final int segment, final Consumer<DamagedHistoryException> onDamage) {
+    ReferenceWriter(final ReferenceStore store, final ReferenceRing ring, final int segment,
+        final Consumer<DamagedHistoryException> onDamage) {
         this.store = store;
         this.files = store.files();
         this.ring = ring;
@@ -116,7 +117,8 @@ final class ReferenceWriter implements AutoCloseable {
         hashes.clear();
         openBytes = 0;
         if (merge == null) {
-            merge = RunMerge.begin(longer.runs().stream().filter(run -> run.after() >= damaged).toList(), segment, files, nextNumber(), null,
+            merge = RunMerge.begin(longer.runs().stream().filter(run -> run.after() >= damaged).toList(), segment, files, nextNumber(),
+                null,
                 buffer);
         }
     }

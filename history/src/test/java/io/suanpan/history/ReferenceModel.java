@@ -18,7 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Random references as a ledger appends them, and a list of them all. The same seed gives the same references. */
 final class ReferenceModel {
-    private static final List<String> OPERATIONS = List.of("entry", "transfer", "hold", "capture", "release", "increment", "refund", "reverse");
+    private static final List<String> OPERATIONS = List.of("entry", "transfer", "hold", "capture", "release", "increment", "refund",
+        "reverse");
     private static final int[] STEPS_NS = {1, 1, -1, 16};
     private static final int LEGS = 4;
     private static final int ROOM_NS = 16 * LEGS;

@@ -83,10 +83,17 @@ public final class ReferenceFrames {
     /** Whether some bytes are a text without control characters, and zeros behind it. */
     static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
         final int length = length(buffer, at, bytes);
-        int wrong = length == 0 ? 1 : 0;
-        for (int i = 0; i < bytes; i++) {
+        long wrong = length == 0 ? 1 : 0;
+        for (int i = 0; i < length; i++) {
             final byte one = buffer.getByte(at + i);
-            wrong |= i < length ? (one >= 0 && one < ' ') || one == DELETE ? 1 : 0 : one;
+            wrong |= (one >= 0 && one < ' ') || one == DELETE ? 1 : 0;
+        }
+        int zero = length;
+        for (; zero + Long.BYTES <= bytes; zero += Long.BYTES) {
+            wrong |= buffer.getLong(at + zero);
+        }
+        for (; zero < bytes; zero++) {
+            wrong |= buffer.getByte(at + zero);
         }
         return wrong == 0;
     }

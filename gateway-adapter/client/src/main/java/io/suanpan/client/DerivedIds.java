@@ -10,6 +10,8 @@ import java.util.UUID;
 public final class DerivedIds {
     private static final long GAMMA = 0x9E37_79B9_7F4A_7C15L;
     private static final long VERSION_8 = 0x8000L;
+    /** Looking one up takes longer than using it. */
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(DerivedIds::sha256);
 
     private DerivedIds() {}
 
@@ -34,7 +36,7 @@ public final class DerivedIds {
     public static UUID of(final String operation, final String reference, final int attempt) {
         final String lines = (operation.equals("pay") ? "entry" : operation) + '\n' + Integer.toUnsignedString(attempt) + '\n'
             + reference;
-        final ByteBuffer digest = ByteBuffer.wrap(sha256().digest(lines.getBytes(StandardCharsets.UTF_8)));
+        final ByteBuffer digest = ByteBuffer.wrap(SHA_256.get().digest(lines.getBytes(StandardCharsets.UTF_8)));
         return new UUID((digest.getLong() & ~0xF000L) | VERSION_8, (digest.getLong() & -1L >>> 2) | Long.MIN_VALUE);
     }
 

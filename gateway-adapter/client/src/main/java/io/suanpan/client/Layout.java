@@ -107,11 +107,23 @@ final class Layout {
     /** Refuses a text that would arrive as another: UTF-8 has no bytes for half a surrogate pair, and a zero ends a text. */
     static byte[] utf8(final String name, final String text, final int least, final int most) {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length < least || bytes.length > most
-            || text.codePoints().anyMatch(c -> c < ' ' || c == 0x7F || Character.getType(c) == Character.SURROGATE)) {
+        if (bytes.length < least || bytes.length > most || hasForbidden(text)) {
             throw new IllegalArgumentException(name + ": must be " + least + " to " + most + " bytes of UTF-8 without control characters");
         }
         return bytes;
+    }
+
+    /** Whether a text has a control character, or half a surrogate pair. */
+    private static boolean hasForbidden(final String text) {
+        int at = 0;
+        while (at < text.length()) {
+            final int c = text.codePointAt(at);
+            if (c < ' ' || c == 0x7F || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+                return true;
+            }
+            at += Character.charCount(c);
+        }
+        return false;
     }
 
     static int epochDay(final LocalDate date) {
