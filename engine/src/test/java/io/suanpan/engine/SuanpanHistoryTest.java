@@ -129,6 +129,22 @@ class SuanpanHistoryTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void shouldTakeAnOrderAsAWholeThatHasLeftTheMemory(final ThreadingMode mode) {
+        try (Suanpan suanpan = open(mode)) {
+            final OldOrders orders = new OldOrders(suanpan::execute);
+            orders.pay();
+            payOthers(suanpan, 1_000_000);
+            orders.giveBack();
+            payOthers(suanpan, 2_000_000);
+            orders.requireGivenBack();
+        }
+        try (Suanpan suanpan = open(mode)) { // replays everything
+            new OldOrders(suanpan::execute).requireGivenBack();
+        }
+    }
+
     /** Their ids are random. The history is asked before the ledger must refuse the batch, so that it is journaled once. */
     @Test
     void shouldJournalPaymentsOfOrdersOnce() {

@@ -93,7 +93,7 @@ class SuanpanReferenceTest {
         assertEquals(List.of(payment.id(), LegIds.leg(payment.id(), 2)), found("ORDER-1"));
         final Payment broken = Payment.of("ORDER-2", 1, pay(CHANNEL, MERCHANT, 100).build(), pay(WALLET, CHANNEL, 1).build());
         assertEquals(2, suanpan.execute(broken).brokenLeg());
-        assertEquals(List.of(LegIds.leg(broken.id(), 2)), found("ORDER-2"), "the leg whose id is burnt");
+        assertEquals(List.of(broken.id(), LegIds.leg(broken.id(), 2)), found("ORDER-2"), "the payment, and the leg that broke it");
     }
 
     @Test

@@ -174,7 +174,7 @@ class SuanpanTest {
             Arguments.of(Command.of(Operation.OPEN_ACCOUNT).id(new Id128(1, 5)).ledger(1).code(1).build(), "id: open_account"),
             Arguments.of(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(1).code(1).amount(5).build(), "amount: open_account"),
             Arguments.of(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(1).code(1).creditLimit(-1).build(), "creditLimit: must be"),
-            Arguments.of(Command.of(Operation.CAPTURE).id(1).reference(Id128.of(2)).timeoutS(1).build(),
+            Arguments.of(Command.of(Operation.RELEASE).id(1).reference(Id128.of(2)).timeoutS(1).build(),
                 "timeoutS: must be 0, because the operation has no timeout"),
             Arguments.of(Command.of(Operation.LOOKUP_TRANSFER).id(1).ledger(156).build(), "ledger: lookup_transfer has no"),
             Arguments.of(Command.of(Operation.LOOKUP_ACCOUNT).id(1).userData64(1).build(), "userData64: lookup_account has no"));

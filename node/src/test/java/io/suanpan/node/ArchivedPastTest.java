@@ -9,6 +9,8 @@ import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.PastFailedException;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.stream.Campaign;
@@ -105,6 +107,20 @@ class ArchivedPastTest {
         assertTrue(exec("--until-time", "1", "--archive", archive.toString()).out().contains("not_found"));
         assertEquals(2, exec("--archive", home.resolve("nowhere").toString()).exitCode());
         assertEquals(2, new Program(home).run("exec", "--archive", archive.toString()).exitCode(), "without --data");
+    }
+
+    /** The fees of a rule stand behind all commands of its batch. */
+    @Test
+    void shouldShowThePastInsideABatchWithAllDetailsOfItsCommands() {
+        final Command rule = Command.of(Operation.SET_RULE).rule("r").fees(List.of(Fee.to(1, 2).withFixed(7))).build();
+        final Command pay = Command.of(Operation.PAY).merchantReference("A").rule("r").debitAccountId(1).creditAccountId(2).amount(100)
+            .ledger(156).code(1).build();
+        final long sequence;
+        try (NodeEngine node = opening().open()) {
+            sequence = node.engine().execute(List.of(rule, pay, pay.toBuilder().id(Id128.ZERO).merchantReference("B").build())).get(1).sequence();
+        }
+        final Program.Ended past = exec("--until-sequence", Long.toString(sequence));
+        assertTrue(past.out().contains("\"debits_posted\":3100,") && past.out().contains("\"credits_posted\":7"), past.out() + past.err());
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.suanpan.backoffice.past;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.log.EntryHandler;
 import io.suanpan.engine.log.FormatOneParameters;
@@ -11,6 +13,7 @@ import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.EntryView;
+import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Journal that ends at a limit. Does not keep new commands. */
@@ -105,11 +108,30 @@ final class PastLog extends NoLog {
             throw new PastFailedException("sequence " + CommandFrame.sequence(frames.buffer(), last)
                 + " is inside a linked chain. Its commands are applied together, so there is no state between them", null);
         }
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[count * CommandFrame.BYTES]);
-        for (int i = 0; i < count; i++) {
-            copy.putBytes(i * CommandFrame.BYTES, frames.buffer(), frames.offset(i), CommandFrame.BYTES);
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[frames.bytes()]);
+        frames.copyTo(copy, 0);
+        final int kept = keepReferences(copy, count);
+        CommandFrame.control(copy, (kept - 1) * CommandFrame.BYTES, CommandFrame.END_OF_BATCH | CommandFrame.END_OF_ENTRY);
+        return new FrameWindow(CommandFrame.BYTES).wrap(copy, kept);
+    }
+
+    /** Moves the references and details of the first commands up behind them, because results depend on them. Returns the new count. */
+    private static int keepReferences(final UnsafeBuffer frames, final int count) {
+        int kept = count;
+        boolean isOpen = (CommandFrame.control(frames, (count - 1) * CommandFrame.BYTES) & CommandFrame.END_OF_BATCH) == 0;
+        for (int i = count; isOpen; i++) {
+            final int from = i * CommandFrame.BYTES;
+            final int command = i - ReferenceFrames.distance(frames, from);
+            isOpen = (CommandFrame.control(frames, from) & CommandFrame.END_OF_BATCH) == 0;
+            if (CommandFrame.operation(frames, from) == Operation.REFERENCE.number() && command < count) {
+                final int to = kept * CommandFrame.BYTES;
+                final int before = to - CommandFrame.BYTES;
+                frames.putBytes(to, frames, from, CommandFrame.BYTES);
+                frames.putShort(to + CommandFrame.FLAGS, (short) ((kept - command) << 1), ByteOrder.LITTLE_ENDIAN);
+                CommandFrame.stamp(frames, to, CommandFrame.timestamp(frames, before) + 1, CommandFrame.sequence(frames, before) + 1);
+                kept++;
+            }
         }
-        CommandFrame.control(copy, (count - 1) * CommandFrame.BYTES, CommandFrame.END_OF_BATCH | CommandFrame.END_OF_ENTRY);
-        return new FrameWindow(CommandFrame.BYTES).wrap(copy, count);
+        return kept;
     }
 }

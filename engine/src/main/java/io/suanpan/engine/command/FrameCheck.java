@@ -126,8 +126,9 @@ public final class FrameCheck {
 
     private static FrameFault orderFault(final UnsafeBuffer buffer, final int offset, final Operation operation) {
         if (operation.layout() == Operation.Layout.RULE) {
-            final boolean isName = ReferenceFrames.isText(buffer, offset + RuleNames.NAME, RuleNames.MAX_BYTES);
-            return isName && buffer.getByte(offset + RuleNames.NAME) != '#' ? null : FrameFault.RULE_MISSING;
+            final byte first = buffer.getByte(offset + RuleNames.NAME);
+            return first != 0 && first != '#' && NameFrames.isText(buffer, offset + RuleNames.NAME, RuleNames.MAX_BYTES)
+                ? null : FrameFault.RULE_MISSING;
         }
         if (operation == Operation.PAY) {
             return CommandFrame.ruleKey(buffer, offset) == 0 ? FrameFault.RULE_MISSING : null;

@@ -130,21 +130,26 @@ public final class NameFrames {
             return null;
         }
         final int sets = buffer.getByte(offset + SETS);
-        final int length = printable(buffer, offset + TEXT);
+        final boolean isKnown = sets == SETS_NAME || (sets == SETS_OWNER && subject == Subject.ACCOUNT);
+        return isKnown && isText(buffer, offset + TEXT, MAX_BYTES) ? null : FrameFault.NAME_TEXT;
+    }
+
+    /** Whether a field has UTF-8 without control characters, and zeros behind it. */
+    static boolean isText(final UnsafeBuffer buffer, final int text, final int most) {
         int rest = 0;
-        for (int i = length; i < MAX_BYTES; i++) {
-            rest |= buffer.getByte(offset + TEXT + i);
+        for (int i = printable(buffer, text, most); i < most; i++) {
+            rest |= buffer.getByte(text + i);
         }
-        return rest == 0 && (sets == SETS_NAME || (sets == SETS_OWNER && subject == Subject.ACCOUNT)) ? null : FrameFault.NAME_TEXT;
+        return rest == 0;
     }
 
     /** Number of bytes at the start of a text that are UTF-8 without control characters. */
-    private static int printable(final UnsafeBuffer buffer, final int text) {
+    private static int printable(final UnsafeBuffer buffer, final int text, final int most) {
         int length = 0;
-        while (length < MAX_BYTES) {
+        while (length < most) {
             final int first = buffer.getByte(text + length);
             final int bytes = first >= 0 ? 1 : Integer.numberOfLeadingZeros(~first << 24);
-            if (length + bytes > MAX_BYTES || (first < 0 && (bytes < 2 || bytes > 4))) {
+            if (length + bytes > most || (first < 0 && (bytes < 2 || bytes > 4))) {
                 return length;
             }
             int point = first >= 0 ? first : first & 0x7F >> bytes;

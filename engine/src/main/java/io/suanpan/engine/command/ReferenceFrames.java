@@ -81,7 +81,7 @@ public final class ReferenceFrames {
     }
 
     /** Whether some bytes are a text without control characters, and zeros behind it. */
-    static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
+    private static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
         final int length = length(buffer, at, bytes);
         int wrong = length == 0 ? 1 : 0;
         for (int i = 0; i < bytes; i++) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -121,10 +122,17 @@ class CommandCodecTest {
 
     /** Damages a frame: from one flipped byte to random fields behind a valid header. */
     private static void damage(final UnsafeBuffer frame, final RandomGenerator random) {
-        switch (random.nextInt(4)) {
+        switch (random.nextInt(6)) {
             case 0 -> frame.putByte(random.nextInt(CommandFrame.BYTES), (byte) random.nextInt(256));
             case 1 -> frame.putLong(random.nextInt(CommandFrame.BYTES - Long.BYTES + 1), random.nextLong());
-            case 2 -> frame.putByte(CommandFrame.OPERATION, (byte) random.nextInt(28));
+            case 2 -> frame.putByte(CommandFrame.OPERATION, (byte) random.nextInt(34));
+            case 3 -> frame.putByte(CommandFrame.FLAGS, (byte) (frame.getByte(CommandFrame.FLAGS) | TransferFlags.WHOLE));
+            case 4 -> { // a fee with the command's bytes in it, and with no rounding
+                final CommandBatch rule = new CommandBatch(2);
+                rule.append(Operation.SET_RULE, 0);
+                frame.putBytes(0, rule.fees(0, List.of(Fee.to(1, 1))).buffer(), CommandFrame.BYTES, ReferenceFrames.TEXT + 1);
+                frame.putByte(ReferenceFrames.TEXT + 1, (byte) -1);
+            }
             default -> {
                 for (int at = CommandFrame.FLAGS; at < CommandFrame.BYTES; at++) {
                     if (random.nextInt(8) == 0) {

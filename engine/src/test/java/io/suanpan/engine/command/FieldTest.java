@@ -23,6 +23,9 @@ class FieldTest {
         final CommandBatch batch = new CommandBatch(1);
         batch.append(operation, Fields.of(operation).has(Field.SIDE) ? Field.SIDE.flags() : 0);
         inFrame(operation).forEach(field -> field.put(batch.buffer(), 0, 1 + field.slot(), 2 + field.slot()));
+        if (Fields.of(operation).has(Field.RULE)) {
+            RuleNames.write(batch.buffer(), 0, "standard");
+        }
         return batch;
     }
 

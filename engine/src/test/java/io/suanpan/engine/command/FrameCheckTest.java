@@ -21,6 +21,7 @@ import static io.suanpan.engine.command.Operation.HOLD;
 import static io.suanpan.engine.command.Operation.INCREMENT;
 import static io.suanpan.engine.command.Operation.LOOKUP_TRANSFER;
 import static io.suanpan.engine.command.Operation.OPEN_ACCOUNT;
+import static io.suanpan.engine.command.Operation.PAY;
 import static io.suanpan.engine.command.Operation.REFUND;
 import static io.suanpan.engine.command.Operation.RELEASE;
 import static io.suanpan.engine.command.Operation.REVERSE;
@@ -82,19 +83,26 @@ class FrameCheckTest {
         final int allowed = switch (operation) {
             case OPEN_ACCOUNT -> 0b111_1111;
             case TRANSFER, HOLD -> 0b101_1111;
-            case CAPTURE -> 0b110_0001;
-            case RELEASE, INCREMENT, REFUND, REVERSE -> 0b100_0001;
+            case PAY -> 0b100_0111;
+            case CAPTURE -> 0b1110_0001;
+            case RELEASE -> 0b1100_0001;
+            case REFUND -> 0b1_0100_0001;
+            case INCREMENT, REVERSE -> 0b100_0001;
             case FREEZE, UNFREEZE -> 0b110_0001;
             case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> 0b1111;
             case DAY_CUT -> 0b11;
             case CHECKPOINT, RECALL, GROW, ACT, UPGRADE -> 0;
             default -> 0b1;
         };
+        final int dryRun = allowed == 0 ? 0 : 1 << 14;
         for (int bit = 0; bit < Short.SIZE; bit++) {
             final int flag = 1 << bit;
             final UnsafeBuffer frame = frame(operation);
+            if (operation == CAPTURE || operation == RELEASE) {
+                frame.putLong(CommandFrame.AMOUNT, CommandFrame.ALL, ORDER);
+            }
             flags(frame, CommandFrame.flags(frame, 0) | flag);
-            assertEquals((allowed & flag) != 0 ? null : FrameFault.UNKNOWN_FLAG,
+            assertEquals(((allowed | dryRun) & flag) != 0 ? null : FrameFault.UNKNOWN_FLAG,
                 FrameCheck.fault(frame, 0, CommandFrame.BYTES), operation + " bit " + bit);
         }
     }
@@ -151,7 +159,8 @@ class FrameCheckTest {
      * has it.
      */
     @ParameterizedTest
-    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE, names = {"RECORD", "GROW", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
+    @EnumSource(value = Operation.class, mode = EnumSource.Mode.EXCLUDE,
+        names = {"RECORD", "GROW", "REFERENCE", "SET_NAME", "LOOKUP_NAME", "SET_RULE", "LOOKUP_RULE"})
     void shouldRefuseEveryFieldThatTheOperationDoesNotHave(final Operation operation) {
         for (int at = CommandFrame.FLAGS + Short.BYTES; at < CommandFrame.BYTES; at++) {
             final int place = at;
@@ -190,7 +199,7 @@ class FrameCheckTest {
 
     /** Field of a frame after the flags, with the operations that have it and the fault that it causes in others. */
     private enum Field {
-        CODE(CommandFrame.CODE, Short.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT),
+        CODE(CommandFrame.CODE, Short.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT),
         ACCOUNT_CODE(CommandFrame.CODE, Short.BYTES, CONTENT_NOT_OF_OPERATION, OPEN_ACCOUNT),
         OVERCAPTURE_BPS(CommandFrame.OVERCAPTURE_BPS, Short.BYTES, OVERCAPTURE_NOT_OF_OPERATION, HOLD),
         KEY(CommandFrame.KEY, Short.BYTES, FrameFault.RESERVED_NOT_ZERO, SET_LIMIT, Operation.FREEZE, Operation.UNFREEZE, SET_VELOCITY,
@@ -198,22 +207,23 @@ class FrameCheckTest {
         DAYS_AHEAD(CommandFrame.CODE, Short.BYTES, FrameFault.RESERVED_NOT_ZERO, DAY_CUT),
         ID_LO(CommandFrame.ID_LO, Long.BYTES, ACCOUNT_ID_NOT_OF_OPERATION, allBut(DAY_CUT, TRIAL_BALANCE)),
         ID_HI(CommandFrame.ID_HI, Long.BYTES, ID_HI_NOT_OF_OPERATION,
-            TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, LOOKUP_TRANSFER, Operation.CHECKPOINT, Operation.ACT),
+            TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, LOOKUP_TRANSFER, Operation.CHECKPOINT, Operation.ACT),
         ACCOUNT_IDS(CommandFrame.DEBIT_ACCOUNT_ID, 2 * Long.BYTES, ACCOUNTS_NOT_OF_OPERATION,
-            TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT),
+            TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT),
         MAX_DEBIT_AMOUNT(CommandFrame.MAX_DEBIT_AMOUNT, Long.BYTES, VELOCITY_NOT_OF_OPERATION, SET_VELOCITY),
         FROM_TIMESTAMP(CommandFrame.FROM_TIMESTAMP, Long.BYTES, PAGE_NOT_OF_OPERATION, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES),
         TO_TIMESTAMP(CommandFrame.TO_TIMESTAMP, Long.BYTES, PAGE_NOT_OF_OPERATION, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES),
-        AMOUNT(CommandFrame.AMOUNT, Long.BYTES, AMOUNT_NOT_OF_OPERATION, TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND),
+        AMOUNT(CommandFrame.AMOUNT, Long.BYTES, AMOUNT_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND),
         CREDIT_LIMIT(CommandFrame.CREDIT_LIMIT, Long.BYTES, CREDIT_LIMIT_NOT_OF_OPERATION, OPEN_ACCOUNT, SET_LIMIT),
         REFERENCE(CommandFrame.REFERENCE_LO, 2 * Long.BYTES, FrameFault.RESERVED_NOT_ZERO,
-            TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE),
+            TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE),
         USER_DATA(CommandFrame.USER_DATA_128_LO, 3 * Long.BYTES + Integer.BYTES, CONTENT_NOT_OF_OPERATION,
-            OPEN_ACCOUNT, TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE),
-        TIMEOUT_S(CommandFrame.TIMEOUT_S, Integer.BYTES, TIMEOUT_NOT_OF_OPERATION, TRANSFER, HOLD),
+            OPEN_ACCOUNT, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE),
+        TIMEOUT_S(CommandFrame.TIMEOUT_S, Integer.BYTES, TIMEOUT_NOT_OF_OPERATION, TRANSFER, HOLD, PAY, CAPTURE),
+        RULE_KEY(CommandFrame.BOOK_DATE, Integer.BYTES, FrameFault.RESERVED_NOT_ZERO, PAY, CAPTURE),
         MAX_DEBIT_COUNT(CommandFrame.MAX_DEBIT_COUNT, Integer.BYTES, VELOCITY_NOT_OF_OPERATION, SET_VELOCITY),
         ROW_LIMIT(CommandFrame.ROW_LIMIT, Integer.BYTES, PAGE_NOT_OF_OPERATION, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES),
-        LEDGER(CommandFrame.LEDGER, Integer.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT),
+        LEDGER(CommandFrame.LEDGER, Integer.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT),
         ACCOUNT_LEDGER(CommandFrame.LEDGER, Integer.BYTES, CONTENT_NOT_OF_OPERATION, OPEN_ACCOUNT),
         BOOK_DATE(CommandFrame.BOOK_DATE, Integer.BYTES, BOOK_DATE_NOT_OF_OPERATION, DAY_CUT, BALANCES_AT, TRIAL_BALANCE),
         /** Fields that the ring writes. It overwrites whatever a caller left there. */
@@ -312,7 +322,8 @@ class FrameCheckTest {
     private static UnsafeBuffer frame(final Operation operation) {
         final boolean freezes = operation == FREEZE || operation == UNFREEZE;
         final CommandBatch batch = new CommandBatch(1);
-        Command.of(operation).flags(freezes ? AccountFlags.DEBIT_FROZEN : 0).build().encode(batch);
+        Command.of(operation).flags(freezes ? AccountFlags.DEBIT_FROZEN : 0)
+            .rule(operation == PAY || operation.layout() == Operation.Layout.RULE ? "r" : "").build().encode(batch);
         return batch.buffer();
     }
 }

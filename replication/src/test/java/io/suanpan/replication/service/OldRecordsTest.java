@@ -13,10 +13,12 @@ import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
@@ -177,6 +179,15 @@ class OldRecordsTest {
         assertEquals(1, read(7).transfer().debitAccountId());
         assertEquals(ResultCode.NOT_FOUND, read(8).code());
         assertEquals(digest, one.ledger.digest());
+    }
+
+    @Test
+    void shouldReadAllLegsOfAnOldPaymentWithoutTheLog() {
+        send(List.of(List.of(open(1), open(2))));
+        final List<Command> legs = Payment.of(Id128.of(7), transfer(0), transfer(0).toBuilder().amount(1).build()).commands();
+        send(List.of(legs));
+        payOthers(1_000_000);
+        assertEquals(List.of(5L, 1L), read(7).details().legs().stream().map(TransferRecord::amount).toList());
     }
 
     /** Looks a transfer up in one member, beside the log. */

@@ -1,0 +1,92 @@
+package io.suanpan.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.command.TransferRecord;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+
+/** Life of two orders with fees, in three steps. Between the steps, a test can move them to disk or change the leader. */
+public final class OldOrders {
+    private static final long CUSTOMER = 3;
+    private static final long MERCHANT = 4;
+    private static final long PLATFORM = 5;
+    private static final long PARTNER = 6;
+    private static final Command REVERSED = pay("ORDER-1");
+    private static final Command REFUNDED = pay("ORDER-2");
+
+    private final Function<List<Command>, List<Result>> ledger;
+
+    /** Works with a ledger that answers one batch at a time. */
+    public OldOrders(final Function<List<Command>, List<Result>> ledger) {
+        this.ledger = ledger;
+    }
+
+    /** Opens accounts 1 to 6, and pays both orders. Then the rule changes. */
+    public void pay() {
+        ledger.apply(LongStream.rangeClosed(1, PARTNER)
+            .mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
+        setRule(Fee.to(PLATFORM, 2).withRatePpm(6_000), Fee.to(PARTNER, 3).withRatePpm(200_000).asShareOf(1));
+        assertEquals(List.of(10_000L, 60L, 12L), amounts(send(REVERSED)));
+        assertEquals(List.of(10_000L, 60L, 12L), amounts(send(REFUNDED)));
+        setRule(Fee.to(PLATFORM, 2).withFixed(99));
+    }
+
+    /** Sends both again, reverses one, and refunds the other in two parts. */
+    public void giveBack() {
+        final Command transfer = Command.of(Operation.TRANSFER).merchantReference("ORDER-2").debitAccountId(CUSTOMER)
+            .creditAccountId(MERCHANT).amount(10_000).ledger(156).code(1).build();
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS, send(transfer).code());
+        final Result again = send(REFUNDED);
+        assertEquals(ResultCode.EXISTS, again.code());
+        assertEquals(1, again.details().ruleVersion());
+        assertEquals(List.of(10_000L, 60L, 12L), amounts(again));
+        assertEquals(ResultCode.OK, send(Command.of(Operation.REVERSE).id(50).reference(REVERSED.id()).build()).code());
+        assertEquals(List.of(3_333L, 19L, 3L), amounts(send(refund(3_333, 1))));
+        assertEquals(ResultCode.OK, send(refund(CommandFrame.ALL, 1).toBuilder().id(51).merchantReference("").build()).code());
+    }
+
+    /** Checks that nothing can be paid or given back again, and that all accounts are as before. */
+    public void requireGivenBack() {
+        assertEquals(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED, send(refund(3_333, 2)).code());
+        assertEquals(ResultCode.EXISTS, send(refund(3_333, 1)).code());
+        assertEquals(Reversed.POSTING, send(REVERSED).reversed());
+        assertEquals(List.of(10_000L, 60L, 12L), amounts(send(Command.of(Operation.LOOKUP_TRANSFER).id(REFUNDED.id()).build())));
+        for (long id = CUSTOMER; id <= PARTNER; id++) {
+            final Balances balances = send(Command.of(Operation.LOOKUP_ACCOUNT).id(id).build()).account().balances();
+            assertEquals(balances.debitsPosted(), balances.creditsPosted(), "account " + id);
+        }
+    }
+
+    private void setRule(final Fee... fees) {
+        assertEquals(ResultCode.OK, send(Command.of(Operation.SET_RULE).rule("standard").fees(List.of(fees)).build()).code());
+    }
+
+    private Result send(final Command command) {
+        return ledger.apply(List.of(command)).get(0);
+    }
+
+    private static List<Long> amounts(final Result result) {
+        return result.details().legs().stream().map(TransferRecord::amount).toList();
+    }
+
+    private static Command pay(final String order) {
+        return Command.of(Operation.PAY).merchantReference(order).rule("standard").debitAccountId(CUSTOMER).creditAccountId(MERCHANT)
+            .amount(10_000).ledger(156).code(1).build();
+    }
+
+    private static Command refund(final long amount, final int attempt) {
+        return Command.of(Operation.REFUND).merchantReference("BACK-1").attempt(attempt).reference(REFUNDED.id()).amount(amount)
+            .flags(TransferFlags.PROPORTIONAL).build();
+    }
+}

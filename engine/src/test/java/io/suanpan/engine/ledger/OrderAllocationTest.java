@@ -1,0 +1,71 @@
+package io.suanpan.engine.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Numbering;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.stream.OrderStream;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** The ledger allocates nothing for orders: not for attempts, fees, legs or dry runs. */
+class OrderAllocationTest {
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private static final int FRAMES = 256;
+    private static final int BATCHES = 1_000;
+    private static final int ATTEMPTS = 5;
+
+    private final Ledger ledger = new Ledger(new LedgerContext().accounts(16).velocities(8).transfers(4_096).holds(4_096));
+    private final CommandBatch batch = new CommandBatch(FRAMES);
+    private final FrameWindow frames = new FrameWindow(CommandFrame.BYTES);
+    private final ResultBatch results = new ResultBatch(ledger.rows());
+    private final UnsafeBuffer resultMemory = new UnsafeBuffer(new byte[FRAMES * ResultFrame.BYTES]);
+    private final OrderStream stream = new OrderStream(1);
+    private int withLegs;
+
+    @Test
+    void shouldAllocateNothingInSteadyState() {
+        apply(OrderStream.opening());
+        long allocated = -1;
+        // The compiler may still turn up late; what allocates by itself does so every time.
+        for (int attempt = 0; attempt < ATTEMPTS && allocated != 0; attempt++) {
+            allocated = 0;
+            withLegs = 0;
+            for (int done = 0; done < BATCHES; done++) {
+                allocated += apply(stream.batch(RulesVersion.NEWEST));
+            }
+        }
+        assertEquals(0, allocated);
+        assertTrue(withLegs > BATCHES / 10, "the stream is too tame");
+    }
+
+    /** Returns the bytes that the ledger allocated. A batch that sets a rule may enlarge their table, and does not count. */
+    private long apply(final List<Command> commands) {
+        batch.clear();
+        commands.forEach(command -> command.encode(batch));
+        batch.references(commands);
+        Numbering.number(frames.wrap(batch.buffer(), batch.count()), ledger.timestamp() + 10_000_000, ledger.sequence(), ledger.timestamp(),
+            ledger.rules());
+        results.frames().wrap(resultMemory, batch.count());
+        final long before = THREADS.getCurrentThreadAllocatedBytes();
+        ledger.apply(frames, results.frames());
+        final long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+        final List<Result> answers = results.toList().subList(0, commands.size());
+        ledger.rows().freeAll();
+        stream.onResults(answers);
+        withLegs += (int) answers.stream().filter(result -> result.details().legs().size() > 1).count();
+        return commands.stream().anyMatch(command -> command.operation() == Operation.SET_RULE) ? 0 : allocated;
+    }
+}
