@@ -25,7 +25,8 @@ class SuanpanOrderTest {
         try (Suanpan suanpan = Suanpan.open(SuanpanTest.context(mode, new StubLog()))) {
             suanpan.execute(List.of(SuanpanTest.account(1), SuanpanTest.account(2), SuanpanTest.account(3)));
             suanpan.execute(Command.of(Operation.SET_RULE).rule("r").fees(List.of(Fee.to(3, 2).withRatePpm(3_800))).build());
-            final List<Thread> threads = IntStream.range(0, PARTS.length).mapToObj(part -> new Thread(() -> refundAll(suanpan, part))).toList();
+            final List<Thread> threads = IntStream.range(0, PARTS.length).mapToObj(part -> new Thread(() -> refundAll(suanpan, part)))
+                .toList();
             threads.forEach(Thread::start);
             for (final Thread thread : threads) {
                 thread.join();

@@ -87,9 +87,9 @@ public final class DetailFrames {
     static List<long[]> lines(final List<Fee> fees) {
         final List<long[]> lines = new ArrayList<>(Fee.lines(fees));
         for (final Fee fee : fees) {
-            lines.add(new long[]{LINE | fee.rounding().number() << Byte.SIZE | (long) fee.code() << Short.SIZE, fee.creditAccountId(), 0,
+            lines.add(new long[] {LINE | fee.rounding().number() << Byte.SIZE | (long) fee.code() << Short.SIZE, fee.creditAccountId(), 0,
                 fee.fixed(), fee.min(), fee.max(), fee.ratePpm() | (long) fee.of() << Integer.SIZE});
-            fee.bands().forEach(band -> lines.add(new long[]{LINE, 0, band.from(), band.fixed(), band.min(), band.max(), band.ratePpm()}));
+            fee.bands().forEach(band -> lines.add(new long[] {LINE, 0, band.from(), band.fixed(), band.min(), band.max(), band.ratePpm()}));
         }
         return lines;
     }

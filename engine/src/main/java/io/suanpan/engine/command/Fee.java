@@ -103,7 +103,8 @@ public record Fee(
         int lines = 0;
         for (int i = 0; i < fees.size(); i++) {
             if (fees.get(i).of > i) {
-                throw new IllegalArgumentException("of: must be the number of an earlier fee, but fee " + (i + 1) + " has " + fees.get(i).of);
+                throw new IllegalArgumentException(
+                    "of: must be the number of an earlier fee, but fee " + (i + 1) + " has " + fees.get(i).of);
             }
             lines += 1 + fees.get(i).bands.size();
         }

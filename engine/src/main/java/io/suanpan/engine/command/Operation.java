@@ -22,7 +22,8 @@ public enum Operation {
             .and(Fields.CONTENT)),
     /** Posts all or part of a hold. */
     CAPTURE(4, OperationKind.BOOKING, Layout.TRANSFER,
-        Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL, Field.WHOLE, Field.RULE).and(Fields.CONTENT)),
+        Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.FINAL, Field.WHOLE, Field.RULE)
+            .and(Fields.CONTENT)),
     /** Releases a whole hold. */
     RELEASE(5, OperationKind.BOOKING, Layout.TRANSFER,
         Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.WHOLE).and(Fields.CONTENT)),

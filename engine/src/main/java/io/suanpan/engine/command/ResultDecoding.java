@@ -131,7 +131,8 @@ final class ResultDecoding {
             new Id128(decoder.referenceHi(), decoder.referenceLo()),
             new Id128(decoder.userData128Hi(), decoder.userData128Lo()), decoder.userData64(),
             (int) decoder.userData32(), kind == Operation.HOLD ? (int) decoder.timeoutS() : 0, decoder.overcaptureBps(),
-            (int) decoder.ledger(), decoder.code(), decoder.flags(), decoder.bookDate(), decoder.recordTimestamp(), decoder.recordSequence());
+            (int) decoder.ledger(), decoder.code(), decoder.flags(), decoder.bookDate(), decoder.recordTimestamp(),
+            decoder.recordSequence());
     }
 
     private static Result closing(final ResultBatch batch, final int index) {

@@ -126,7 +126,8 @@ public final class ResultFrame {
         if (template == PageResultEncoder.TEMPLATE_ID) {
             buffer.putLong(offset + ROW_OF_PAGE, position, ORDER);
         } else {
-            buffer.putInt(offset + (template == TransferResultEncoder.TEMPLATE_ID ? ROW_OF_TRANSFER : ROW_OF_POSTING), (int) position, ORDER);
+            buffer.putInt(offset + (template == TransferResultEncoder.TEMPLATE_ID ? ROW_OF_TRANSFER : ROW_OF_POSTING), (int) position,
+                ORDER);
         }
     }
 }

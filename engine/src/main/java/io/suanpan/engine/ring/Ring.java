@@ -57,7 +57,8 @@ public final class Ring implements CommandSource, AutoCloseable {
         this.recaller = settings.history() == null ? null : new Recaller(settings.history(), progress, ingress, host.reader());
         this.egress = new Egress(memory, ledger.rows(), recaller, host);
         final EntryIntake intake = new EntryIntake(
-            memory, settings.clock(), settings.entryCommands(), settings.intervalNs(), ledger.sequence(), ledger.timestamp(), ledger.rules());
+            memory, settings.clock(), settings.entryCommands(), settings.intervalNs(), ledger.sequence(), ledger.timestamp(),
+            ledger.rules());
         switch (settings.threadingMode()) {
             case SHARED -> shared(intake);
             case DEDICATED -> dedicated(intake);

@@ -71,7 +71,8 @@ class OrderFramesTest {
         assertFalse(fits(ofTransfer));
         assertFalse(fits(batch(REFUND).previous(0, Id128.of(3)).previous(0, Id128.of(4))));
         final CommandBatch ownShare = batch(SET).fees(0, List.of(FEE));
-        ownShare.buffer().putByte(CommandFrame.BYTES + CommandFrame.OPERATION + DetailFrames.RATE_OF * Long.BYTES + Integer.BYTES, (byte) 1);
+        ownShare.buffer().putByte(CommandFrame.BYTES + CommandFrame.OPERATION + DetailFrames.RATE_OF * Long.BYTES + Integer.BYTES,
+            (byte) 1);
         assertFalse(fits(ownShare));
     }
 

@@ -78,7 +78,8 @@ class OrderLimitsTest {
         }
         rig.restart();
 
-        assertEquals(fees.apply(2), rig.apply(List.of(Command.of(Operation.LOOKUP_RULE).rule("large").ruleVersion(2).build())).get(0).details().fees());
+        assertEquals(fees.apply(2),
+            rig.apply(List.of(Command.of(Operation.LOOKUP_RULE).rule("large").ruleVersion(2).build())).get(0).details().fees());
     }
 
     private OrderRig open() {

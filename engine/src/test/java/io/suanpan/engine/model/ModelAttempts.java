@@ -56,8 +56,10 @@ final class ModelAttempts {
         }
         final List<Id128> previous = previous(command);
         final boolean hasPassed = before != null && isPayment(before) && isPayment(command) && previous.equals(List.of(before.reference()));
-        final List<ModelRecord> known = previous.stream().map(id -> firstKnownLeg(id, stamped.timestamp())).filter(Objects::nonNull).toList();
-        if (previous.isEmpty() || (hasPassed && state.rules() >= 3) || (!known.isEmpty() && known.stream().allMatch(ModelAttempts::isOpen))) {
+        final List<ModelRecord> known = previous.stream().map(id -> firstKnownLeg(id, stamped.timestamp())).filter(Objects::nonNull)
+            .toList();
+        if (previous.isEmpty() || (hasPassed && state.rules() >= 3)
+            || (!known.isEmpty() && known.stream().allMatch(ModelAttempts::isOpen))) {
             return null;
         }
         return stamped.decline(
@@ -119,7 +121,8 @@ final class ModelAttempts {
     }
 
     private static int legOf(final Id128 payment, final ModelRecord record) {
-        return IntStream.rangeClosed(1, Payment.MAX_LEGS).filter(leg -> LegIds.leg(payment, leg).equals(record.id())).findFirst().orElseThrow();
+        return IntStream.rangeClosed(1, Payment.MAX_LEGS).filter(leg -> LegIds.leg(payment, leg).equals(record.id())).findFirst()
+            .orElseThrow();
     }
 
     private static boolean isOpen(final ModelRecord record) {

@@ -128,7 +128,8 @@ final class ModelDigest {
             Integer.toUnsignedLong(content.userData32()) | (long) content.timeoutS() << 32,
             pack(content.ledger(), content.code(), content.flags()),
             how, record.timestamp(), record.sequence(),
-            isBurnt ? record.reason().number() + ((long) record.declined().details().leg() << 32) + (record.settled() << 40) : record.settled());
+            isBurnt ? record.reason().number() + ((long) record.declined().details().leg() << 32) + (record.settled() << 40)
+                : record.settled());
     }
 
     private long ordinal(final long accountId) {

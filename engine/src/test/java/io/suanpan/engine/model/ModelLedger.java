@@ -86,10 +86,12 @@ public final class ModelLedger implements LedgerUnderTest {
     }
 
     private static void attach(final UnsafeBuffer buffer, final int offset, final List<Stamped> batch) {
-        final int index = (int) (CommandFrame.sequence(buffer, offset) - ReferenceFrames.distance(buffer, offset) - batch.get(0).sequence());
+        final int index = (int) (CommandFrame.sequence(buffer, offset) - ReferenceFrames.distance(buffer, offset)
+            - batch.get(0).sequence());
         final CommandBuilder builder = batch.get(index).command().toBuilder();
         switch (DetailFrames.kind(buffer, offset)) {
-            case DetailFrames.PREVIOUS -> builder.previousId(new Id128(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset)));
+            case DetailFrames.PREVIOUS ->
+                builder.previousId(new Id128(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset)));
             case DetailFrames.LINE -> {
                 final List<Fee> fees = new ArrayList<>(batch.get(index).command().fees());
                 DetailFrames.read(buffer, offset, fees);
@@ -158,7 +160,8 @@ public final class ModelLedger implements LedgerUnderTest {
 
     private List<Result> applyDry(final List<Stamped> chain, final boolean open) {
         final List<Stamped> plain = chain.stream()
-            .map(stamped -> stamped.with(stamped.command().toBuilder().flags(stamped.command().flags() & ~TransferFlags.DRY_RUN).build())).toList();
+            .map(stamped -> stamped.with(stamped.command().toBuilder().flags(stamped.command().flags() & ~TransferFlags.DRY_RUN).build()))
+            .toList();
         return applyOne(plain, open || last(chain).command().operation().isOfNodes()).stream().map(result -> {
             final ResultDetails real = result.details();
             return result.with(new ResultDetails(real.leg(), real.legs(), false, real.rule(), real.ruleVersion(), real.fees(), true));
@@ -297,7 +300,8 @@ public final class ModelLedger implements LedgerUnderTest {
             final Stamped declined = chain.get(first + leg - 1);
             results.set(first + leg - 1, declined.alreadyFailed(firstTime(declined, reason)));
         } else {
-            results.set(breaker, isUndone && state.rules() >= 3 ? chain.get(breaker).decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : reason);
+            results.set(breaker,
+                isUndone && state.rules() >= 3 ? chain.get(breaker).decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : reason);
         }
         return results;
     }

@@ -65,7 +65,8 @@ final class ModelOrders {
         for (int number = 2; hasLegs && number <= Payment.MAX_LEGS; number++) {
             final ModelRecord leg = state.records().known(LegIds.leg(id, number), now);
             if (leg != null && !leg.isContentless()
-                && (isOfOneCommand ? leg.sequence() == first.sequence() : isOfEntry(leg) && leg.sequence() == first.sequence() + number - 1)) {
+                && (isOfOneCommand ? leg.sequence() == first.sequence()
+                    : isOfEntry(leg) && leg.sequence() == first.sequence() + number - 1)) {
                 legs.put(number, leg);
             } else if (first.kind() != Operation.HOLD) {
                 break;
@@ -114,7 +115,8 @@ final class ModelOrders {
         final ModelRecord first = legs.get(1);
         final Predicate<ModelRecord> isTarget = switch (command.operation()) {
             case CAPTURE -> leg -> first.status() == HoldStatus.HELD && leg.kind() == Operation.HOLD;
-            case RELEASE -> leg -> first.status() == HoldStatus.HELD && (leg.status() == HoldStatus.HELD || leg.status() == HoldStatus.CAPTURED);
+            case RELEASE ->
+                leg -> first.status() == HoldStatus.HELD && (leg.status() == HoldStatus.HELD || leg.status() == HoldStatus.CAPTURED);
             case REFUND -> leg -> first.isPosting() && command.amount() <= first.refundable() && leg.isPosting();
             default -> {
                 final boolean isLegByLeg = after != null && after.operation() == Operation.REVERSE
@@ -131,7 +133,8 @@ final class ModelOrders {
         final long gross = first.content().amount();
         final long total = refund.amount() == CommandFrame.ALL ? gross : first.settled() + refund.amount();
         final long due = total == gross ? leg.content().amount()
-            : BigInteger.valueOf(leg.content().amount()).multiply(BigInteger.valueOf(total)).divide(BigInteger.valueOf(gross)).longValueExact();
+            : BigInteger.valueOf(leg.content().amount()).multiply(BigInteger.valueOf(total)).divide(BigInteger.valueOf(gross))
+                .longValueExact();
         return Math.max(0, due - leg.settled());
     }
 
@@ -139,7 +142,8 @@ final class ModelOrders {
         final Command command = stamped.command();
         final boolean isPay = command.operation() == Operation.PAY;
         final ModelFeeRules.Version rule = state.feeRules().find(command.rule(), 0);
-        final ResultCode wrong = ModelChecks.first(isPay ? ModelPostings.shape(command) : null, rule == null ? ResultCode.RULE_NOT_FOUND : null);
+        final ResultCode wrong = ModelChecks.first(isPay ? ModelPostings.shape(command) : null,
+            rule == null ? ResultCode.RULE_NOT_FOUND : null);
         if (wrong != null) {
             return stamped.decline(wrong);
         }
@@ -168,8 +172,9 @@ final class ModelOrders {
         for (final Leg leg : legs) {
             final int flags = (leg.number() == 1 ? command.flags() : command.flags() & TransferFlags.HAS_REFERENCE)
                 | (leg.number() < legs.size() ? TransferFlags.MORE_LEGS : 0);
-            final Result result = make(new Stamped(leg.command().get().id(LegIds.leg(command.id(), leg.number())).flags(flags).rule("").build(),
-                ++timestamp, stamped.sequence()));
+            final Result result = make(
+                new Stamped(leg.command().get().id(LegIds.leg(command.id(), leg.number())).flags(flags).rule("").build(),
+                    ++timestamp, stamped.sequence()));
             if (result.code() != ResultCode.OK) {
                 state.rollback(mark);
                 return stamped.decline(result.code(), result.amount(), result.figures()).with(atLeg(legs.size() == 1 ? 0 : leg.named()));
@@ -192,7 +197,8 @@ final class ModelOrders {
         if (command.operation() == Operation.REVERSE && original == null) {
             return leg.decline(ResultCode.ORIGINAL_NOT_FOUND);
         }
-        return command.operation() == Operation.REVERSE && (original.status() == HoldStatus.RELEASED || original.status() == HoldStatus.EXPIRED)
-            ? returns.reverseNothing(leg, original.content()) : plain.apply(leg);
+        return command.operation() == Operation.REVERSE
+            && (original.status() == HoldStatus.RELEASED || original.status() == HoldStatus.EXPIRED)
+                ? returns.reverseNothing(leg, original.content()) : plain.apply(leg);
     }
 }

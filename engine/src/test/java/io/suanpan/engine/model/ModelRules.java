@@ -96,7 +96,8 @@ final class ModelRules {
         final ResultCode code = ModelRepeat.compare(command, record, state.feeRules());
         return code == ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT
             ? stamped.decline(code, command.amount(), new Figures(record.content().amount(), 0))
-            : answer(stamped, code, Payment.isLeg(command.operation()) ? stamped.exists(record) : reads.withLegs(stamped.exists(record), stamped));
+            : answer(stamped, code,
+                Payment.isLeg(command.operation()) ? stamped.exists(record) : reads.withLegs(stamped.exists(record), stamped));
     }
 
     private static Result answer(final Stamped stamped, final ResultCode code, final Result exists) {

@@ -68,7 +68,8 @@ public final class OrderAudit implements PostingListener {
             }
             final boolean isPayment = command.operation() == Operation.PAY || Payment.isLeg(command.operation());
             final String order = (isPayment ? "payment" : command.operation().text()) + " " + command.merchantReference();
-            require(command.merchantReference().isEmpty() || done.add(order) || !isChecked || done.contains("old " + order), "twice: " + order);
+            require(command.merchantReference().isEmpty() || done.add(order) || !isChecked || done.contains("old " + order),
+                "twice: " + order);
             if (!isChecked) {
                 done.add(isPayment ? "" : "old " + order); // older rules let attempt 3 of a refund pass without attempt 1
                 continue;

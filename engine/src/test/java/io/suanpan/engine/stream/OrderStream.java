@@ -136,7 +136,8 @@ public final class OrderStream {
 
     private CommandBuilder leg(final Operation operation, final int before) {
         final long debit = chance(55) ? 1 : before == 0 ? 2 + random.nextInt(2) : account();
-        return Command.of(operation).debitAccountId(debit).creditAccountId(chance(1) ? ACCOUNTS + 1 : debit + 1 + random.nextInt(4) % (8 - debit))
+        return Command.of(operation).debitAccountId(debit)
+            .creditAccountId(chance(1) ? ACCOUNTS + 1 : debit + 1 + random.nextInt(4) % (8 - debit))
             .amount(before == 0 ? random.nextInt(10_000) : random.nextInt(200)).ledger(LEDGER).code(1).userData32(random.nextInt(2))
             .flags(chance(3) ? TransferFlags.BALANCING_DEBIT : 0).timeoutS(operation == Operation.HOLD ? random.nextInt(3) : 0);
     }
@@ -178,8 +179,10 @@ public final class OrderStream {
     private Command other() {
         final int kind = random.nextInt(hasOrders ? 14 : 10);
         return switch (kind) {
-            case 0 -> Command.of(Operation.FREEZE).id(2 + random.nextInt(ACCOUNTS - 1)).flags(AccountFlags.DEBIT_FROZEN << random.nextInt(2)).build();
-            case 1, 2, 3, 4, 5 -> Command.of(Operation.UNFREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN).build();
+            case 0 -> Command.of(Operation.FREEZE).id(2 + random.nextInt(ACCOUNTS - 1))
+                .flags(AccountFlags.DEBIT_FROZEN << random.nextInt(2)).build();
+            case 1, 2, 3, 4, 5 ->
+                Command.of(Operation.UNFREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN).build();
             case 6 -> Command.of(Operation.SET_VELOCITY).id(account()).maxDebitAmount(chance(80) ? 0 : random.nextInt(20_000)).build();
             case 7 -> Command.of(Operation.ACCOUNT_BALANCES).id(account()).flags(PageFlags.DEBITS | PageFlags.CREDITS | PageFlags.REVERSED)
                 .rowLimit(20).build();
@@ -194,7 +197,8 @@ public final class OrderStream {
         for (int count = random.nextInt(4); count > 0; count--) {
             final long min = chance(70) ? 0 : random.nextInt(100);
             final List<FeeBand> bands = IntStream.range(0, chance(70) ? 0 : 2)
-                .mapToObj(band -> new FeeBand(1 + band * 4_000L + random.nextInt(4_000), random.nextInt(3), rate(), 0, chance(50) ? 0 : 40)).toList();
+                .mapToObj(band -> new FeeBand(1 + band * 4_000L + random.nextInt(4_000), random.nextInt(3), rate(), 0, chance(50) ? 0 : 40))
+                .toList();
             fees.add(new Fee(chance(2) ? ACCOUNTS + 1 : ACCOUNTS - fees.size() % 2, 2, chance(50) ? 0 : random.nextInt(30), rate(), min,
                 chance(70) ? 0 : min + 20, Rounding.ofNumber(random.nextInt(4)), chance(60) ? 0 : fees.size(), bands));
         }

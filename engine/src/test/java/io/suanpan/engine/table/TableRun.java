@@ -101,7 +101,8 @@ public final class TableRun {
                 expect(rows.get(i).place(), rows.get(i).text(), "leg", rows.get(i).leg(), result.details().leg());
             }
             // Leg 1 has the time of its command only if it is made last.
-            final boolean isFirstEarlier = result.code() == ResultCode.OK && !batch.get(i).isRead() && result.operation() != Operation.REFUND
+            final boolean isFirstEarlier = result.code() == ResultCode.OK && !batch.get(i).isRead()
+                && result.operation() != Operation.REFUND
                 && result.operation() != Operation.REVERSE;
             final long earlierNs = isFirstEarlier ? Math.max(0, result.details().legs().size() - 1) : 0;
             compare(rows.get(i), new Stamped(batch.get(i).command(), batch.get(i).timestamp() - earlierNs, batch.get(i).sequence()),
@@ -116,7 +117,8 @@ public final class TableRun {
             frame.clear();
             command.encode(frame);
             timestamp = Math.max(clock, timestamp + (version.has(RuleChange.ORDERS) ? CommandFrame.mostLegs(frame.buffer(), 0) : 1));
-            version = command.operation() == Operation.UPGRADE && command.id().lo() > version.number() ? RulesVersion.of(command.id().lo()) : version;
+            version = command.operation() == Operation.UPGRADE && command.id().lo() > version.number() ? RulesVersion.of(command.id().lo())
+                : version;
             batch.add(new Stamped(command, timestamp, ledger.sequence() + 1 + batch.size()));
         }
         return batch;

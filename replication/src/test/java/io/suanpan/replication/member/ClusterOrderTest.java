@@ -87,8 +87,10 @@ class ClusterOrderTest {
 
     private void run(final Consumer<ClusterRig> test) {
         try (ClusterRig rig = new ClusterRig(directory, 3).withHistory().withCheckpoints().startAll();
-            AeronSessions sessions = new AeronSessions(new AeronSessionContext().ingressEndpoints(MemberAddress.ingressEndpoints(rig.addresses())));
-            ClusterClient opened = new ClusterClient(new ClusterClientContext().deadlineNs(TimeUnit.SECONDS.toNanos(Await.DEADLINE_S)), sessions)) {
+            AeronSessions sessions = new AeronSessions(
+                new AeronSessionContext().ingressEndpoints(MemberAddress.ingressEndpoints(rig.addresses())));
+            ClusterClient opened = new ClusterClient(new ClusterClientContext().deadlineNs(TimeUnit.SECONDS.toNanos(Await.DEADLINE_S)),
+                sessions)) {
             client = opened;
             test.accept(rig);
             rig.awaitEqual(client.status().lastSequence());

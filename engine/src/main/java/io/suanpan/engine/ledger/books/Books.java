@@ -42,7 +42,6 @@ public final class Books {
     private TableRows tableRows;
     private RulesVersion rules = RulesVersion.NEWEST;
 
-
     public Books(final BookSizes sizes, final BookSizes withoutHistory, final PostingListener listener) {
         this.sizes = sizes;
         this.withoutHistory = withoutHistory;

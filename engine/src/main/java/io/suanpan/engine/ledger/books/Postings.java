@@ -276,7 +276,7 @@ public final class Postings {
         final int ordinal = side == DEBIT ? records.debitOrdinal(at) : records.creditOrdinal(at);
         return records.words[at + TIMESTAMP] < before && ordinal == AccountTable.ordinal(row)
             && !RecordTable.isAgain(records.words, at)
-            ? record : NONE;
+                ? record : NONE;
     }
 
     private static int owner(final int row, final int side) {

@@ -104,7 +104,8 @@ public final class LegWalk {
 
     private boolean isLeg() {
         final long own = records.words[at() + RecordTable.SEQUENCE];
-        return isOfEntry ? RecordRows.isOfEntry(records.words, at()) && own == sequence + leg - 1 : !records.isBare(at()) && own == sequence;
+        return isOfEntry ? RecordRows.isOfEntry(records.words, at()) && own == sequence + leg - 1
+            : !records.isBare(at()) && own == sequence;
     }
 
     private boolean locate(final long lo, final long hi) {

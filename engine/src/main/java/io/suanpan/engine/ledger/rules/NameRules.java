@@ -42,7 +42,8 @@ public final class NameRules {
             number = AccountTable.ordinal(row);
         }
         if (!isRead) {
-            final long key = NameFrames.sets(Field.OWNER, commands, command) ? NameBooks.ownerKey(number) : NameBooks.nameKey(subject, number);
+            final long key = NameFrames.sets(Field.OWNER, commands, command) ? NameBooks.ownerKey(number)
+                : NameBooks.nameKey(subject, number);
             if (commands.getByte(command + NameFrames.TEXT) != 0 && !books.names.has(key) && isFull(subject)) {
                 return ResultCode.NAMES_EXHAUSTED;
             }

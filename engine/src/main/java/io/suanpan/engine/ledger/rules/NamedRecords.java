@@ -49,7 +49,8 @@ public final class NamedRecords {
         final int offset = commands.offset(index);
         final int operation = CommandFrame.operation(buffer, offset);
         if (Operation.namesRecord(operation)) {
-            visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), operation == LOOKUP ? RecordRows.CHAINED : RecordRows.MADE);
+            visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset),
+                operation == LOOKUP ? RecordRows.CHAINED : RecordRows.MADE);
             visit(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset),
                 CommandFrame.namesLegs(buffer, offset) ? RecordRows.CHAINED : Integer.MAX_VALUE);
         } else if (operation == REFERENCE && hasOrders) {

@@ -250,7 +250,8 @@ public final class OrderRules {
         lookahead.leg(number);
         final long lo = CommandFrame.idLo(frame, 0);
         final long hi = CommandFrame.idHi(frame, 0);
-        final boolean isTaken = number > 1 && idempotency.claim(Mixing.mix(lo, hi), lo, hi, CommandFrame.timestamp(frame, 0)) != IdIndex.NONE;
+        final boolean isTaken = number > 1
+            && idempotency.claim(Mixing.mix(lo, hi), lo, hi, CommandFrame.timestamp(frame, 0)) != IdIndex.NONE;
         final ResultCode code = isTaken ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS : singleRules.applyLeg(frame, 0);
         ruling.leg = code == ResultCode.OK || count == 1 ? 0 : named;
         return code;

@@ -82,6 +82,7 @@ public final class References {
     }
 
     private boolean start(final UnsafeBuffer buffer, final int command) {
-        return walk.start(CommandFrame.idLo(buffer, command), CommandFrame.idHi(buffer, command), CommandFrame.timestamp(buffer, command), null);
+        return walk.start(CommandFrame.idLo(buffer, command), CommandFrame.idHi(buffer, command), CommandFrame.timestamp(buffer, command),
+            null);
     }
 }
