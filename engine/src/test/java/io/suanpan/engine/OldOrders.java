@@ -9,7 +9,6 @@ import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.command.TransferRecord;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class OldOrders {
     public void requireGivenBack() {
         assertEquals(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED, send(refund(3_333, 2)).code());
         assertEquals(ResultCode.EXISTS, send(refund(3_333, 1)).code());
-        assertEquals(Reversed.POSTING, send(REVERSED).reversed());
+        assertEquals(ResultCode.EXISTS, send(REVERSED).code());
         assertEquals(List.of(10_000L, 60L, 12L), amounts(send(Command.of(Operation.LOOKUP_TRANSFER).id(REFUNDED.id()).build())));
         for (long id = CUSTOMER; id <= PARTNER; id++) {
             final Balances balances = send(Command.of(Operation.LOOKUP_ACCOUNT).id(id).build()).account().balances();

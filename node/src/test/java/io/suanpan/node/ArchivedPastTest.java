@@ -10,7 +10,6 @@ import io.suanpan.backoffice.past.PastFailedException;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Fee;
-import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.stream.Campaign;
@@ -117,10 +116,12 @@ class ArchivedPastTest {
             .ledger(156).code(1).build();
         final long sequence;
         try (NodeEngine node = opening().open()) {
-            sequence = node.engine().execute(List.of(rule, pay, pay.toBuilder().id(Id128.ZERO).merchantReference("B").build())).get(1).sequence();
+            final Command later = pay.toBuilder().id(9_000).merchantReference("B").build();
+            sequence = node.engine().execute(List.of(rule, pay, later)).get(1).sequence();
         }
         final Program.Ended past = exec("--until-sequence", Long.toString(sequence));
-        assertTrue(past.out().contains("\"debits_posted\":3100,") && past.out().contains("\"credits_posted\":7"), past.out() + past.err());
+        assertTrue(past.out().contains("\"debits_posted\":3100,"), past.out() + past.err());
+        assertTrue(past.out().contains("\"credits_posted\":7"), past.out());
     }
 
     @Test

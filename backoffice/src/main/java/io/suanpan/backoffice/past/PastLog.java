@@ -13,7 +13,6 @@ import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.EntryView;
-import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Journal that ends at a limit. Does not keep new commands. */
@@ -127,7 +126,7 @@ final class PastLog extends NoLog {
                 final int to = kept * CommandFrame.BYTES;
                 final int before = to - CommandFrame.BYTES;
                 frames.putBytes(to, frames, from, CommandFrame.BYTES);
-                frames.putShort(to + CommandFrame.FLAGS, (short) ((kept - command) << 1), ByteOrder.LITTLE_ENDIAN);
+                ReferenceFrames.distance(frames, to, kept - command);
                 CommandFrame.stamp(frames, to, CommandFrame.timestamp(frames, before) + 1, CommandFrame.sequence(frames, before) + 1);
                 kept++;
             }

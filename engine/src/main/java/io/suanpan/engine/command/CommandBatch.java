@@ -256,7 +256,8 @@ public final class CommandBatch {
             throw new IllegalArgumentException("reference: " + ReferenceFrames.RULE);
         }
         final int commands = count - references;
-        if (index < 0 || index >= commands || !mayHaveReference(index)) {
+        final Operation operation = index < commands ? Operation.ofNumber(operationAt(index)) : null;
+        if (operation == null || !operation.fields().has(Field.REFERENCE)) {
             throw new IllegalArgumentException("reference: command " + index + " is none that can have a reference");
         }
         final int offset = attach(index);
@@ -315,22 +316,18 @@ public final class CommandBatch {
      */
     public CommandBatch references(final List<Command> commands) {
         for (int i = 0; i < commands.size(); i++) {
-            if (!commands.get(i).merchantReference().isEmpty()) {
-                reference(i, commands.get(i).merchantReference());
+            final Command command = commands.get(i);
+            if (!command.merchantReference().isEmpty()) {
+                reference(i, command.merchantReference());
             }
-            if (!commands.get(i).previousId().equals(Id128.ZERO)) {
-                previous(i, commands.get(i).previousId());
+            if (!command.previousId().equals(Id128.ZERO)) {
+                previous(i, command.previousId());
             }
-            if (!commands.get(i).fees().isEmpty()) {
-                fees(i, commands.get(i).fees());
+            if (!command.fees().isEmpty()) {
+                fees(i, command.fees());
             }
         }
         return this;
-    }
-
-    private boolean mayHaveReference(final int index) {
-        final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, index << CommandFrame.SHIFT));
-        return operation != null && operation.fields().has(Field.REFERENCE);
     }
 
     /**

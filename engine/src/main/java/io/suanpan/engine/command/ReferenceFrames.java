@@ -1,6 +1,7 @@
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.sbe.ReferenceCommandEncoder;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -67,6 +68,11 @@ public final class ReferenceFrames {
      */
     public static int distance(final UnsafeBuffer buffer, final int offset) {
         return CommandFrame.flags(buffer, offset) >>> 1;
+    }
+
+    /** Sets the {@linkplain #distance distance} of a frame that has moved. */
+    public static void distance(final UnsafeBuffer buffer, final int offset, final int distance) {
+        buffer.putShort(offset + CommandFrame.FLAGS, (short) (distance << 1), ByteOrder.LITTLE_ENDIAN);
     }
 
     /** First fault of a frame, seen alone; null = it is well-formed. */

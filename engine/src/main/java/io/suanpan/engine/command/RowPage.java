@@ -9,7 +9,7 @@ import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Rows of one page read, or the legs of one command, as a flyweight. It is valid as long as the results that it came with. Not thread-safe. */
+/** Rows of one page read, or legs of one command, as a flyweight. Valid as long as the results that it came with. Not thread-safe. */
 public final class RowPage {
     private final TransferResultDecoder transfer = new TransferResultDecoder();
     private final BalanceRowDecoder balance = new BalanceRowDecoder();
