@@ -15,7 +15,8 @@ class FieldTest {
     private static final List<Operation> OF_USERS = Stream.of(Operation.values()).filter(operation -> !operation.isOfNodes()).toList();
 
     private static List<Field> inFrame(final Operation operation) {
-        return Fields.of(operation).list().stream().filter(field -> field.offset() != 0).toList();
+        final int most = operation.layout() == Operation.Layout.NAME ? 1 : Long.SIZE; // a name has only one of its subjects
+        return Fields.of(operation).list().stream().filter(field -> field.offset() != 0).limit(most).toList();
     }
 
     /** Creates a frame in which each field has another value. */
@@ -25,6 +26,8 @@ class FieldTest {
         inFrame(operation).forEach(field -> field.put(batch.buffer(), 0, 1 + field.slot(), 2 + field.slot()));
         if (Fields.of(operation).has(Field.RULE)) {
             RuleNames.write(batch.buffer(), 0, "standard");
+        } else if (operation == Operation.SET_NAME) {
+            NameFrames.put(Field.NAME, "Fees", batch.buffer(), 0);
         }
         return batch;
     }
