@@ -81,7 +81,7 @@ class FaultTest {
             audit.onEntry(frames, digestSequence, digest, bookDate);
             if (audit.sequence() > 3) {
                 Await.until("the test is ready", () -> ready.getCount() == 0);
-                frames.buffer().putByte(frames.offset(0) + MessageHeaderEncoder.ENCODED_LENGTH, (byte) 31);
+                frames.buffer().putByte(frames.offset(0) + MessageHeaderEncoder.ENCODED_LENGTH, (byte) 99);
             }
         })).open();
         final Ticket before = rig.submit(100, 1);
@@ -90,7 +90,7 @@ class FaultTest {
         ready.countDown();
         after.forEach(RingRig::answered);
         assertStopped(rig, rig.ring().fault(), mode == ThreadingMode.SHARED ? "ring" : "ledger");
-        assertTrue(rig.ring().fault().getMessage().contains("operation: 31"), rig.ring().fault()::getMessage);
+        assertTrue(rig.ring().fault().getMessage().contains("operation: 99"), rig.ring().fault()::getMessage);
         assertTrue(before.isKnown());
         assertTrue(after.stream().noneMatch(Ticket::isKnown));
         assertEquals(3, rig.ring().host().progress().read().sequence());
