@@ -13,8 +13,8 @@ import java.util.Map;
 /** Checks that the members of an object fit its operation and each other, and derives its ids. Stateless. */
 final class MemberRules {
     private static final Fields OF_CLOCK = Fields.of(Field.OP).needs(Field.AT_NS);
-    private static final Fields OF_ENTRY =
-        Fields.ORDER.and(Fields.CONTENT).and(Field.OP, Field.PREVIOUS_ID, Field.DRY_RUN).needs(Field.LEGS);
+    private static final Fields OF_ENTRY = Fields.ORDER.and(Fields.CONTENT).and(Field.OP, Field.PREVIOUS_ID, Field.DRY_RUN)
+        .needs(Field.LEGS);
     private static final Field[] ALL_FIELDS = Field.values();
     private static final Map<String, Operation> OPERATIONS = new HashMap<>();
     private static final Map<String, Field> FIELDS = new HashMap<>();
