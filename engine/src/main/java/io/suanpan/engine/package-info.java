@@ -3,7 +3,8 @@
  *
  * <p>The packages below this one are parts of the core and never import it.
  */
-@Internal(except = {"JvmFlags", "OverloadedException", "StoppedException", "Suanpan", "SuanpanContext", "SuanpanStatus",
+@Internal(except = {
+    "JvmFlags", "OverloadedException", "ReadOnlyException", "StoppedException", "Suanpan", "SuanpanContext", "SuanpanStatus",
     "UnknownOutcomeException"})
 package io.suanpan.engine;
 

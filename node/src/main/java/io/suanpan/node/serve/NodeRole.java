@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /** Part of a {@link Server} that depends on the role of its node. One object serves one run of the node, on the server's thread. */
 public abstract class NodeRole {
-    /** What the server gives a role for one run. */
+    /** Settings and parts that the server gives a role for one run. */
     record Run(NodeSettings settings, Path data, HttpContext http, StartReport report, Consumer<Throwable> onFault) {}
 
     NodeRole() {}
