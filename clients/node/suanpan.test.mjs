@@ -5,6 +5,7 @@
 // RUN is a number. Its accounts and orders are new.
 
 import assert from "node:assert/strict";
+import dns from "node:dns";
 import {readFileSync} from "node:fs";
 import http from "node:http";
 import {createServer} from "node:net";
@@ -115,6 +116,102 @@ test("calls of operators and all reads", async () => {
     assert.equal((await client.dayCut({book_date: "1970-01-01"})).reason, "book_date_must_advance");
     assert.equal((await client.balancesAt({account_id, book_date: "2999-01-01"})).reason, "book_date_not_closed");
     assert.equal((await client.trialBalance()).answer.rows[0].ledger, CNY);
+});
+
+test("fees by rule", async () => {
+    const [rule, account] = [`rule-${RUN}`, CHANNEL + 80];
+    const fees = [{credit_account_id: account, code: 2, rate_ppm: 6000, rounding: "half_up", bands: [{from: 2n ** 60n, fixed: 1n}]}];
+    await client.openAccount({id: account, ledger: CNY, code: 4});
+    assert.equal((await client.setRule({rule, fees})).answer.version, 1n);
+    assert.deepEqual((await client.lookupRule({rule})).answer.fees, fees);
+    const members = {reference: order("FEE"), rule, debit_account_id: CHANNEL, credit_account_id: MERCHANT, amount: 10_000, ledger: CNY, code: 1};
+    const dry = await Promise.all([1, 2].map(() => client.pay({...members, dry_run: true})));
+    assert.deepEqual(dry.map(({reason, answer}) => [reason, answer.dry_run]), [["ok", true], ["ok", true]]);
+    const {id, reason, answer} = await client.pay(members);
+    assert.deepEqual([reason, answer.legs.map(leg => leg.amount)], ["ok", [10_000n, 60n]]);
+    await Promise.all([3333, 3333, 3334].map(amount => client.refund({original_id: id, amount, fees: "proportional"})));
+    assert.deepEqual((await client.lookupTransfer({id})).answer.legs.map(leg => leg.refunded), [10_000n, 60n]);
+    assert.equal((await all(client.statement(account)))[0].reference, order("FEE"));
+    const holds = await client.pay({ledger: CNY, code: 1,
+        legs: [1, 2].map(amount => ({op: "hold", debit_account_id: CHANNEL, credit_account_id: MERCHANT, amount}))});
+    assert.deepEqual((await client.capture({hold_id: holds.id, whole: true})).answer.legs.map(leg => leg.amount), [1n, 2n]);
+    await client.setName({account_id: account, owner: "茶馆"});
+    assert.equal((await client.lookupName({account_id: account})).answer.owner, "茶馆");
+});
+
+/** Starts a server that has the commands of each request. It ends with the test. */
+async function proxy(context, answer) {
+    const requests = [];
+    const server = http.createServer(async (request, response) => {
+        requests.push(JSON.parse(Buffer.concat(await request.toArray()).toString() || "null"));
+        answer(response, requests.length, requests.at(-1));
+    });
+    await new Promise(resolve => server.listen(0, "127.0.0.1", resolve));
+    context.after(() => server.close().closeAllConnections());
+    return {address: `http://127.0.0.1:${server.address().port}`, requests};
+}
+
+const RESULT = JSON.stringify([{result: "ok", sequence: 1}]);
+
+test("an inexact value is not sent", async context => {
+    const {address, requests} = await proxy(context, response => response.end(RESULT));
+    const careful = new Client(address, {deadlineMs: Infinity});
+    const withGetter = new class { original_id = 1; get amount() { return 5; } }();
+    for (const members of [{amount: () => 5}, {reference: "A\ud800"}, {reference: Buffer.from("A")}, {op: "transfer"}, withGetter]) {
+        await assert.rejects(careful.refund(members), TypeError);
+    }
+    for (const value of [2 ** 60, 1.5, undefined, [1], "1/balances?"]) {
+        await assert.rejects(all(careful.statement(value)), TypeError);
+    }
+    for (const value of [undefined, {}, "A\ud800"]) {
+        await assert.rejects(careful.search(value), TypeError);
+    }
+    assert.deepEqual(requests, []);
+    assert.equal((await pay(careful)).status, "succeeded");
+});
+
+test("an answer that never ends is given up, and a long head is read", async context => {
+    const {address} = await proxy(context, (response, count) => {
+        if (count === 1) {
+            const trickle = setInterval(() => response.write(" "), 100);
+            response.on("close", () => clearInterval(trickle));
+        } else {
+            response.writeContinue();
+            response.setHeader("Trace", "x".repeat(50_000)).write(RESULT.slice(0, 9));
+            response.end(RESULT.slice(9));
+        }
+    });
+    assert.equal((await pay(new Client(address, {deadlineMs}))).status, "succeeded");
+});
+
+test("an answer of a proxy proves nothing", async context => {
+    for (const [status, body] of [[503, "upstream reset"], [503, "null"], [400, "{}"], [200, "[]"]]) {
+        const {address} = await proxy(context, response => response.writeHead(status).end(body));
+        let outcome;
+        for (let ms = 100; !outcome?.text.includes(address); ms *= 2) {
+            outcome = await pay(new Client(address, {deadlineMs: ms}));
+        }
+        assert.equal(outcome.status, "unknown", body);
+    }
+});
+
+test("a call that finds no room for its legs is sent again", async context => {
+    const {address, requests} = await proxy(context, (response, _, commands) =>
+        response.end(JSON.stringify(commands.map((__, i) => ({result: i < 2 ? "ok" : "legs_exhausted", sequence: 1})))));
+    const busy = new Client(address, {deadlineMs});
+    assert.deepEqual((await Promise.all([1, 2, 3].map(() => pay(busy)))).map(outcome => outcome.reason), ["ok", "ok", "ok"]);
+    assert.deepEqual(requests.map(commands => commands.length), [3, 1]);
+});
+
+test("a slow name is looked up once, and delays no deadline", async context => {
+    const real = dns.lookup;
+    const waiting = [];
+    dns.lookup = (host, ...others) => host === "slow.invalid" ? waiting.push(others.at(-1)) : real(host, ...others);
+    context.after(() => { dns.lookup = real; });
+    const outcomes = await Promise.all([1, 2, 3].map(() => pay(new Client("http://slow.invalid:1", {deadlineMs: 100}))));
+    assert.ok(outcomes.every(outcome => outcome.reason === null));
+    assert.equal(waiting.length, 1);
+    waiting[0](new Error("no such name"));
 });
 
 test("no digit is lost", async () => {

@@ -14,7 +14,9 @@ import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
+from decimal import Decimal
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from unittest import mock
 from urllib.request import urlopen
 
 from suanpan import Client, Status
@@ -112,11 +114,37 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(client.balances_at(account_id=account, book_date="2999-01-01").reason, "book_date_not_closed")
         self.assertEqual(client.trial_balance().answer["rows"][0]["ledger"], CNY)
 
+    def test_fees_by_rule(self):
+        client, rule = self.client, f"rule-{RUN}"
+        fees = [{"credit_account_id": CHANNEL + 80, "code": 2, "rate_ppm": 6000, "rounding": "half_up",
+                 "bands": [{"from": 2**60, "fixed": 1}]}]
+        client.open_account(id=CHANNEL + 80, ledger=CNY, code=4)
+        self.assertEqual(client.set_rule(rule=rule, fees=fees).answer["version"], 1)
+        self.assertEqual(client.lookup_rule(rule=rule).answer["fees"], fees)
+        members = {"rule": rule, "debit_account_id": CHANNEL, "credit_account_id": MERCHANT, "amount": 10_000, "ledger": CNY, "code": 1}
+        dry = [client.submit("pay", reference=order("FEE"), dry_run=True, **members) for _ in range(20)]
+        self.assertEqual({(call.result().reason, call.result().answer["dry_run"]) for call in dry}, {("ok", True)})
+        paid = client.pay(reference=order("FEE"), **members)
+        self.assertEqual((paid.reason, [leg["amount"] for leg in paid.answer["legs"]]), ("ok", [10_000, 60]))
+        for amount in (3333, 3333, 3334):
+            client.refund(original_id=paid.id, amount=amount, fees="proportional")
+        self.assertEqual([leg["refunded"] for leg in client.lookup_transfer(id=paid.id).answer["legs"]], [10_000, 60])
+        self.assertEqual(next(client.statement(CHANNEL + 80))["reference"], order("FEE"))
+        holds = client.pay(ledger=CNY, code=1, legs=[
+            {"op": "hold", "debit_account_id": CHANNEL, "credit_account_id": MERCHANT, "amount": amount} for amount in (1, 2)])
+        self.assertEqual([leg["amount"] for leg in client.capture(hold_id=holds.id, whole=True).answer["legs"]], [1, 2])
+        client.set_name(account_id=CHANNEL + 80, owner="茶馆")
+        self.assertEqual(client.lookup_name(account_id=CHANNEL + 80).answer["owner"], "茶馆")
+
     def test_no_digit_is_lost(self):
         amount = 2 ** 53 + 1
         self.assertEqual(pay(self.client, credit_account_id=RICH, amount=amount).answer["amount"], amount)
         self.assertEqual(self.client.account(RICH)["available"], amount)
         self.assertEqual(next(self.client.statement(RICH))["amount"], amount)
+        large = 2 ** 60 + int(RUN)
+        self.client.open_account(id=large, ledger=CNY, code=1)
+        pay(self.client, credit_account_id=large, amount=Decimal(7))
+        self.assertEqual((self.client.account(large)["id"], next(self.client.statement(large))["credit_account_id"]), (large, large))
 
     def test_bad_input_concerns_nobody_else(self):
         good, bad = {"id": CHANNEL + 50, "ledger": CNY, "code": 1}, {"account_id": CHANNEL + 50}
@@ -206,6 +234,80 @@ class ClientTest(unittest.TestCase):
             os._exit(reason != "ok")
         self.assertEqual(os.waitpid(child, 0)[1], 0)
         self.assertEqual(pay(self.client).reason, "ok", "the parent's connection lives")
+
+
+class ProxyTest(unittest.TestCase):
+    """Values that are never sent, and answers that a node would not write."""
+
+    RESULT = b'[{"result":"ok","sequence":1}]'
+
+    def proxy(self, answer):
+        """Starts a server that answers each request with some bytes, one by one. It then closes, or waits for the next."""
+        class Proxy(BaseHTTPRequestHandler):
+            protocol_version = "HTTP/1.1"
+            disable_nagle_algorithm = True
+
+            def do_POST(self):
+                self.rfile.read(int(self.headers["Content-Length"]))
+                requests.append(self.path)
+                for byte in answer:
+                    self.wfile.write(bytes([byte]))
+                self.close_connection = not re.search(rb"(?i)content-length|chunked", answer)
+
+        requests = []
+        server = ThreadingHTTPServer(("127.0.0.1", 0), Proxy)
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return f"http://127.0.0.1:{server.server_port}", requests
+
+    def test_every_legal_answer_is_read(self):
+        first, rest = self.RESULT[:10], self.RESULT[10:]
+        for answer in (
+                b"HTTP/1.1 200 OK\r\nTransfer-Encoding: Chunked\r\n\r\nA;x=y\r\n%s\r\n14\r\n%s\r\n0\r\nSum: 1\r\n\r\n" % (first, rest),
+                b"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nLink: x\r\n\r\nHTTP/1.1 200\r\ncontent-length:30\r\n\r\n" + self.RESULT,
+                b"HTTP/1.1 200 OK\r\nConnection: te, close\r\n\r\n" + self.RESULT,
+                b"HTTP/1.0 200 OK\n\n" + self.RESULT):
+            address, requests = self.proxy(answer)
+            client = Client(address, deadline_s=PATIENT_S)
+            self.assertIs(pay(client).status, Status.SUCCEEDED, answer)
+            self.assertEqual(len(requests), 1, answer)
+            self.assertIs(pay(client).status, Status.SUCCEEDED, answer)
+
+    def test_answer_of_a_proxy_proves_nothing(self):
+        for status, body in ((503, b"upstream reset"), (503, b"{}"), (400, b"[]"), (200, b"[]")):
+            address, _ = self.proxy(b"HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\n%s" % (status, len(body), body))
+            outcomes = (pay(Client(address, deadline_s=0.1 * 2**n)) for n in range(10))
+            self.assertIs(next(one for one in outcomes if address in one.text).status, Status.UNKNOWN, body)
+
+    def test_inexact_value_is_not_sent(self):
+        address, requests = self.proxy(b"HTTP/1.1 200 OK\r\nContent-Length: 30\r\n\r\n" + self.RESULT)
+        client = Client(address, deadline_s=PATIENT_S)
+        for members in ({"reference": b"A"}, {"reference": object()}, {"reference": "A\ud800"}, {"reference": ["A"]},
+                        {"amount": 1.0}, {"amount": Decimal("0.5")}, {"id": b"1"}, {"legs": [{"amount": 1e3}]}):
+            with self.assertRaises(ValueError, msg=members):
+                pay(client, **members)
+        for read in (client.account, client.search, lambda value: next(client.statement(value))):
+            for value in (1.0, b"1", None):
+                self.assertRaises(ValueError, read, value)
+        self.assertRaises(ValueError, Client, address, key="K\n")
+        self.assertEqual(requests, [])
+
+    def test_slow_names_delay_no_other_client(self):
+        address, _ = self.proxy(b"HTTP/1.1 200 OK\r\nContent-Length: 30\r\n\r\n" + self.RESULT)
+        has_ended, real = threading.Event(), socket.getaddrinfo
+        self.addCleanup(has_ended.set)
+
+        def look_up(host, *others, **named):
+            if host.startswith("slow"):
+                has_ended.wait()
+                raise OSError("no such name")
+            return real("127.0.0.1", *others, **named)
+
+        with mock.patch("socket.getaddrinfo", look_up):
+            calls = [Client(f"http://slow{n}.invalid:1", deadline_s=0.1).submit("transfer") for n in range(40)]
+            self.assertEqual({call.result().status for call in calls}, {Status.NOT_APPLIED})
+            self.assertIs(pay(Client(address.replace("127.0.0.1", "fast.invalid"), deadline_s=PATIENT_S)).status, Status.SUCCEEDED)
 
 
 class UnsteadyNetworkTest(unittest.TestCase):
