@@ -8,10 +8,12 @@ import java.util.Map;
 
 /**
  * References of postings. What follows a hold, such as its capture or its expiry, has the reference of the hold if it has
- * none of its own. Remembers those of open holds.
+ * none of its own. So do the fees of a capture. Remembers those of open holds.
  */
 final class HoldReferences {
     private final Map<Id128, String> holds = new HashMap<>();
+    private Id128 lastPayment = Id128.ZERO;
+    private String ofLastPayment;
 
     /** Reference of the next posting; null = it has none. */
     String of(final Posting posting) {
@@ -23,6 +25,11 @@ final class HoldReferences {
             return own;
         }
         final String ofHold = posting.endsHold() ? holds.remove(posting.reference()) : holds.get(posting.reference());
-        return own == null ? ofHold : own;
+        if (posting.id().equals(posting.paymentId())) {
+            lastPayment = posting.paymentId();
+            ofLastPayment = posting.kind() == Operation.CAPTURE ? ofHold : null;
+        }
+        final boolean isFee = posting.kind() == Operation.TRANSFER && posting.paymentId().equals(lastPayment);
+        return own != null ? own : isFee ? ofLastPayment : ofHold;
     }
 }

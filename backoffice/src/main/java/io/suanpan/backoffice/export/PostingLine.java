@@ -17,7 +17,7 @@ public final class PostingLine {
     public static final List<String> COLUMNS = List.of("sequence", "book_date", "timestamp", "time", "transfer_id", "reference_id", "kind",
         "user_data_128", "user_data_64", "user_data_32", "ledger", "code", "account_id", "counter_account_id", "side", "amount",
         "debits_pending", "debits_posted", "credits_pending", "credits_posted", "version", "reference", "ledger_name", "code_name",
-        "account_name", "account_owner", "counter_account_name", "counter_account_owner");
+        "account_name", "account_owner", "counter_account_name", "counter_account_owner", "payment_id", "rule", "rule_version");
 
     /** Number of {@link #COLUMNS} that the exports of every released build have. New columns stand behind them. */
     public static final int LEAST_COLUMNS = COLUMNS.indexOf("version") + 1;
@@ -72,6 +72,9 @@ public final class PostingLine {
         out.unsigned("version", own.version());
         out.escaped("reference", reference);
         writeNames(names, debit, out);
+        out.text("payment_id", idOrNull(posting.paymentId()));
+        out.label("rule", posting.rule().isEmpty() ? null : posting.rule());
+        out.plain("rule_version", posting.ruleVersion());
         out.endLine();
     }
 

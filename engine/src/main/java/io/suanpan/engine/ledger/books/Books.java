@@ -63,7 +63,7 @@ public final class Books {
         velocityBooks = new VelocityBooks(velocities, digest, undo);
         feeRules = new FeeRules(digest, undo);
         names = new NameBooks(digest, undo);
-        feed = new PostingFeed(accounts, records, listener);
+        feed = new PostingFeed(accounts, records, feeRules, listener);
         formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
 

@@ -24,6 +24,9 @@ import io.suanpan.engine.command.Operation;
  * @param credit      credited account
  * @param merchantReference text that the caller gave the command as its reference; empty = none
  * @param endsHold    whether the hold that it refers to, if any, has ended
+ * @param paymentId   id of the command or entry of which it is a leg; its own id if there are no other legs; zero for an expiry
+ * @param rule        name of the fee rule that its command has used, on the first leg; empty = none
+ * @param ruleVersion version of that rule; 0 = none
  */
 public record Posting(
     Operation kind,
@@ -42,4 +45,7 @@ public record Posting(
     Balances debit,
     Balances credit,
     String merchantReference,
-    boolean endsHold) {}
+    boolean endsHold,
+    Id128 paymentId,
+    String rule,
+    int ruleVersion) {}

@@ -8,6 +8,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.TransferFlags;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -16,22 +17,27 @@ import java.util.Map;
  * unless there is no listener: then it does nothing.
  */
 public final class PostingFeed {
+    private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int CAPTURE = Operation.CAPTURE.number();
     private static final int RELEASE = Operation.RELEASE.number();
     private static final int REVERSE = Operation.REVERSE.number();
 
     private final AccountTable accounts;
     private final RecordTable records;
+    private final FeeRules rules;
     private final PostingListener listener;
     private final List<Posting> chain = new ArrayList<>();
     private final int[] sizeAtBegin = new int[UndoLog.MOST_OPEN];
     private FrameWindow commands;
     private Map<Long, String> references = Map.of();
+    /** Index of the first leg of its entry, for each command of the window; its own index if it is no later leg. */
+    private int[] firstLegs;
     private boolean inChain;
 
-    public PostingFeed(final AccountTable accounts, final RecordTable records, final PostingListener listener) {
+    public PostingFeed(final AccountTable accounts, final RecordTable records, final FeeRules rules, final PostingListener listener) {
         this.accounts = accounts;
         this.records = records;
+        this.rules = rules;
         this.listener = listener;
     }
 
@@ -40,6 +46,13 @@ public final class PostingFeed {
         commands = window;
         if (listener != null) {
             references = ReferenceFrames.bySequence(window);
+            firstLegs = new int[window.count()];
+            int first = 0;
+            while (first < firstLegs.length) {
+                final int end = first + ReferenceFrames.commands(window, first);
+                Arrays.fill(firstLegs, first, end, first);
+                first = end;
+            }
         }
     }
 
@@ -91,11 +104,18 @@ public final class PostingFeed {
     private Posting posting(
         final int at, final boolean expired, final Id128 id, final Id128 reference, final long amount,
         final int bookDate, final long timestamp, final long sequence) {
+        final int rule = records.kind(at) == TRANSFER || records.kind(at) == CAPTURE ? records.timeoutS(at) : FeeRules.NONE;
         return new Posting(Operation.ofNumber(records.kind(at)), expired, id, reference, amount, records.ledger(at),
             records.code(at), id(at, RecordTable.USER_DATA_128_LO), records.words[at + RecordTable.USER_DATA_64],
             records.userData32(at), bookDate, timestamp, sequence, balances(records.debitOrdinal(at)),
             balances(records.creditOrdinal(at)), expired ? "" : references.getOrDefault(sequence, ""),
-            expired || endsHold(at));
+            expired || endsHold(at), expired ? Id128.ZERO : paymentId(sequence), rule == FeeRules.NONE ? "" : rules.name(rule),
+            rule == FeeRules.NONE ? 0 : rules.version(rule));
+    }
+
+    private Id128 paymentId(final long sequence) {
+        final int first = commands.offset(firstLegs[(int) (sequence - CommandFrame.sequence(commands.buffer(), commands.offset(0)))]);
+        return new Id128(CommandFrame.idHi(commands.buffer(), first), CommandFrame.idLo(commands.buffer(), first));
     }
 
     private boolean endsHold(final int at) {
