@@ -111,6 +111,7 @@ public final class Suanpan implements AutoCloseable {
             context.ringCommands(), context.entryCommands(), context.entryIntervalNs(), context.claimTimeoutNs(), context.threadingMode(),
             context.idleStrategy(), clock, IntStream.of(context.cores()).boxed().toList(),
             context.pinning(), context.faultHandler(), context.onDrained(), recovery.history()));
+        ring.host().maxDaysAhead(context::maxDaysAhead);
         return new Suanpan(ring, context.ledger().sizes());
     }
 
@@ -274,7 +275,7 @@ public final class Suanpan implements AutoCloseable {
         return host;
     }
 
-    private static CommandBatch encode(final List<Command> commands) {
+    private CommandBatch encode(final List<Command> commands) {
         final CommandBatch batch = new CommandBatch(commands.stream().mapToInt(Command::frames).sum());
         for (int i = 0; i < commands.size(); i++) {
             commands.get(i).encode(batch);
@@ -283,7 +284,11 @@ public final class Suanpan implements AutoCloseable {
                 throw new IllegalArgumentException("command " + i + ": " + fault);
             }
         }
-        return batch.references(commands);
+        final String refusal = host.refusal(batch.references(commands));
+        if (refusal != null) {
+            throw new IllegalArgumentException(refusal);
+        }
+        return batch;
     }
 
     private static String fault(final Command command, final UnsafeBuffer buffer, final int offset) {

@@ -1,6 +1,7 @@
 package io.suanpan.engine;
 
 import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.CommandLog;
@@ -33,6 +34,7 @@ public final class SuanpanContext extends Context<SuanpanContext> {
     private ThreadingMode threadingMode = ThreadingMode.SHARED;
     private Supplier<IdleStrategy> idleStrategy;
     private EpochNanoClock clock;
+    private int maxDaysAhead;
     private long claimTimeoutNs = TimeUnit.MILLISECONDS.toNanos(1);
     private int[] cores = {};
     private IntConsumer pinning = core -> {};
@@ -174,6 +176,24 @@ public final class SuanpanContext extends Context<SuanpanContext> {
 
     public EpochNanoClock clock() {
         return clock;
+    }
+
+    /**
+     * Sets how far the date of a day-cut may be ahead of the clock, unless it has {@code PageFlags.FAR_AHEAD}.
+     *
+     * @param value 1 to 366 days. The default is 366; with a {@link #clock} of your own there is no bound by default
+     */
+    public SuanpanContext maxDaysAhead(final int value) {
+        if (value < 1 || value > DayCuts.MOST_DAYS_AHEAD) {
+            throw new IllegalArgumentException("max_days_ahead: must be 1 to " + DayCuts.MOST_DAYS_AHEAD + ", is " + value);
+        }
+        maxDaysAhead = value;
+        return this;
+    }
+
+    /** Bound of day-cuts in days; 0 = none. */
+    public int maxDaysAhead() {
+        return maxDaysAhead == 0 && clock == null ? DayCuts.MOST_DAYS_AHEAD : maxDaysAhead;
     }
 
     /**

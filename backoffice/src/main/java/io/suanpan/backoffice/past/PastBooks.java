@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.past;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.CommandBatch;
@@ -7,6 +8,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
@@ -101,6 +103,11 @@ public final class PastBooks implements Submitter, AutoCloseable {
     /** Time that the books show, in nanoseconds since 1970: the limit, or the time of the last command in it. */
     public long timeNs() {
         return until.isBySequence() ? log.lastTimestamp() : until.timeNs();
+    }
+
+    /** Node with the past state, for its names. */
+    public Node node() {
+        return new Node(engine, Durability.MEMORY);
     }
 
     @Override

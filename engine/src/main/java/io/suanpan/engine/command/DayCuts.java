@@ -14,8 +14,6 @@ public final class DayCuts {
     public static final int MOST_DAYS_AHEAD = 366;
     /** Last book date, 9999-12-31, as an epoch day. */
     public static final int LAST_DATE = (int) LocalDate.of(9999, 12, 31).toEpochDay();
-    /** Rule for the last book date. */
-    public static final String RULE = "bookDate: must be 9999-12-31 or earlier, in days since 1970-01-01";
     /** Bit of the operation in a set of operations. */
     public static final int BIT = 1 << Operation.DAY_CUT.number();
 

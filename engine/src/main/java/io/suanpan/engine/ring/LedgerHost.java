@@ -1,11 +1,16 @@
 package io.suanpan.engine.ring;
 
+import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.Unacceptable;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.metrics.ResultCounts;
@@ -15,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -39,6 +45,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     private volatile LedgerProgress.Reading atStart = progress.read();
     private volatile CommandSource source;
     private volatile BooleanSupplier isReadOnly = () -> false;
+    private volatile IntSupplier maxDaysAhead = () -> DayCuts.MOST_DAYS_AHEAD;
     private CompletableFuture<Result> checkpoint;
 
     /**
@@ -67,6 +74,11 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     /** Sets the check whether a disk is almost full. It must return at once. */
     public void readOnly(final BooleanSupplier value) {
         isReadOnly = value;
+    }
+
+    /** Sets the bound that {@link #submit} writes into day-cuts, see {@link DayCuts}; 0 days = none. */
+    public void maxDaysAhead(final IntSupplier value) {
+        maxDaysAhead = value;
     }
 
     /**
@@ -108,6 +120,9 @@ public final class LedgerHost implements Submitter, AutoCloseable {
      */
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+        if (!admit(batch)) {
+            return Submission.MALFORMED;
+        }
         final CommandSource order = source;
         if (isReadOnly.getAsBoolean() && order.isOpen()) {
             if ((batch.operations() & Operation.BOOKINGS) != 0) {
@@ -122,6 +137,19 @@ public final class LedgerHost implements Submitter, AutoCloseable {
         }
         reader.readAhead(batch);
         return order.submit(batch, reader.completing(batch, handler));
+    }
+
+    /** Gives day-cuts their bound. Refuses what the rules do not know, because a cluster would refuse other batches with it. */
+    private boolean admit(final CommandBatch batch) {
+        final RulesVersion rules = progress.rules();
+        if (rules == RulesVersion.NEWEST && (batch.operations() & DayCuts.BIT) == 0) {
+            return true;
+        }
+        final int days = maxDaysAhead.getAsInt();
+        for (int i = 0; i < batch.count(); i++) {
+            DayCuts.bound(batch.buffer(), i << CommandFrame.SHIFT, days, rules);
+        }
+        return Unacceptable.text(batch, rules) == null;
     }
 
     /**
@@ -199,6 +227,21 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     /** Progress of the ledger; all 0 before the start. The thread that applies commands publishes it. */
     public LedgerProgress progress() {
         return progress;
+    }
+
+    /** Names of ledgers and codes, as they were a moment ago. */
+    public CodeNames codeNames() {
+        return progress.codeNames();
+    }
+
+    /** Number of names and owners of accounts. */
+    public int accountNames() {
+        return progress.accountNames();
+    }
+
+    /** Reason why {@link #submit} has refused a batch whose frames are well-formed; null = it has none. */
+    public String refusal(final CommandBatch batch) {
+        return Unacceptable.text(batch, progress.rules());
     }
 
     /** Progress with which the ledger started. */

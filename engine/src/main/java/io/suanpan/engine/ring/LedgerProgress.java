@@ -1,11 +1,13 @@
 package io.suanpan.engine.ring;
 
 import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
+import io.suanpan.engine.ledger.LedgerNames;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
@@ -54,6 +56,8 @@ public final class LedgerProgress {
     private volatile LedgerMemory memory;
     /** Changes only when tables grow, so it need not belong to the other values. */
     private volatile TableRows sizes = TableRows.NONE;
+    private volatile CodeNames codeNames = CodeNames.NONE;
+    private volatile int accountNames;
     private volatile RulesVersion rules = RulesVersion.NEWEST;
     @SuppressWarnings("unused") // through VERSION
     private long version;
@@ -149,6 +153,10 @@ public final class LedgerProgress {
         values[CLOSINGS] = ledger.closings();
         values[VELOCITIES] = ledger.velocities();
         VERSION.setRelease(this, before + 2);
+        if (codeNames != LedgerNames.ofCodes(ledger) || accountNames != LedgerNames.accountTexts(ledger)) {
+            codeNames = LedgerNames.ofCodes(ledger);
+            accountNames = LedgerNames.accountTexts(ledger);
+        }
         if (!sizes.equals(ledger.sizes())) {
             memory = ledger.memory();
             sizes = ledger.sizes();
@@ -186,6 +194,16 @@ public final class LedgerProgress {
     /** Version of the rules, as it was a moment ago. Any thread; allocates nothing. */
     RulesVersion rules() {
         return rules;
+    }
+
+    /** Names of ledgers and codes, as they were a moment ago. Any thread. */
+    CodeNames codeNames() {
+        return codeNames;
+    }
+
+    /** Number of names and owners of accounts. Any thread. */
+    int accountNames() {
+        return accountNames;
     }
 
     /** Memory of the ledger's tables. Any thread. */

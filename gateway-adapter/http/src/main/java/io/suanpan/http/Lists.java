@@ -9,6 +9,7 @@ import io.suanpan.engine.ring.OperatorLists.Holds;
 import io.suanpan.engine.ring.OperatorLists.Place;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.ListWriter;
+import io.suanpan.text.RecordTexts;
 import io.suanpan.text.TextFault;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -69,7 +70,8 @@ final class Lists {
             sendHolds(exchange, page, lists.holds(page.accountId(), page.after(), page.limit()));
         } else {
             final Accounts accounts = lists.accounts(page.ledger(), page.code(), page.after(), page.limit());
-            send(exchange, page, body -> ListWriter.writeAccounts(accounts.accounts(), body), accounts.next(), accounts.sequence());
+            send(exchange, page, body -> ListWriter.writeAccounts(accounts.accounts(), RecordTexts.of(node), body),
+                accounts.next(), accounts.sequence());
         }
     }
 
@@ -90,7 +92,7 @@ final class Lists {
         if (holds == null) {
             exchange.problem(Problem.notFound("there is no account with this id"));
         } else {
-            send(exchange, page, body -> ListWriter.writeHolds(holds.holds(), node::reference, body), holds.next(), holds.sequence());
+            send(exchange, page, body -> ListWriter.writeHolds(holds.holds(), RecordTexts.of(node), body), holds.next(), holds.sequence());
         }
     }
 

@@ -8,7 +8,9 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.text.JsonBytes;
+import io.suanpan.text.RecordTexts;
 import io.suanpan.text.ResultFormatter;
+import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
 
 /**
@@ -73,9 +75,13 @@ final class PendingReply implements Entrance.Caller {
                 Problem.overloaded(isLocal ? "the member has too many open reads (cluster.local-reads)" : "the ring is full");
             case STOPPED -> Problem.stopped(node.status().fault());
             case READ_ONLY -> Problem.readOnly();
-            case ACCEPTED, MALFORMED ->
-                Problem.internalError(new IllegalStateException("the engine refuses a command that the JSON parser accepted"));
+            case ACCEPTED, MALFORMED -> malformed(node.host().refusal(batch));
         });
+    }
+
+    private static Problem malformed(final String rule) {
+        return rule != null ? Problem.badInput(new TextFault(-1, "", rule))
+            : Problem.internalError(new IllegalStateException("the engine refuses a command that the JSON parser accepted"));
     }
 
     /** Transfers can have a reference, which is on disk. */
@@ -115,7 +121,7 @@ final class PendingReply implements Entrance.Caller {
         final int rows = results.rowCount();
         exchange.releaseSpareRows(rows);
         final JsonBytes body = new JsonBytes((count + rows) * BYTES_OF_A_RESULT);
-        ResultFormatter.write(line, results, node::reference, body);
+        ResultFormatter.write(line, results, RecordTexts.of(node), body);
         exchange.send(body);
     }
 }

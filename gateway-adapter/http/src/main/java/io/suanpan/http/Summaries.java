@@ -26,7 +26,7 @@ final class Summaries {
     static final String LEDGERS = "/v1/ledgers";
     static final String HOT_ACCOUNTS = "/v1/hot-accounts";
     private static final String LIMITS = "/v1/limits";
-    private static final Set<String> PATHS = Set.of(LEDGERS, HOT_ACCOUNTS, LIMITS);
+    private static final Set<String> PATHS = Set.of(LEDGERS, HOT_ACCOUNTS, LIMITS, NamePath.PATH);
     private static final String ACCOUNT_ID = "account_id";
     private static final long HOT_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int HOT_ROWS = 20;
@@ -54,6 +54,9 @@ final class Summaries {
         if (path.equals(LIMITS)) {
             final long accountId = Query.of(exchange).only(ACCOUNT_ID).id(ACCOUNT_ID);
             start(exchange, lists -> sendLimits(exchange, lists.read(ledger -> DailyLimits.of(ledger, accountId))));
+        } else if (path.equals(NamePath.PATH)) {
+            final NamePath names = NamePath.of(Query.of(exchange));
+            start(exchange, lists -> exchange.send(names.answer(lists)));
         } else {
             Query.of(exchange).only();
             start(exchange, lists -> exchange.send(path.equals(LEDGERS) ? ledgers(lists) : hotAccounts(lists)));

@@ -18,13 +18,14 @@ import java.util.function.Predicate;
 /** Values of some metrics at one moment. The difference of two samples is a point of {@link Trends}. Immutable. */
 final class TrendSample {
     private static final String COMMANDS = "suanpan_commands";
+    private static final String ORDERS = "suanpan_orders";
+    private static final String LEGS = "suanpan_legs";
     private static final String READS = "suanpan_reads";
     private static final String ANSWERS = "suanpan_request_duration_seconds";
     private static final String FORCES = "suanpan_journal_force_duration_seconds";
     private static final String LOG_WRITES = "suanpan_cluster_log_write_seconds";
     private static final String TABLES = "suanpan_table_used";
-    private static final Set<String> METRICS = Set.of(COMMANDS, READS, ANSWERS, FORCES, LOG_WRITES, TABLES);
-    private static final Set<String> PAYMENTS = Set.of("transfer", "capture");
+    private static final Set<String> METRICS = Set.of(COMMANDS, ORDERS, LEGS, READS, ANSWERS, FORCES, LOG_WRITES, TABLES);
     private static final Set<String> NO_DECLINES = Set.of("ok", "exists", "linked_event_failed");
     private static final double US_IN_S = 1e6;
     private static final int POINT_BYTES = 256;
@@ -36,6 +37,7 @@ final class TrendSample {
     private final SortedMap<Double, Long> answers = new TreeMap<>();
     private final SortedMap<Double, Long> forces = new TreeMap<>();
     private long payments;
+    private long orders;
     private long reads;
     private long logWriteUs;
 
@@ -53,6 +55,8 @@ final class TrendSample {
     private void add(final String metric, final DataPointSnapshot point) {
         switch (metric) {
             case COMMANDS -> addCommands((CounterDataPointSnapshot) point);
+            case ORDERS -> orders = (long) ((CounterDataPointSnapshot) point).getValue();
+            case LEGS -> payments = (long) ((CounterDataPointSnapshot) point).getValue();
             case READS -> reads += (long) ((CounterDataPointSnapshot) point).getValue();
             case LOG_WRITES -> logWriteUs = Math.round(((CounterDataPointSnapshot) point).getValue() * US_IN_S);
             case TABLES -> rows.put(point.getLabels().get("table"), (long) ((GaugeDataPointSnapshot) point).getValue());
@@ -69,8 +73,6 @@ final class TrendSample {
         final String result = point.getLabels().get("result");
         if (!NO_DECLINES.contains(result)) {
             declines.merge(result, (long) point.getValue(), Long::sum);
-        } else if (result.equals("ok") && PAYMENTS.contains(point.getLabels().get("operation"))) {
-            payments += (long) point.getValue();
         }
     }
 
@@ -82,7 +84,8 @@ final class TrendSample {
     String since(final TrendSample before) {
         final JsonBytes json = new JsonBytes(POINT_BYTES).startObject().name("at_ms").plain(atMs)
             .name("duration_ms").plain(atMs - before.atMs)
-            .name("payments").plain(payments - before.payments).name("reads").plain(reads - before.reads);
+            .name("payments").plain(payments - before.payments).name("orders").plain(orders - before.orders)
+            .name("reads").plain(reads - before.reads);
         writeCounts("declines", minus(declines, before.declines), json);
         writeCounts("new_rows", minus(rows, before.rows), json);
         writeTimes("answer_us", minus(answers, before.answers), json);

@@ -113,6 +113,17 @@ class SummariesTest {
     }
 
     @Test
+    void shouldShowNamesWithoutACommand() {
+        client.post("[{'op':'set_name','transfer_code':2,'name':'Fees'},{'op':'set_name','ledger':4294967295,'name':'=1+1'},"
+            + "{'op':'set_name','account_id':2,'owner':'<b>'}]");
+        assertEquals("{'ledgers':[{'ledger':4294967295,'name':'=1+1'}],'account_codes':[],'transfer_codes':[{'code':2,'name':'Fees'}],"
+            + "'accounts':[{'id':2,'name':null,'owner':'<b>'},{'id':1,'name':null,'owner':null}]}", read("/v1/names?account_id=2,99,1"));
+        for (final String wrong : new String[] {"", "0", "1,", "x", "9223372036854775808", "1,".repeat(100) + "1"}) {
+            assertEquals(400, client.get("/v1/names?account_id=" + wrong).statusCode(), wrong);
+        }
+    }
+
+    @Test
     void shouldShowTheUseOfDailyLimitsUntilTheDayCut() {
         client.post("{'op':'set_velocity','account_id':1,'max_debit_amount':100,'max_debit_count':9}");
         pay(3, i -> 2);

@@ -33,9 +33,11 @@ class TrendsTest {
             answers.labelValues("tcp").observe(0.0015);
         }
         answers.labelValues("http").observe(60);
+        Counter.builder().name("suanpan_legs_total").register(registry).inc(3);
+        Counter.builder().name("suanpan_orders_total").register(registry).inc(2);
         trends.sample(2_500);
-        final String point = "{'at_ms':2500,'duration_ms':1500,'payments':3,'reads':0,'declines':{'exceeds_credits':7},'new_rows':{},"
-            + "'answer_us':{'p50':1625,'p99':5000}}";
+        final String point = "{'at_ms':2500,'duration_ms':1500,'payments':3,'orders':2,'reads':0,'declines':{'exceeds_credits':7},"
+            + "'new_rows':{},'answer_us':{'p50':1625,'p99':5000}}";
         assertEquals("{'recent':" + point + ",'points':[" + point + "]}", write(false, 0));
         assertEquals("{'recent':" + point + ",'points':[]}", write(false, 2_500));
     }

@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameCheck;
@@ -25,6 +26,12 @@ final class Faults {
     static String text(final CommandBatch batch) {
         return text(batch,
             "references: must be the last commands, in the order of those that they belong to, which need the flag has_reference");
+    }
+
+    /** As {@link #text(CommandBatch)}, for a batch that a node has refused. */
+    static String text(final CommandBatch batch, final Node node) {
+        final String rule = node.host().refusal(batch);
+        return rule == null ? text(batch) : text(batch, rule);
     }
 
     /** As {@link #text(CommandBatch)}, with the text for a batch whose commands have no fault by themselves. */

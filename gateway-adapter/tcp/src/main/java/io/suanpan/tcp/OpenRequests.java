@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.suanpan.engine.Node;
 import java.util.ArrayDeque;
 
 /** Requests of one connection without an answer, and the replies that they use in turn. Its event loop only. */
@@ -8,6 +9,7 @@ final class OpenRequests {
     private static final int BYTES_SHARE = 16;
 
     private final ClientHandler connection;
+    private final Node node;
     private final TcpLimits admission;
     private final int mostCommands;
     private final long mostBytes;
@@ -23,6 +25,7 @@ final class OpenRequests {
 
     OpenRequests(final ClientHandler connection, final Service service) {
         this.connection = connection;
+        this.node = service.node;
         this.admission = service.admission;
         this.mostCommands = service.context.commands() / 2;
         this.mostBytes = service.context.queuedBytes() / BYTES_SHARE;
@@ -39,7 +42,7 @@ final class OpenRequests {
         bytes += taken;
         count++;
         polling.onRequest();
-        final Reply reply = spare.isEmpty() ? new Reply(connection) : spare.remove();
+        final Reply reply = spare.isEmpty() ? new Reply(connection, node) : spare.remove();
         reply.receivedNs = receivedNs;
         return reply.begin(number, frames, taken);
     }

@@ -29,6 +29,7 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     private static final byte[] NO_TEXTS = {};
 
     private final ClientHandler connection;
+    private final Node node;
     private long number;
     /** Place for results without rows; null = there is none. */
     private AnswerSlab slab;
@@ -46,8 +47,9 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     long moreBytes;
     long receivedNs;
 
-    Reply(final ClientHandler connection) {
+    Reply(final ClientHandler connection, final Node node) {
         this.connection = connection;
+        this.node = node;
     }
 
     /**
@@ -68,8 +70,8 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     }
 
     /** Lets the answer show the references that a node has; null = none. */
-    Reply references(final Node node) {
-        references = node;
+    Reply references(final Node value) {
+        references = value;
         return this;
     }
 
@@ -152,7 +154,7 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
             case OVERLOADED -> refuse(Wire.OVERLOADED, "the node has too many open commands or reads");
             case STOPPED -> refuse(Wire.STOPPED, "the node shuts down or has failed");
             case READ_ONLY -> refuse(Wire.READ_ONLY, "the node is read-only, because a disk is almost full");
-            case ACCEPTED, MALFORMED -> refuse(Wire.BAD_INPUT, Faults.text(batch));
+            case ACCEPTED, MALFORMED -> refuse(Wire.BAD_INPUT, Faults.text(batch, node));
         }
     }
 

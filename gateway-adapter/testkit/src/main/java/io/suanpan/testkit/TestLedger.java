@@ -9,6 +9,7 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.tcp.TcpContext;
@@ -54,7 +55,7 @@ public final class TestLedger implements AutoCloseable {
     private final SuanpanClient client;
 
     private TestLedger() {
-        engine = Suanpan.open(new SuanpanContext().clock(nowNs::get)
+        engine = Suanpan.open(new SuanpanContext().clock(nowNs::get).maxDaysAhead(DayCuts.MOST_DAYS_AHEAD)
             .ledger(new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS)));
         server = new TcpDoor(new TcpContext().port(0), new Node(engine, Durability.MEMORY));
         try {

@@ -1,10 +1,10 @@
 package io.suanpan.text;
 
 import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ring.OperatorLists.MovedAccount;
 import java.util.List;
-import java.util.function.LongFunction;
 
 /** Writes lists for operators, as a member of an object. Stateless. */
 public final class ListWriter {
@@ -14,14 +14,14 @@ public final class ListWriter {
      * Writes open holds, each as in a statement, but without balances.
      *
      * @param holds      results of {@code lookup_transfer}
-     * @param references gives the reference of a transfer by its timestamp; null = it has none
+     * @param texts      references and names that the records show
      * @param out        writer within an object
      */
-    public static void writeHolds(final ResultBatch holds, final LongFunction<String> references, final JsonBytes out) {
+    public static void writeHolds(final ResultBatch holds, final RecordTexts texts, final JsonBytes out) {
         out.name("holds").startArray();
         for (int i = 0; i < holds.count(); i++) {
             out.startObject();
-            PageWriter.writeTransfer(holds.transfer(i), references, out);
+            PageWriter.writeTransfer(holds.transfer(i), texts, out);
             out.endObject();
         }
         out.endArray();
@@ -31,14 +31,15 @@ public final class ListWriter {
      * Writes accounts with their balances, and the time of the last posting if it is known.
      *
      * @param accounts the accounts
+     * @param texts    names that they show
      * @param out      writer within an object
      */
-    public static void writeAccounts(final List<MovedAccount> accounts, final JsonBytes out) {
+    public static void writeAccounts(final List<MovedAccount> accounts, final RecordTexts texts, final JsonBytes out) {
         out.name("accounts").startArray();
         for (final MovedAccount account : accounts) {
             final Balances balances = account.balances();
-            out.startObject().name("id").unsigned(balances.accountId()).name("ledger").plain(Integer.toUnsignedLong(account.ledger()))
-                .name("code").plain(account.code());
+            out.startObject().name("id").unsigned(balances.accountId());
+            texts.writeTerms(Integer.toUnsignedLong(account.ledger()), Subject.ACCOUNT_CODE, account.code(), out);
             RecordFormatter.writeBalances(
                 balances.debitsPending(), balances.debitsPosted(), balances.creditsPending(), balances.creditsPosted(), out);
             RecordFormatter.writeAvailable(account.available(), out);

@@ -25,7 +25,8 @@ final class NameMembers {
             }
         }
         if (subject == null) {
-            throw fault(members, Field.ACCOUNT_ID, "is missing; " + operation.text() + " needs it, or ledger, account_code or transfer_code");
+            throw fault(members, Field.ACCOUNT_ID,
+                "is missing; " + operation.text() + " needs it, or ledger, account_code or transfer_code");
         }
         if (members.has(Field.OWNER) && (members.has(Field.NAME) || subject != Field.ACCOUNT_ID)) {
             throw fault(members, Field.OWNER,

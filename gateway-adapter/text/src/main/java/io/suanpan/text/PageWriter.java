@@ -1,19 +1,20 @@
 package io.suanpan.text;
 
+import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.Fields;
+import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowPage;
 import io.suanpan.engine.sbe.BalanceRowDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.sbe.TrialBalanceRowDecoder;
-import java.util.function.LongFunction;
 
 /** Writes the rows of statements and trial balances, with the data of the page. Stateless. */
 final class PageWriter {
     private PageWriter() {}
 
-    static void write(final Operation operation, final PageResultDecoder page, final RowPage rows, final LongFunction<String> references,
+    static void write(final Operation operation, final PageResultDecoder page, final RowPage rows, final RecordTexts texts,
         final JsonBytes out) {
         if (operation == Operation.TRIAL_BALANCE) {
             out.name("book_date");
@@ -26,9 +27,9 @@ final class PageWriter {
         for (int i = 0; i < rows.count(); i++) {
             out.startObject();
             switch (operation) {
-                case ACCOUNT_TRANSFERS -> writeTransfer(rows.transfer(i), rows.balance(i), references, out);
+                case ACCOUNT_TRANSFERS -> writeTransfer(rows.transfer(i), rows.balance(i), texts, out);
                 case ACCOUNT_BALANCES -> writeBalance(rows.transfer(i), rows.balance(i), out);
-                default -> writeSums(rows.trialBalance(i), out);
+                default -> writeSums(rows.trialBalance(i), texts, out);
             }
             out.endObject();
         }
@@ -36,28 +37,28 @@ final class PageWriter {
     }
 
     /** Writes the legs that the ledger has made of one command, and their rule. */
-    static void writeLegs(final RowPage legs, final JsonBytes out) {
+    static void writeLegs(final RowPage legs, final CodeNames names, final JsonBytes out) {
         final String rule = legs.rule();
         if (!rule.isEmpty()) {
             out.name("rule").escaped(rule).name("rule_version").plain(legs.transfer(0).timeoutS());
         }
         out.name("legs").startArray();
         for (int i = 0; i < legs.count(); i++) {
-            writeTransfer(legs.transfer(i), timestamp -> null, out.startObject());
+            writeTransfer(legs.transfer(i), new RecordTexts(timestamp -> null, names), out.startObject());
             out.endObject();
         }
         out.endArray();
     }
 
     private static void writeTransfer(
-        final TransferResultDecoder row, final BalanceRowDecoder after, final LongFunction<String> references, final JsonBytes out) {
-        writeTransfer(row, references, out);
+        final TransferResultDecoder row, final BalanceRowDecoder after, final RecordTexts texts, final JsonBytes out) {
+        writeTransfer(row, texts, out);
         writeBalances(after, out);
     }
 
-    static void writeTransfer(final TransferResultDecoder row, final LongFunction<String> references, final JsonBytes out) {
+    static void writeTransfer(final TransferResultDecoder row, final RecordTexts texts, final JsonBytes out) {
         out.name("id").id(row.idHi(), row.idLo()).name("sequence").plain(row.recordSequence());
-        RecordFormatter.writeTransfer(row, references, out);
+        RecordFormatter.writeTransfer(row, texts, out);
     }
 
     private static void writeBalance(final TransferResultDecoder row, final BalanceRowDecoder after, final JsonBytes out) {
@@ -71,10 +72,9 @@ final class PageWriter {
         RecordFormatter.writeBalances(after.debitsPending(), after.debitsPosted(), after.creditsPending(), after.creditsPosted(), out);
     }
 
-    private static void writeSums(final TrialBalanceRowDecoder row, final JsonBytes out) {
-        out.name("ledger").plain(row.ledger())
-            .name("code").plain(row.code())
-            .name("debits_pending").unsigned128(row.debitsPendingHi(), row.debitsPendingLo())
+    private static void writeSums(final TrialBalanceRowDecoder row, final RecordTexts texts, final JsonBytes out) {
+        texts.writeTerms(row.ledger(), Subject.ACCOUNT_CODE, row.code(), out);
+        out.name("debits_pending").unsigned128(row.debitsPendingHi(), row.debitsPendingLo())
             .name("debits_posted").unsigned128(row.debitsPostedHi(), row.debitsPostedLo())
             .name("credits_pending").unsigned128(row.creditsPendingHi(), row.creditsPendingLo())
             .name("credits_posted").unsigned128(row.creditsPostedHi(), row.creditsPostedLo());

@@ -2,6 +2,7 @@ package io.suanpan.text;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.HoldStatus;
+import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
@@ -10,16 +11,14 @@ import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import java.math.BigInteger;
 import java.time.LocalDate;
-import java.util.function.LongFunction;
 
 /** Writes the members of account and transfer records, as lookups and statements return them. Stateless. */
 final class RecordFormatter {
     private RecordFormatter() {}
 
     /** Writes an account from its ledger on. */
-    static void writeAccount(final AccountResultDecoder account, final JsonBytes out) {
-        out.name("ledger").plain(account.ledger())
-            .name("code").plain(account.code());
+    static void writeAccount(final AccountResultDecoder account, final RecordTexts texts, final JsonBytes out) {
+        texts.writeTerms(account.ledger(), Subject.ACCOUNT_CODE, account.code(), out);
         CommandWriter.writeFlags(Operation.OPEN_ACCOUNT, account.flags(), out);
         out.name("user_data_128").id(account.userData128Hi(), account.userData128Lo())
             .name("user_data_64").unsigned(account.userData64())
@@ -35,10 +34,10 @@ final class RecordFormatter {
      * Writes a transfer-like record from its kind on. A declined one has no status, and only what its command named: a capture
      * or refund has the accounts of its hold or original.
      */
-    static void writeTransfer(final TransferResultDecoder transfer, final LongFunction<String> references, final JsonBytes out) {
+    static void writeTransfer(final TransferResultDecoder transfer, final RecordTexts texts, final JsonBytes out) {
         final Operation kind = Operation.ofNumber(transfer.kind());
         final boolean hasReference = (transfer.flags() & TransferFlags.HAS_REFERENCE) != 0;
-        final String reference = hasReference ? references.apply(transfer.recordTimestamp()) : null;
+        final String reference = hasReference ? texts.references().apply(transfer.recordTimestamp()) : null;
         if (reference != null) {
             out.name("reference").escaped(reference);
         }
@@ -69,7 +68,7 @@ final class RecordFormatter {
         if (transfer.overcaptureBps() != 0) {
             out.name("overcapture_bps").plain(transfer.overcaptureBps());
         }
-        out.name("ledger").plain(transfer.ledger()).name("code").plain(transfer.code());
+        texts.writeTerms(transfer.ledger(), Subject.TRANSFER_CODE, transfer.code(), out);
         CommandWriter.writeFlags(Operation.TRANSFER, transfer.flags(), out);
         out.name("book_date");
         writeBookDate(transfer.bookDate(), out);

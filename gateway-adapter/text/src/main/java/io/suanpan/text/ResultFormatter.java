@@ -18,7 +18,6 @@ import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Writes the results of a batch in the text format. Stateless. */
@@ -33,7 +32,7 @@ public final class ResultFormatter {
      * @param out     is appended to, without a line end
      */
     public static void write(final TextLine line, final ResultBatch results, final JsonBytes out) {
-        write(line, results, timestamp -> null, out);
+        write(line, results, RecordTexts.NONE, out);
     }
 
     /**
@@ -41,19 +40,19 @@ public final class ResultFormatter {
      *
      * @param line       as the parser returned it; not a clock line
      * @param results    of the line's commands
-     * @param references finds the reference of a transfer that has one, by its timestamp; may answer null
+     * @param texts      references and names that the records show
      * @param out        is appended to, without a line end
      */
     public static void write(
-        final TextLine line, final ResultBatch results, final LongFunction<String> references, final JsonBytes out) {
+        final TextLine line, final ResultBatch results, final RecordTexts texts, final JsonBytes out) {
         if (line.kind() == TextLine.Kind.OBJECT) {
-            writeNext(line, results, references, 0, out);
+            writeNext(line, results, texts, 0, out);
             return;
         }
         out.startArray();
         int next = 0;
         while (next < results.count()) {
-            next = writeNext(line, results, references, next, out);
+            next = writeNext(line, results, texts, next, out);
         }
         out.endArray();
     }
@@ -69,10 +68,10 @@ public final class ResultFormatter {
 
     /** Writes the answer to the command or payment at an index. Returns the index after it. */
     private static int writeNext(
-        final TextLine line, final ResultBatch results, final LongFunction<String> references, final int index, final JsonBytes out) {
+        final TextLine line, final ResultBatch results, final RecordTexts texts, final int index, final JsonBytes out) {
         final Integer legs = line.payments().get(index);
         if (legs == null) {
-            writeResult(line, results, references, index, out);
+            writeResult(line, results, texts, index, out);
             return index + 1;
         }
         writePayment(line, results, index, legs, out);
@@ -102,24 +101,24 @@ public final class ResultFormatter {
         writeMark(results, first, ResultFrame.DRY_RUN, Field.DRY_RUN.text(), out);
         out.name("legs").startArray();
         for (int leg = 0; leg < legs; leg++) {
-            writeResult(line, results, timestamp -> null, first + leg, out);
+            writeResult(line, results, RecordTexts.NONE, first + leg, out);
         }
         out.endArray().endObject();
     }
 
     private static void writeResult(
-        final TextLine line, final ResultBatch results, final LongFunction<String> references, final int index, final JsonBytes out) {
+        final TextLine line, final ResultBatch results, final RecordTexts texts, final int index, final JsonBytes out) {
         final UnsafeBuffer buffer = results.frames().buffer();
         final int offset = results.frames().offset(index);
         final Operation operation = Operation.ofNumber(ResultFrame.operation(buffer, offset));
         out.startObject().name("op").text(operation.text());
         writeKey(line, results, index, out);
         switch (results.templateId(index)) {
-            case AccountResultDecoder.TEMPLATE_ID -> writeAccount(results.account(index), out);
-            case TransferResultDecoder.TEMPLATE_ID -> writeTransfer(results.transfer(index), references, out);
+            case AccountResultDecoder.TEMPLATE_ID -> writeAccount(results.account(index), texts, out);
+            case TransferResultDecoder.TEMPLATE_ID -> writeTransfer(results.transfer(index), texts, out);
             case NameResultDecoder.TEMPLATE_ID -> NameMembers.write(results.names(index), out);
             case ClosingResultDecoder.TEMPLATE_ID -> writeClosing(results.closing(index), out);
-            case PageResultDecoder.TEMPLATE_ID -> writePage(operation, results, references, index, out);
+            case PageResultDecoder.TEMPLATE_ID -> writePage(operation, results, texts, index, out);
             default -> writePosting(results.posting(index), operation, out);
         }
         writeFigures(results, index, out);
@@ -127,7 +126,7 @@ public final class ResultFormatter {
             out.name("leg").plain(ResultFrame.leg(buffer, offset));
         }
         if (ResultFrame.legs(buffer, offset) != 0) {
-            PageWriter.writeLegs(results.rows(index), out);
+            PageWriter.writeLegs(results.rows(index), texts.names(), out);
         }
         writeMark(results, index, ResultFrame.LEGS_OMITTED, "legs_omitted", out);
         writeMark(results, index, ResultFrame.DRY_RUN, Field.DRY_RUN.text(), out);
@@ -215,12 +214,12 @@ public final class ResultFormatter {
         out.endObject();
     }
 
-    private static void writeAccount(final AccountResultDecoder account, final JsonBytes out) {
+    private static void writeAccount(final AccountResultDecoder account, final RecordTexts texts, final JsonBytes out) {
         writeOk(account.sequence(), out);
-        RecordFormatter.writeAccount(account, out);
+        RecordFormatter.writeAccount(account, texts, out);
     }
 
-    private static void writeTransfer(final TransferResultDecoder transfer, final LongFunction<String> references, final JsonBytes out) {
+    private static void writeTransfer(final TransferResultDecoder transfer, final RecordTexts texts, final JsonBytes out) {
         final ResultCode code = ResultCode.ofNumber(transfer.resultCode());
         out.name("result").text(code.text())
             .name("sequence").plain(transfer.sequence());
@@ -230,7 +229,7 @@ public final class ResultFormatter {
             return;
         }
         writeReason(transfer.reason(), out);
-        RecordFormatter.writeTransfer(transfer, references, out);
+        RecordFormatter.writeTransfer(transfer, texts, out);
     }
 
     private static void writeReason(final int reason, final JsonBytes out) {
@@ -248,7 +247,7 @@ public final class ResultFormatter {
     }
 
     private static void writePage(
-        final Operation operation, final ResultBatch results, final LongFunction<String> references, final int index, final JsonBytes out) {
+        final Operation operation, final ResultBatch results, final RecordTexts texts, final int index, final JsonBytes out) {
         final PageResultDecoder page = results.page(index);
         writeOk(page.sequence(), out);
         out.name("timestamp").plain(page.timestamp());
@@ -257,7 +256,7 @@ public final class ResultFormatter {
             return;
         }
         StatementCursor.write(results, index, out);
-        PageWriter.write(operation, page, results.rows(index), references, out);
+        PageWriter.write(operation, page, results.rows(index), texts, out);
     }
 
     private static void writeOk(final long sequence, final JsonBytes out) {

@@ -3,6 +3,7 @@ package io.suanpan.node.cli;
 import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.PastFailedException;
 import io.suanpan.backoffice.past.Until;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.compose.ClusterConnection;
@@ -106,12 +107,11 @@ public final class ExecVerb extends Verb {
 
     private void run(final ScriptClock clock, final InputStream in, final OutputStream out)
         throws BadLineException, ScriptFailedException, InterruptedException {
-        try (NodeEngine engine = openEngine(clock)) {
-            final Script script = new Script(engine.engine()::submit, clock, in, out).stoppedBy(engine.engine().status()::fault);
-            if (engine.history() != null) {
-                script.references(engine.history().references()::of);
-            }
-            script.run();
+        final NodeSettings settings = settings();
+        final int maxDaysAhead = settings.engine().maxDaysAhead();
+        try (NodeEngine engine = openEngine(settings, clock)) {
+            final Node node = new Node(engine.engine(), engine.durability());
+            new Script(node, clock, in, out).on(node, maxDaysAhead).stoppedBy(node.status()::fault).run();
         }
     }
 
@@ -147,7 +147,7 @@ public final class ExecVerb extends Verb {
         throws BadLineException, ScriptFailedException, InterruptedException {
         try (PastBooks books = openPast(until, clock)) {
             clock.set(books.timeNs());
-            new Script(books, clock, in, out).checking(books::requireReads).run();
+            new Script(books, clock, in, out).on(books.node(), 0).checking(books::requireReads).run();
         }
     }
 
@@ -182,14 +182,13 @@ public final class ExecVerb extends Verb {
         return config == null ? NodeSettings.defaults() : NodeSettings.read(config);
     }
 
-    private NodeEngine openEngine(final ScriptClock clock) {
+    private NodeEngine openEngine(final NodeSettings settings, final ScriptClock clock) {
         try (ProgressReport progress = ProgressReport.onStandardError("recovering", Terminal.of(spec).errInteractive())) {
-            return opening(clock).progress(progress).open();
+            return opening(settings, clock).progress(progress).open();
         }
     }
 
-    private EngineOpening opening(final ScriptClock clock) {
-        final NodeSettings settings = settings();
+    private EngineOpening opening(final NodeSettings settings, final ScriptClock clock) {
         final EngineOpening opening = new EngineOpening(settings).clock(clock);
         if (data == null) {
             if (!archive.directories().isEmpty()) {

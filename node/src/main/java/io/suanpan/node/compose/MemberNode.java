@@ -51,6 +51,7 @@ public final class MemberNode extends WatchedNode {
         this.context = context;
         this.member = member;
         this.sessions = sessions;
+        member.host().maxDaysAhead(settings.engine()::maxDaysAhead);
         this.forwards = settings.cluster().forward();
         this.httpAddresses = settings.cluster().httpAddresses();
         this.readyLagBytes = settings.cluster().readyLagBytes();

@@ -248,6 +248,7 @@ public final class NodeSettings {
         } else {
             reader.choice(DeprecatedSettings.IDLE_STRATEGY, IdleStrategyName.class, name -> engine.idleStrategy(name.strategy()));
         }
+        reader.integer("node.max-days-ahead", engine::maxDaysAhead);
         reader.integer("node.ring-commands", engine::ringCommands);
         reader.integer("node.entry-commands", engine::entryCommands);
         reader.time("node.entry-interval", TimeUnit.NANOSECONDS, engine::entryIntervalNs);

@@ -3,13 +3,14 @@ package io.suanpan.node.exec;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.text.JsonBytes;
+import io.suanpan.text.RecordTexts;
 import io.suanpan.text.ResultFormatter;
 import io.suanpan.text.TextLine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /** Writes answers in the order of their lines, on its own thread. It flushes its output before it waits. */
 final class AnswerWriter implements Runnable {
@@ -27,7 +28,7 @@ final class AnswerWriter implements Runnable {
     private final Semaphore window = new Semaphore(WINDOW);
     private final JsonBytes text = new JsonBytes(2 * FLUSH_BYTES);
     private final Thread thread = new Thread(this, "suanpan-answers");
-    private LongFunction<String> references = timestamp -> null;
+    private Supplier<RecordTexts> texts = () -> RecordTexts.NONE;
     private long lastTimestamp;
     private volatile String failure;
 
@@ -35,9 +36,9 @@ final class AnswerWriter implements Runnable {
         this.out = out;
     }
 
-    /** Sets the source of references. Before the start. */
-    void references(final LongFunction<String> value) {
-        references = value;
+    /** Sets the source of references and names. Before the start. */
+    void texts(final Supplier<RecordTexts> value) {
+        texts = value;
     }
 
     void start() {
@@ -119,7 +120,7 @@ final class AnswerWriter implements Runnable {
         if (answer.line().kind() == TextLine.Kind.CLOCK) {
             ResultFormatter.writeClock(answer.line().atNs(), text);
         } else {
-            ResultFormatter.write(answer.line(), answer.results(), references, text);
+            ResultFormatter.write(answer.line(), answer.results(), texts.get(), text);
             noteTimestamps(answer.results());
         }
         text.newLine();

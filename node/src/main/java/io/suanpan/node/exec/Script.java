@@ -1,10 +1,14 @@
 package io.suanpan.node.exec;
 
 import io.suanpan.backoffice.past.ReadOnlyException;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.text.CommandParser;
+import io.suanpan.text.RecordTexts;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
 import java.io.IOException;
@@ -14,8 +18,9 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Run of a script. Lines are pipelined: many may be in the ring at the same time, and answers are written in the order
@@ -34,6 +39,7 @@ public final class Script {
     private final CommandBatch batch = new CommandBatch(CommandBatch.MAX_COMMANDS);
     private Consumer<CommandBatch> check = commands -> {};
     private Supplier<Throwable> fault = () -> null;
+    private Function<CommandBatch, String> refusals = commands -> null;
     private long lineNumber;
 
     /**
@@ -57,13 +63,11 @@ public final class Script {
         return this;
     }
 
-    /**
-     * Sets the source of references.
-     *
-     * @param value finds the reference of a transfer by its timestamp; may answer null
-     */
-    public Script references(final LongFunction<String> value) {
-        answers.references(value);
+    /** Names the node that runs the script. Answers then show its references and names. A clock line ends its bound of day-cuts. */
+    public Script on(final Node node, final int maxDaysAhead) {
+        answers.texts(() -> RecordTexts.of(node));
+        node.host().maxDaysAhead(() -> clock != null && clock.isSet() ? 0 : maxDaysAhead);
+        refusals = node.host()::refusal;
         return this;
     }
 
@@ -112,12 +116,25 @@ public final class Script {
             setClock(line.atNs());
         }
         check.accept(batch);
+        final String refusal = refusals.apply(batch);
+        if (refusal != null) {
+            throw new TextFault(-1, "", refusal);
+        }
+        if ((batch.operations() & 1 << Operation.SET_NAME.number()) != 0 && namesCode()) {
+            answers.drain(); // the answers before it show the names of their own time
+        }
         final LineAnswer answer = new LineAnswer(line, lineNumber, batch.count(), batch.mostRows(), answers.thread());
         answers.reserve(answer);
         if (batch.count() > 0) {
             submit(answer);
         }
         answers.add(answer);
+    }
+
+    private boolean namesCode() {
+        return IntStream.range(0, batch.count()).map(i -> i << CommandFrame.SHIFT)
+            .anyMatch(offset -> CommandFrame.operation(batch.buffer(), offset) == Operation.SET_NAME.number()
+                && CommandFrame.idLo(batch.buffer(), offset) == 0);
     }
 
     private void setClock(final long atNs) throws TextFault, InterruptedException {

@@ -27,6 +27,11 @@ public final class ScriptClock implements EpochNanoClock {
         atNs = newNs;
     }
 
+    /** Whether the script has set the time. */
+    boolean isSet() {
+        return atNs != UNSET;
+    }
+
     /** Last time that the script set; negative = it has set none. */
     long setNs() {
         return atNs;

@@ -39,6 +39,8 @@ final class NodeMeters {
      */
     void common(final WatchedNode node, final LongSupplier recoveryNs, final LongSupplier snapshotMs) throws IOException {
         role(node::role).results(node.status(), node.host().reads().results()).history(node::history);
+        add(Meter.gauge("suanpan_account_names", "Names and owners of accounts. The size of the table accounts is their limit.",
+            node.host()::accountNames));
         add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full.",
             () -> node.fullDisk() != null));
         add(Meter.gauge("suanpan_recovery_duration_seconds", "Time that the node needed to become ready; 0 = it is not yet.",
@@ -58,7 +60,10 @@ final class NodeMeters {
 
     /** Adds the results of the numbered commands, and of the reads that the node answers beside them. */
     private NodeMeters results(final SuanpanStatus status, final ResultCounts localReads) {
-        add(Meter.counters("suanpan_commands_total", "Commands that are no reads. Each leg of a payment counts.",
+        add(Meter.counter("suanpan_orders_total", "Payments and captures that were done. One with several legs counts once.",
+            () -> (double) status.results().orders()));
+        add(Meter.counter("suanpan_legs_total", "Postings of these orders, fees included.", () -> (double) status.results().legs()));
+        add(Meter.counters("suanpan_commands_total", "Commands that are no reads. Each leg of an entry counts.",
             samples -> count(false, status.results(), localReads, samples), "operation", "result"));
         return add(Meter.counters("suanpan_reads_total", "Reads.",
             samples -> count(true, status.results(), localReads, samples), "operation", "result"));

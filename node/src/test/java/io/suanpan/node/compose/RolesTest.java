@@ -9,7 +9,9 @@ import io.suanpan.engine.Node;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandBuilder;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
@@ -30,6 +32,8 @@ import io.suanpan.replication.standby.StandbyContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,7 +110,8 @@ class RolesTest {
     private MemberNode member(final int id) throws IOException {
         final NodeSettings settings = settings("""
             cluster { members = ["localhost:%d", "localhost:%d", "localhost:%d"], member-id = %d, timeouts = patient }
-            """.formatted(BASE_PORT, BASE_PORT + 10, BASE_PORT + 20, id));
+            node.max-days-ahead = %d
+            """.formatted(BASE_PORT, BASE_PORT + 10, BASE_PORT + 20, id, 10 + 10 * id));
         final Path data = Files.createDirectories(home.resolve("member-" + id));
         final ClusterMemberContext context = settings.cluster().member().directory(data);
         final LedgerContext ledger = MemberNode.ledger(settings, data);
@@ -236,6 +241,33 @@ class RolesTest {
         assertEquals(ResultCode.OK, send(writer(role), refund.id(nextId++).build()).get(0).code());
         assertEquals(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, send(writer(role), refund.id(nextId++).build()).get(0).code());
         assertEquals(60, read(role, Command.of(Operation.LOOKUP_TRANSFER).id(old).build()).transfer().remaining());
+    }
+
+    @Order(4)
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepNames(final Role role) {
+        final List<Names> names = List.of(Names.ofAccount(1).withOwner("=" + role), Names.ofTransferCode(1).withName("费" + role));
+        send(writer(role), names.stream().map(Names::command).toArray(Command[]::new));
+        assertEquals(names.get(0), read(role, Names.ofAccount(1).command()).names());
+        Await.until("the name is published",
+            () -> names.get(1).name().equals(nodes.get(role).host().codeNames().of(Names.Subject.TRANSFER_CODE, 1)));
+    }
+
+    /** Each member has another bound. */
+    @Order(4)
+    @ParameterizedTest
+    @EnumSource
+    void shouldBoundADayCutByTheSettingOfTheNodeThatTakesIt(final Role role) {
+        final Node node = writer(role);
+        final int bound = node instanceof MemberNode member ? 10 + 10 * member.context().memberId() : DayCuts.MOST_DAYS_AHEAD;
+        final int today = (int) LocalDate.now(ZoneOffset.UTC).toEpochDay();
+        final CommandBuilder cut = Command.of(Operation.DAY_CUT);
+        assertEquals(Submission.MALFORMED, ask(Entrance.forCommands(node), cut.bookDate(DayCuts.LAST_DATE + 1).build()).join());
+        assertEquals(ResultCode.BOOK_DATE_TOO_FAR, send(node, cut.bookDate(today + bound + 2).build()).get(0).code());
+        final int date = today + 1 + role.ordinal();
+        assertEquals(ResultCode.OK, send(node, cut.bookDate(date).build()).get(0).code());
+        Await.until(role + " has the date", () -> nodes.get(role).status().ledger().bookDate() == date);
     }
 
     @Order(5)

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.ThreadingMode;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Scripts and their exact expected output: the examples and the details of the text format. */
 class GoldenScriptTest {
     private static final List<String> NAMES = List.of("section-6", "ids-and-flags", "holds", "limits", "chains", "time", "ranges",
-        "settlements", "giving-back", "controls", "velocity", "entries", "books", "statements");
+        "settlements", "giving-back", "controls", "velocity", "entries", "books", "statements", "names");
 
     static Stream<Arguments> shouldPrintWhatIsWrittenDown() {
         return NAMES.stream().flatMap(name -> Stream.of(ThreadingMode.values()).map(mode -> Arguments.of(name, mode)));
@@ -83,6 +85,17 @@ class GoldenScriptTest {
     }
 
     @Test
+    void shouldBoundADayCutUntilTheScriptSetsItsClock() throws Exception {
+        final String cut = "{\"op\":\"day_cut\",\"book_date\":\"9062-01-01\"}\n";
+        final ScriptClock clock = new ScriptClock();
+        try (Suanpan engine = Suanpan.open(context(clock))) {
+            final String[] answers = run(engine, clock, cut + "{\"op\":\"clock\",\"at_ns\":9000000000000000000}\n" + cut).split("\n", -1);
+            assertTrue(answers[0].contains("\"book_date_too_far\""), answers[0]);
+            assertTrue(answers[2].contains("\"ok\""), answers[2]);
+        }
+    }
+
+    @Test
     void shouldSayWhereMemoryEnds() throws Exception {
         final StringBuilder script = new StringBuilder("""
             {'op':'clock','at_ns':1000}
@@ -123,7 +136,8 @@ class GoldenScriptTest {
 
     private static String run(final Suanpan engine, final ScriptClock clock, final String script) throws Exception {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new Script(engine::submit, clock, new ByteArrayInputStream(script.getBytes(UTF_8)), out).run();
+        new Script(engine::submit, clock, new ByteArrayInputStream(script.getBytes(UTF_8)), out)
+            .on(new Node(engine, Durability.MEMORY), DayCuts.MOST_DAYS_AHEAD).run();
         return out.toString(UTF_8);
     }
 

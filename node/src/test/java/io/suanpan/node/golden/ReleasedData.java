@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.github.luben.zstd.ZstdInputStream;
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
@@ -108,7 +109,7 @@ public record ReleasedData(Path home) {
             final ByteArrayOutputStream out = new ByteArrayOutputStream();
             final Script script = new Script(node.engine()::submit, null,
                 new ByteArrayInputStream(commands.getBytes(StandardCharsets.UTF_8)), out);
-            (node.history() == null ? script : script.references(node.history().references()::of)).run();
+            script.on(new Node(node.engine(), node.durability()), 0).run();
             return FlatJson.of(out.toString(StandardCharsets.UTF_8));
         });
     }

@@ -2,6 +2,7 @@ package io.suanpan.replication.service;
 
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Numbering;
@@ -188,7 +189,7 @@ public final class CommandApplier {
     private void apply(final long timestampNs, final long logPosition, final MessageSender caller) {
         final int count = message.count();
         if ((operations & Role.ACTS) != 0) {
-            nameKey(count, Principal.key(caller.principal()));
+            complete(count, Principal.key(caller.principal()));
         }
         timestamp = timestampNs;
         positionAfter = logPosition;
@@ -218,9 +219,13 @@ public final class CommandApplier {
             answer, 0, EgressMessage.RESULTS, message.correlationId(), count, firstSequence));
     }
 
-    /** Writes the session's key into the commands of operators, unless a member's port has named its own client there. */
-    private void nameKey(final int count, final int key) {
+    /**
+     * Writes the session's key into the commands of operators, unless a member's port has named its own client there.
+     * Gives day-cuts the widest bound, because a client of the cluster writes none.
+     */
+    private void complete(final int count, final int key) {
         for (int offset = 0; offset < count << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
+            DayCuts.bound(commands, offset, DayCuts.MOST_DAYS_AHEAD, ledger.rules());
             if (CommandFrame.key(commands, offset) == 0) {
                 CommandFrame.key(commands, offset, key);
             }

@@ -222,6 +222,16 @@ class CommandApplierTest {
         assertEquals(List.of(journaled), keys);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "V3, 366, 0, 0, 366", "V3, 367, 0, 0, 0", "V3, 367, 0, 999, 0", "V3, 5, 0, 4, 0", "V3, 2932896, 2, 4, 2932896",
+        "V3, 2932897, 2, 0, 0", "V2, 2932897, 0, 0, 2932897", "V2, 5, 2, 0, 0", "V2, 5, 0, 366, 0"})
+    void shouldBoundADayCutByTheLogAlone(final RulesVersion rules, final int date, final int flags, final int bound, final int expected) {
+        applier.ledger().rules(rules);
+        send(Messages.of(1, Command.of(Operation.DAY_CUT).bookDate(date).flags(flags).code(bound).build()), 1);
+        assertEquals(expected, applier.ledger().bookDate());
+    }
+
     @Test
     void shouldRefuseWholeMessagesWithAForbiddenCommand() {
         final Command cut = Command.of(Operation.DAY_CUT).bookDate(5).build();
