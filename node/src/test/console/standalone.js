@@ -42,6 +42,10 @@ async function pay() {
     { op: 'refund', id: 14, original_id: 13, amount: 1000, reference: 'REFUND-1' },
     move(WALLET, MERCHANT, 8000, { op: 'hold', id: 15, reference: 'HOTEL-7', timeout_s: 86400 }),
     move(MERCHANT, FEES, 60, { id: 16 }), move(CHANNEL, SUSPENSE, 31400, { id: 17 })]);
+  await send(node, [{ op: 'set_name', transfer_code: 2, name: 'Fees' }, { op: 'set_name', account_code: 2001, name: '商户' },
+    { op: 'set_name', account_id: MERCHANT, owner: 'Tea House' }, { op: 'set_name', account_id: 1, name: ATTACK },
+    { op: 'set_rule', rule: 'standard', fees: [{ credit_account_id: FEES, code: 2, rate_ppm: 6000 }] },
+    move(CHANNEL, MERCHANT + 99, 10000, { op: 'pay', id: 19, rule: 'standard' }), { op: 'reverse', id: 20, original_id: 19 }]);
   stopLoad = load(node, WALLETS);
 }
 
@@ -51,7 +55,7 @@ async function askFiveQuestionsAtTheFirstScreen() {
   const before = await fact('CNY, each side').textContent();
   await until('figures that move', async () => await fact('CNY, each side').textContent() !== before);
   await see('Yes, debits equal credits');
-  await see(String(MERCHANT), panel('Hot accounts').locator('tbody tr').first());
+  await see(`${MERCHANT} Tea House商户 2001`, panel('Hot accounts').locator('tbody tr').first());
   await see(/p99[\d.,]+ ms/, panel('Time to write to disk'));
   await see(/Not enough money.*Payer is frozen/, panel('Declines a second'));
   await photograph('overview', ['desktop-light', 'desktop-dark', 'phone-light']);
@@ -62,9 +66,10 @@ const total = async series => (await call(node, '/metrics')).split('\n').filter(
 
 async function agreeWithMetrics(page) {
   await until('old payments to leave the memory', async () => await total(/^suanpan_sequence /) > WALLETS + 17000);
-  const paid = await stopLoad() + 6;
+  const paid = await stopLoad() + 8;
   sequenceBeforeActs = await total(/^suanpan_sequence /);
-  assert.equal(await total(/^suanpan_commands_total{operation="(transfer|capture)",result="ok"/), paid);
+  assert.equal(await total(/^suanpan_legs_total /), paid);
+  assert.equal(await total(/^suanpan_orders_total /), paid - 1);
   const declined = await total(/^suanpan_commands_total.*"exceeds_credits"/);
   await see(`Not enough money${declined.toLocaleString('en')}Payer`, panel('Declines a second'));
   await until('a chart of all payments', async () => paid === await page.locator('trend-chart').first().evaluate(
@@ -82,12 +87,15 @@ async function askWhatAnOrderDidAndWhyItWasDeclined(page) {
   await photograph('order', BOTH);
   await search('00000000-0000-0000-0000-00000000000e');
   await see(story);
+  await search('19');
+  await see(/Transfer 100.00 CNY Done.*Fee rule standard version 1.*Transfer 0.60 CNY Done.*Fees 2.*Reversal 0.60.*Reversal 100.00/);
+  await photograph('fees');
   await search('ORDER-404');
   await see('Nothing found');
   await search(ATTACK);
   await see('Transfer 90,071,992,547,409.93 USD');
   await click(HUGE, 'link');
-  await see(ATTACK, panel('Statement'));
+  await see(`${ATTACK}1 ${ATTACK}`, panel('Statement'));
   assert.equal(await page.locator('main img').count(), 0);
   await click('Change credit limit');
   await page.getByRole('textbox', { name: 'Credit limit' }).fill('90071992547409.95');
@@ -122,6 +130,11 @@ async function actOnAnAccount(page) {
   await click('Freeze');
   await page.getByLabel('Side').selectOption('debit');
   await confirm(`Account ${WALLET} will decline new debits.`);
+  await click('Change name');
+  await page.getByRole('textbox', { name: 'Name' }).fill('=1+1');
+  await page.getByRole('textbox', { name: 'Owner' }).fill('<b>"李"</b>');
+  await confirm('Name: =1+1. Owner: <b>"李"</b>.');
+  await see('<b>"李"</b>', fact('Owner'));
   await click('Change daily limits');
   await page.getByLabel('Amount a day').fill('2000.5');
   await confirm('Amount: 2,000.50 CNY. Number of debits: no limit');

@@ -1,12 +1,13 @@
 // Page of an account: balances, limits, open holds and the statement.
-import { freeze, setDailyLimits, setLimit, unfreeze } from './actions.js';
+import { freeze, setDailyLimits, setLimit, setName, unfreeze } from './actions.js';
 import { read, use, useOnce } from './api.js';
 import { holds } from './books.js';
 import { h } from './dom.js';
+import { nameOf, namesOf } from './names.js';
 import { LIVE_MS } from './node.js';
 import {
-  accountLink, badge, empty, facts, filter, heading, marked, note, pager, panel, paymentLink, refreshButton, table,
-  tiles, when,
+  accountLink, accountName, badge, codeName, empty, facts, filter, heading, marked, note, pager, panel, paymentLink,
+  refreshButton, table, tiles, when,
 } from './parts.js';
 import { term } from './terms.js';
 import { amount, balance, count, currency, money, t, time } from './text.js';
@@ -21,10 +22,10 @@ export function account(node, { id, until, next }) {
   const source = isAccountId(id) ? use(`account ${id}`, LIVE_MS, () => read(`/v1/accounts/${id}`)) : { data: null };
   const isFrozen = source.data?.flags.some(flag => flag.endsWith('frozen'));
   return [
-    heading([t('Account {0}', id), source.data && blocks(source.data)],
+    heading([t('Account {0}', id), source.data && [accountName(id), blocks(source.data)]],
       source.data && [refreshButton(), freeze(node, source.data), isFrozen && unfreeze(node, source.data)]),
     when(source, found => !found ? empty(t('There is no such account.')) : [
-      balances(found), h('div.grid.two', details(found), limits(node, found)), holds(node, id),
+      balances(found), h('div.grid.two', details(node, found), limits(node, found)), holds(node, id),
       statement(found, until, next)]),
   ];
 }
@@ -37,12 +38,14 @@ export const balances = ({ ledger, available, ...sums }) => tiles([
   [t('Held debits'), amount(sums.debits_pending, ledger)],
   [t('Held credits'), amount(sums.credits_pending, ledger)]]);
 
-const details = found => panel(t('Details'), null, facts([
-  [t('Ledger and code'), `${found.ledger} · ${found.code}`],
+const details = (node, found, { name, owner } = namesOf(found.id)) => panel(t('Details'), setName(node, found.id), facts([
+  name && [t('Name'), h('bdi', name)],
+  owner && [t('Owner'), h('bdi', owner)],
+  [t('Ledger and code'), [codeName('ledgers', found.ledger), ' · ', codeName('account_codes', found.code)]],
   [t('Debits'), money(found.debits_posted, found.ledger)],
   [t('Credits'), money(found.credits_posted, found.ledger)],
   [t('Opened'), time(found.timestamp)],
-  ...['user_data_128', 'user_data_64', 'user_data_32'].map(name => String(found[name]) !== '0' && [name, found[name]]),
+  ...['user_data_128', 'user_data_64', 'user_data_32'].map(key => String(found[key]) !== '0' && [key, found[key]]),
 ]));
 
 function limits(node, found) {
@@ -67,7 +70,8 @@ function statement({ id, ledger }, until, next) {
   const view = page => [
     !page.transfers.length ? empty(t('No postings.')) : table(t('Statement'), page.transfers, [
       [t('Time'), row => time(row.timestamp).slice(0, -4)],
-      [t('Kind'), row => [term(row.kind), row.status && h('small', ' ', term(row.status))]],
+      [t('Kind'), row => [term(row.kind), row.status && h('small', ' ', term(row.status)),
+        nameOf('transfer_codes', row.code) && [' · ', h('bdi', nameOf('transfer_codes', row.code))]]],
       [t('Order or id'), paymentLink],
       [t('Other account'), row => accountLink(isDebit(row) ? row.credit_account_id : row.debit_account_id)],
       [t('Debits'), row => isDebit(row) && moved(row), 'number'],

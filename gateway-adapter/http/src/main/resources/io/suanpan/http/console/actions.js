@@ -1,6 +1,7 @@
 // Actions of operators. Each shows what it will do, and asks once.
 import { command, refresh, request } from './api.js';
 import { h, patch } from './dom.js';
+import { namesOf } from './names.js';
 import { bookDate } from './node.js';
 import { button, field, marked, note, onValues } from './parts.js';
 import { amount, localTime, minorUnits, money, places, t } from './text.js';
@@ -12,7 +13,7 @@ const action = (node, title, plan) =>
   node.mayOperate && button(title, () => ask(node.key, title, plan()), { disabled: !node.isLive });
 
 /** Opens the dialog. The effect describes the values of the fields, and run sends them. */
-function ask(key, title, { fields, effect, run }) {
+function ask(key, title, { fields, effect, run, isOfKey = true }) {
   const [preview, outcome] = [h('p.effect', { id: 'effect' }), h('p', { role: 'status' })];
   const inputs = h('fieldset', fields);
   const cancel = button(t('Cancel'), () => dialog.close(), { autofocus: !fields });
@@ -40,7 +41,7 @@ function ask(key, title, { fields, effect, run }) {
   };
   const form = h('form', { oninput: describe, onsubmit: onValues(submit) }, h('h2', { id: 'action' }, title),
     fields && inputs, preview,
-    note(key.key ? t('The journal records this with key {0} ({1}).', key.key, key.name)
+    isOfKey && note(key.key ? t('The journal records this with key {0} ({1}).', key.key, key.name)
       : t('This node has no keys, so the journal records no name.')),
     outcome, h('div.tools', cancel, confirm));
   describe();
@@ -87,6 +88,22 @@ export const setDailyLimits = (node, { id, ledger }, limits) => action(node, t('
   run: values => command({ op: 'set_velocity', account_id: id, max_debit_amount: minorUnits(values.amount, ledger),
     max_debit_count: String(BigInt(values.count)) }),
 }));
+
+export const setName = (node, id) => action(node, t('Change name'), () => {
+  const old = { name: null, owner: null, ...namesOf(id) };
+  const textField = (label, name) => field(label, { name, value: old[name], autocomplete: 'off' });
+  return {
+    fields: [textField(t('Name'), 'name'), textField(t('Owner'), 'owner')],
+    effect: ({ name, owner }) => t('Account {0} will have these texts. Name: {1}. Owner: {2}.', id,
+      name || t('not set'), owner || t('not set')),
+    run: async values => {
+      for (const key of ['name', 'owner'].filter(one => values[one] !== (old[one] ?? ''))) {
+        await command({ op: 'set_name', account_id: id, [key]: values[key] });
+      }
+    },
+    isOfKey: false,
+  };
+});
 
 /** UUID of version 7 with the node's time, as decimal digits. */
 function newId(node) {

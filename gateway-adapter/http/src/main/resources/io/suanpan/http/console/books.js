@@ -4,8 +4,8 @@ import { accepted, read, useOnce } from './api.js';
 import { h } from './dom.js';
 import { bookDate } from './node.js';
 import {
-  accountLink, badge, empty, filter, heading, needsAudit, note, pager, panel, paymentLink, refreshButton, route, table,
-  tiles, when,
+  accountLink, badge, codeName, empty, filter, heading, needsAudit, note, pager, panel, paymentLink, refreshButton,
+  route, table, tiles, when,
 } from './parts.js';
 import { amount, balance, count, currency, duration, money, t } from './text.js';
 import { isBalanced } from './verdicts.js';
@@ -43,7 +43,8 @@ function trial({ rows }) {
   });
   const verdict = row => isBalanced(row) ? badge('ok', t('balanced')) : badge('bad', t('different'));
   return table(t('Trial balance'), withTotals, [
-    [t('Ledger and code'), row => [currency(row.ledger), ' · ', row.code ?? h('span.total', t('Total'))]],
+    [t('Ledger and code'), row => [h('bdi', currency(row.ledger)), ' · ',
+      row.code ? codeName('account_codes', row.code) : h('span.total', t('Total'))]],
     [t('Balance'), row => row.code ? balance(row, row.ledger) : verdict(row), 'number'],
     ...[t('Debits'), t('Credits'), t('Held debits'), t('Held credits')]
       .map((title, i) => [title, row => amount(row[SUMS[i]], row.ledger), 'number'])]);
@@ -82,7 +83,7 @@ function suspense(node, pages) {
     table(t('Accounts'), accounts, [
       [t('Unchanged for'), account => account.moved_at ? duration(ageS(node, account.moved_at)) : t('Unknown')],
       [t('Account'), account => accountLink(account.id)],
-      [t('Code'), account => [account.code, h('small', ' ', currency(account.ledger))]],
+      [t('Code'), account => [codeName('account_codes', account.code), h('small', ' ', currency(account.ledger))]],
       [t('Balance'), account => balance(account, account.ledger), 'number'],
       [t('Held debits'), account => amount(account.debits_pending, account.ledger), 'number'],
       [t('Held credits'), account => amount(account.credits_pending, account.ledger), 'number']]),

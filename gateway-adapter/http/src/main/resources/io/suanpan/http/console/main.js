@@ -1,9 +1,10 @@
 // Frame of the console. A page is a function from the node and the address to elements; it runs after each change.
 import { account } from './account.js';
-import { isDue, refresh, sweep, use } from './api.js';
+import { isDue, refresh, request, sweep, use } from './api.js';
 import { books } from './books.js';
 import { h, patch, redraw } from './dom.js';
 import { members } from './members.js';
+import { learn, takeAsked } from './names.js';
 import { bookDate, useNode } from './node.js';
 import { overview } from './overview.js';
 import { badge, button, empty, field, href, loading, marked, note, onValues, route } from './parts.js';
@@ -12,6 +13,8 @@ import { term } from './terms.js';
 import { isChinese, localTime, t } from './text.js';
 
 const PAGES = new Map(Object.entries({ overview, books, members, account, search }));
+const NAMES_MS = 10000;
+const NAMES_AT_ONCE = 100;
 const TIME_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const [header, main, footer] = ['header', 'main', 'footer'].map(tag => document.querySelector(tag));
 const prefersDark = matchMedia('(prefers-color-scheme: dark)');
@@ -38,7 +41,15 @@ function render() {
     scrollTo(0, 0);
   }
   shownPlace = place;
+  if (node.metrics) loadNames(takeAsked());
   sweep();
+}
+
+function loadNames(ids) {
+  do {
+    const some = ids.splice(0, NAMES_AT_ONCE).join();
+    use(`names ${some}`, NAMES_MS, () => request(`/v1/names${some && '?account_id='}${some}`).then(learn));
+  } while (ids.length);
 }
 
 function content(node, address) {

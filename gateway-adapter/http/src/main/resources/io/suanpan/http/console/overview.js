@@ -3,7 +3,9 @@ import { use } from './api.js';
 import { chart, seriesName } from './chart.js';
 import { h } from './dom.js';
 import { LIVE_MS, perSecond, sum, useTrends } from './node.js';
-import { accountLink, bar, button, empty, facts, go, marked, needsAudit, note, panel, table, when } from './parts.js';
+import {
+  accountLink, bar, button, codeName, empty, facts, go, marked, needsAudit, note, panel, table, when,
+} from './parts.js';
 import { term } from './terms.js';
 import { NONE, bytes, count, currency, decimal, duration, percent, t } from './text.js';
 import { balanceAnswer, diskRoom, lossAnswer, speedAnswer, tableRoom, timeLeft } from './verdicts.js';
@@ -28,7 +30,8 @@ export function overview(node, { step }) {
     h('div.head', h('h2', t('Traffic')), h('div.switch', range(t('10 minutes')), range(t('24 hours'), 'minute'))),
     h('div.grid',
       trend(t('Payments a second'), shown, recent, decimal, [
-        [t('Payments'), point => perSecond(point.payments, point)],
+        [t('Legs'), point => perSecond(point.payments, point)],
+        [t('Orders'), point => perSecond(point.orders, point)],
         [t('Reads'), point => perSecond(point.reads, point)]]),
       times(t('Time to answer'), shown, recent, 'answer_us'),
       node.own ? trend(t('Time to write to disk'), shown, recent, inMs,
@@ -68,7 +71,7 @@ function hot(sample) {
   return [
     table(t('Hot accounts'), sample.accounts.slice(0, HOT_ROWS), [
       [t('Account'), account => accountLink(account.id)],
-      [t('Code'), account => [account.code, h('small', ' ', currency(account.ledger))]],
+      [t('Code'), account => [codeName('account_codes', account.code), h('small', ' ', currency(account.ledger))]],
       [t('Share'), account => h('div.share', bar(share(account) / share(sample.accounts[0]), t('Share')),
         `${decimal(100 * share(account))}%`)],
       [t('Postings/s'), account => decimal(perSecond(account.debits + account.credits, sample)), 'number']]),

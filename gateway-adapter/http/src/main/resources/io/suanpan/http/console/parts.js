@@ -1,6 +1,7 @@
 // Building blocks of the pages. A level is 'ok', 'warn', 'bad' or 'unknown'; each has a colour and a sign.
 import { refresh } from './api.js';
 import { h } from './dom.js';
+import { nameOf, namesOf } from './names.js';
 import { t } from './text.js';
 
 export const badge = (level, text) => h(`span.badge.${level}`, text);
@@ -71,6 +72,15 @@ export const pager = (name, next) => (next || route()[name]) && h('div.tools.pag
   button(t('First page'), () => go({ [name]: null }), { disabled: !route()[name] }),
   button(t('Next page'), () => go({ [name]: next }), { disabled: !next }));
 
-export const accountLink = id => h('a', { href: href({ page: 'account', id }) }, id);
+/** Name of a code with its number, or only the number. The list is account_codes or transfer_codes. */
+export const codeName = (list, code) => nameOf(list, code) ? [h('bdi', nameOf(list, code)), h('small', ' ', code)] : code;
+
+/** Name of an account, or else its owner, behind its number. */
+export function accountName(id) {
+  const { name, owner } = namesOf(id);
+  return (name ?? owner) && [' ', h('bdi', name ?? owner)];
+}
+
+export const accountLink = id => [h('a', { href: href({ page: 'account', id }) }, id), accountName(id)];
 export const paymentLink = ({ id, reference }) =>
   h('a.reference', { href: href({ page: 'search', q: id }) }, h('bdi', reference ?? id));

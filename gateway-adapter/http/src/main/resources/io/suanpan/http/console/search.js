@@ -3,7 +3,10 @@ import { balances, blocks } from './account.js';
 import { release } from './actions.js';
 import { useOnce } from './api.js';
 import { h } from './dom.js';
-import { accountLink, badge, heading, href, marked, note, panel, paymentLink, refreshButton, when } from './parts.js';
+import { nameOf } from './names.js';
+import {
+  accountLink, accountName, badge, codeName, heading, href, marked, note, panel, paymentLink, refreshButton, when,
+} from './parts.js';
 import { idOf, loadStory, parentOf } from './story.js';
 import { term } from './terms.js';
 import { count, money, t, time } from './text.js';
@@ -13,7 +16,7 @@ const MOST_STEPS = 300;
 export const search = (node, { q = '' }) => [
   heading(h('bdi', q || t('Search')), refreshButton()),
   when(useOnce(`search ${q}`, () => loadStory(q)), ({ account, steps, refusal, isPartial }) => [
-    account && panel([t('Account {0}', account.id), blocks(account)],
+    account && panel([t('Account {0}', account.id), accountName(account.id), blocks(account)],
       h('a', { href: href({ page: 'account', id: account.id }) }, t('Statement and limits')), balances(account)),
     steps.length > 0 && panel(t('What happened'), null,
       h('ol.steps', steps.slice(0, MOST_STEPS).map(one => step(node, one, steps)))),
@@ -39,14 +42,17 @@ function step(node, record, all) {
       h('small', time(record.timestamp))),
     Boolean(record.debit_account_id) && h('p', t('From'), ' ', accountLink(record.debit_account_id), ' → ',
       t('To'), ' ', accountLink(record.credit_account_id)),
-    reason && h('p.effect', h('b', term(reason)), ' ', h('code', reason), h('br'), figures(record, ledger)),
+    reason && h('p.effect', h('b', term(reason)), ' ', h('code', reason), h('br'),
+      record.leg > 0 && [t('At leg {0}.', record.leg), ' '], figures(record, ledger)),
+    record.rule && h('p', t('Fee rule'), ' ', h('bdi', record.rule), ' ', h('small', t('version {0}', record.rule_version))),
     record.refunded && h('p', t('Refunded so far: {0}', money(record.refunded, ledger))),
     record.status === 'expired'
       && h('p', t('Expired at {0}', time(BigInt(record.timestamp) + BigInt(record.timeout_s) * 1000000000n))),
     record.status === 'held'
       && h('p', t('Still held: {0}', money(record.remaining, ledger)), ' ', release(node, record)),
     note(record.reference && [h('bdi', record.reference), ' · '], 'ID ', h('code', record.id),
-      record.code > 0 && ` · ${t('Code')} ${record.code}`,
+      record.code > 0 && [' · ', !nameOf('transfer_codes', record.code) && `${t('Code')} `,
+        codeName('transfer_codes', record.code)],
       parentOf(record) && [' · ', t('belongs to'), ' ', paymentLink({ id: parentOf(record) })]));
 }
 

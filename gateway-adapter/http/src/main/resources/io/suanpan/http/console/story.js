@@ -19,7 +19,8 @@ export async function loadStory(text) {
   const story = { steps: new Map(), isPartial: false };
   const add = steps => steps.filter(step => step && step.result !== 'not_found').forEach(step => {
     if (step.result === 'recall_needed') story.isPartial = true;
-    else story.steps.set(idOf(step.id), step);
+    else story.steps.set(idOf(step.id), { ...story.steps.get(idOf(step.id)), ...step });
+    add(step.legs ?? []);
   });
   const byReference = reference => read('/v1/transfers', { reference }).catch(error => {
     if (error.status !== 400) throw error;

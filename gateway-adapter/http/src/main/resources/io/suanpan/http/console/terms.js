@@ -5,7 +5,7 @@ const TERMS = {
   standalone: t('Standalone node'), leader: t('Leader'), follower: t('Follower'), candidate: t('Candidate'),
   standby: t('Standby'),
   transfer: t('Transfer'), hold: t('Hold'), capture: t('Capture'), increment: t('Increment'), release: t('Release'),
-  refund: t('Refund'), reverse: t('Reversal'),
+  pay: t('Transfer'), refund: t('Refund'), reverse: t('Reversal'),
   held: t('Open'), captured: t('Captured'), released: t('Released'), expired: t('Expired'),
   accounts: t('Accounts'), holds: t('Open holds'), groups: t('Account groups'), velocities: t('Daily limits'),
   closed: t('Closed'), debit_frozen: t('Debits frozen'), credit_frozen: t('Credits frozen'),
@@ -31,6 +31,9 @@ const TERMS = {
   id_already_failed: t('Retry of a declined payment'),
   already_reversed: t('Reversed before it arrived'),
   book_date_must_advance: t('The book date is already this date or later'),
+  book_date_too_far: t('This book date is too far ahead'),
+  names_exhausted: t('There is no room for more names'),
+  rule_not_found: t('Fee rule does not exist'),
   book_date_not_closed: t('This book date is not closed'),
   book_date_forgotten: t('This book date has left the memory; use suanpan export'),
 };

@@ -1,5 +1,6 @@
 // Language, and formats of figures. Amounts and ids can exceed 2^53, so they are BigInts or strings.
 import currencies from './currencies.js';
+import { nameOf } from './names.js';
 import zh from './zh.js';
 
 export const isChinese = (localStorage.language ?? navigator.language).startsWith('zh');
@@ -33,7 +34,7 @@ export const localTime = ms =>
   new Date(ms - new Date(ms).getTimezoneOffset() * 60000).toISOString().replace('T', ' ').slice(0, -1);
 export const time = ns => localTime(Number(BigInt(ns) / 1000000n));
 
-export const currency = ledger => currencies[ledger]?.[0] ?? t('ledger {0}', ledger);
+export const currency = ledger => nameOf('ledgers', ledger) ?? currencies[ledger]?.[0] ?? t('ledger {0}', ledger);
 export const places = ledger => currencies[ledger]?.[1] ?? 0;
 
 /** Amount in the main unit of its currency. Ledgers that are no currencies have no decimal places. */
@@ -44,7 +45,8 @@ export function amount(minor, ledger) {
   return count(value / unit) + (unit > 1n ? `.${String(value % unit).padStart(places(ledger), '0')}` : '');
 }
 
-export const money = (minor, ledger) => `${amount(minor, ledger)} ${currencies[ledger]?.[0] ?? t('smallest units')}`;
+export const money = (minor, ledger) =>
+  `${amount(minor, ledger)} ${currencies[ledger]?.[0] ?? nameOf('ledgers', ledger) ?? t('smallest units')}`;
 
 /** Converts digits with at most the currency's decimal places to the smallest unit. */
 export function minorUnits(text, ledger) {
