@@ -1,6 +1,7 @@
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.sbe.ReferenceCommandEncoder;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -69,6 +70,11 @@ public final class ReferenceFrames {
         return CommandFrame.flags(buffer, offset) >>> 1;
     }
 
+    /** Sets the {@linkplain #distance distance} of a frame that has moved. */
+    public static void distance(final UnsafeBuffer buffer, final int offset, final int distance) {
+        buffer.putShort(offset + CommandFrame.FLAGS, (short) (distance << 1), ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** First fault of a frame, seen alone; null = it is well-formed. */
     static FrameFault fault(final UnsafeBuffer buffer, final int offset) {
         if ((CommandFrame.flags(buffer, offset) & TransferFlags.LINKED) != 0 || distance(buffer, offset) == 0) {
@@ -81,7 +87,7 @@ public final class ReferenceFrames {
     }
 
     /** Whether some bytes are a text without control characters, and zeros behind it. */
-    static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
+    private static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
         final int length = length(buffer, at, bytes);
         long wrong = length == 0 ? 1 : 0;
         for (int i = 0; i < length; i++) {

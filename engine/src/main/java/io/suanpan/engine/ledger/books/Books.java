@@ -42,7 +42,6 @@ public final class Books {
     private TableRows tableRows;
     private RulesVersion rules = RulesVersion.NEWEST;
 
-
     public Books(final BookSizes sizes, final BookSizes withoutHistory, final PostingListener listener) {
         this.sizes = sizes;
         this.withoutHistory = withoutHistory;
@@ -64,7 +63,7 @@ public final class Books {
         velocityBooks = new VelocityBooks(velocities, digest, undo);
         feeRules = new FeeRules(digest, undo);
         names = new NameBooks(digest, undo);
-        feed = new PostingFeed(accounts, records, listener);
+        feed = new PostingFeed(accounts, records, feeRules, listener);
         formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
 
