@@ -136,9 +136,4 @@ public abstract class PortContext<T extends PortContext<T>> extends Context<T> {
         }
         return value;
     }
-
-    @SuppressWarnings("unchecked")
-    private T self() {
-        return (T) this;
-    }
 }

@@ -1,7 +1,6 @@
 package io.suanpan.engine.ring;
 
 import com.lmax.disruptor.Sequence;
-import com.lmax.disruptor.SequenceBarrier;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.log.CommandLog;
 
@@ -9,9 +8,7 @@ import io.suanpan.engine.log.CommandLog;
  * Numbers published commands and makes them durable, on its own thread. It runs ahead of the ledger, so an entry
  * carries the digest after an earlier entry.
  */
-final class JournalStage implements Stage {
-    private final SequenceBarrier published;
-    private final Sequence done;
+final class JournalStage extends Stage {
     private final Runnable onDone;
     private final EntryIntake intake;
     private final CommandLog log;
@@ -21,8 +18,7 @@ final class JournalStage implements Stage {
     JournalStage(
         final RingMemory memory, final Sequence done, final Runnable onDone, final EntryIntake intake,
         final CommandLog log, final LedgerProgress ledgerProgress) {
-        this.published = memory.slots.newBarrier();
-        this.done = done;
+        super("journal", memory.slots.newBarrier(), done);
         this.onDone = onDone;
         this.intake = intake;
         this.log = log;
@@ -30,19 +26,8 @@ final class JournalStage implements Stage {
     }
 
     @Override
-    public String name() {
-        return "journal";
-    }
-
-    @Override
-    public long passed() {
-        return done.get();
-    }
-
-    @Override
-    public int doWork() {
-        final long first = done.get() + 1;
-        final FrameWindow commands = intake.take(first, Barriers.available(published, first));
+    int doWork(final long first, final long available) {
+        final FrameWindow commands = intake.take(first, available);
         if (commands == null) {
             return log.doDeferredWork();
         }

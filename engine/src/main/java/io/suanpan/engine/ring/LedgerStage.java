@@ -8,10 +8,8 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 
 /** Applies durable commands, on its own thread. */
-final class LedgerStage implements Stage {
+final class LedgerStage extends Stage {
     private final RingMemory memory;
-    private final SequenceBarrier durable;
-    private final Sequence done;
     private final Runnable onDone;
     private final Ledger ledger;
     private final LedgerProgress progress;
@@ -22,9 +20,8 @@ final class LedgerStage implements Stage {
     LedgerStage(
         final RingMemory memory, final SequenceBarrier durable, final Sequence done, final Runnable onDone,
         final Ledger ledger, final LedgerHost host) {
+        super("ledger", durable, done);
         this.memory = memory;
-        this.durable = durable;
-        this.done = done;
         this.onDone = onDone;
         this.ledger = ledger;
         this.progress = host.progress();
@@ -32,19 +29,7 @@ final class LedgerStage implements Stage {
     }
 
     @Override
-    public String name() {
-        return "ledger";
-    }
-
-    @Override
-    public long passed() {
-        return done.get();
-    }
-
-    @Override
-    public int doWork() {
-        final long first = done.get() + 1;
-        final long last = Barriers.available(durable, first);
+    int doWork(final long first, final long last) {
         if (last < first) {
             return host.poll();
         }

@@ -43,23 +43,8 @@ final class PastChain {
     }
 
     /** Posting of the chain, as the history has it. */
-    static final class Posting {
-        private final long ordinal;
-        private final long[] words;
-
-        private Posting(final long ordinal, final long[] words) {
-            this.ordinal = ordinal;
-            this.words = words;
-        }
-
-        long ordinal() {
-            return ordinal;
-        }
-
-        long[] words() {
-            return words;
-        }
-
+    @SuppressWarnings("ArrayRecordComponent") // it is never compared
+    record Posting(long ordinal, long[] words) {
         long timestamp() {
             return words[RecordTable.TIMESTAMP];
         }

@@ -75,7 +75,16 @@ public final class Ring implements CommandSource, AutoCloseable {
         final Sequence applied = new Sequence();
         add(new JournalStage(memory, durable, () -> threads.get(1).wake(), intake, log, host.progress()));
         add(new LedgerStage(memory, memory.slots.newBarrier(durable), applied, () -> threads.get(2).wake(), ledger, host));
-        add(new EgressStage(memory.slots.newBarrier(applied), answered, egress));
+        add(new Stage("egress", memory.slots.newBarrier(applied), answered) {
+            @Override
+            int doWork(final long first, final long last) {
+                if (last >= first) {
+                    egress.answer(last);
+                    done.set(last);
+                }
+                return (int) Math.max(0, last - first + 1);
+            }
+        });
     }
 
     private void add(final Stage stage) {
@@ -193,7 +202,7 @@ public final class Ring implements CommandSource, AutoCloseable {
 
     /** Whether a stage has processed all commands, and no more can arrive. */
     boolean isDrained(final Stage stage) {
-        return gate.isEmptyForEver() && stage.passed() == memory.slots.getCursor();
+        return gate.isEmptyForEver() && stage.done.get() == memory.slots.getCursor();
     }
 
     /** Stops the ring. Returns whether this is the first fault, which is the one that is reported. */
@@ -207,7 +216,7 @@ public final class Ring implements CommandSource, AutoCloseable {
     /** Reports the fault on the failed stage's thread, after the other threads have stopped waiting for it. */
     void tell(final Stage stage) {
         try {
-            settings.faultHandler().accept(new RingFault(stage.name(), host.fault()));
+            settings.faultHandler().accept(new RingFault(stage.name, host.fault()));
         } catch (final Throwable e) { // also an Error, which must not hide the fault
             RingFault.suppress(host.fault(), e);
         }

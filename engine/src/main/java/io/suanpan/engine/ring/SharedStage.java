@@ -1,7 +1,6 @@
 package io.suanpan.engine.ring;
 
 import com.lmax.disruptor.Sequence;
-import com.lmax.disruptor.SequenceBarrier;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
@@ -9,13 +8,11 @@ import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.RecordHistory;
 
 /** Stage that does all steps on one thread, entry by entry: number, journal, apply, answer. */
-final class SharedStage implements Stage {
+final class SharedStage extends Stage {
     /** An entry with this many commands keeps the thread busy so long that it pays to tell the history. */
     private static final int LONG_ENTRY = 1_024;
 
     private final RingMemory memory;
-    private final SequenceBarrier published;
-    private final Sequence done;
     private final EntryIntake intake;
     private final CommandLog log;
     private final Ledger ledger;
@@ -29,9 +26,8 @@ final class SharedStage implements Stage {
     SharedStage(
         final RingMemory memory, final Sequence done, final EntryIntake intake, final CommandLog log,
         final Ledger ledger, final LedgerHost host, final Egress egress) {
+        super("ring", memory.slots.newBarrier(), done);
         this.memory = memory;
-        this.published = memory.slots.newBarrier();
-        this.done = done;
         this.intake = intake;
         this.log = log;
         this.ledger = ledger;
@@ -42,19 +38,8 @@ final class SharedStage implements Stage {
     }
 
     @Override
-    public String name() {
-        return "ring";
-    }
-
-    @Override
-    public long passed() {
-        return done.get();
-    }
-
-    @Override
-    public int doWork() {
-        final long first = done.get() + 1;
-        final FrameWindow commands = intake.take(first, Barriers.available(published, first));
+    int doWork(final long first, final long available) {
+        final FrameWindow commands = intake.take(first, available);
         if (commands == null) {
             ledgerBusy(false);
             return log.doDeferredWork() + host.poll();

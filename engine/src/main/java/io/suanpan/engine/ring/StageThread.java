@@ -20,7 +20,7 @@ final class StageThread {
         this.stage = stage;
         this.idle = idle;
         this.onStart = onStart;
-        this.thread = new Thread(this::run, "suanpan-" + stage.name());
+        this.thread = new Thread(this::run, "suanpan-" + stage.name);
         this.thread.setDaemon(true);
     }
 

@@ -1,5 +1,7 @@
 package io.suanpan.engine.settings;
 
+import io.suanpan.engine.api.Internal;
+
 /**
  * Settings of a component. Set them, then pass the context to the component, which works with a concluded copy: later
  * changes have no effect, and the component never writes into the settings of its caller.
@@ -23,8 +25,14 @@ public abstract class Context<T extends Context<T>> implements Cloneable {
     }
 
     /** Completes a new copy: checks settings that depend on each other, and concludes the contexts within this one. */
-    @SuppressWarnings("unchecked")
     protected T complete() {
+        return self();
+    }
+
+    /** This context, for the setters of a class that others extend. */
+    @Internal
+    @SuppressWarnings("unchecked")
+    protected T self() {
         return (T) this;
     }
 }

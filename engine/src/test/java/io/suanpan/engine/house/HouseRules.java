@@ -74,7 +74,8 @@ public abstract class HouseRules {
     }
 
     private static void requireSeparate(final Context<?> context, final Context<?> concluded) throws IllegalAccessException {
-        for (final Field field : context.getClass().getDeclaredFields()) {
+        for (final Field field : Stream.<Class<?>>iterate(context.getClass(), type -> type != Context.class, Class::getSuperclass)
+            .flatMap(type -> Stream.of(type.getDeclaredFields())).toList()) {
             field.setAccessible(true);
             final Object value = field.get(concluded);
             final boolean canChange = value instanceof Context || value instanceof ArrayList || value instanceof HashMap

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.suanpan.access.AccessKey;
+import io.suanpan.access.Admission;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
@@ -132,9 +133,9 @@ final class Exchange {
 
     /** Counts a complete request against the limits. Refuses it if a limit is reached. */
     boolean enter() {
-        hasEntered = admission.enter();
+        hasEntered = admission.enter(1);
         if (!hasEntered) {
-            refuse("there are already as many open requests as http.requests allows");
+            problem(Problem.overloaded("there are already as many open requests as http.requests allows"));
         }
         return hasEntered;
     }
@@ -142,7 +143,7 @@ final class Exchange {
     /** Counts bytes against the limits. Refuses the request if a limit is reached. */
     boolean take(final long bytes) {
         if (!admission.take(beyondOwn(takenBytes + bytes) - beyondOwn(takenBytes))) {
-            refuse("open requests and answers already have as many bytes as http.queued-bytes allows");
+            problem(Problem.overloaded("open requests and answers already have as many bytes as http.queued-bytes allows"));
             return false;
         }
         takenBytes += bytes;
@@ -154,7 +155,7 @@ final class Exchange {
      * as the whole limit.
      */
     boolean takeRows(final long rows) {
-        rowBytes = Math.min(rows * BYTES_OF_A_ROW, admission.maxBytes() + OWN_BYTES - takenBytes);
+        rowBytes = Math.min(rows * BYTES_OF_A_ROW, listener.context.queuedBytes() + OWN_BYTES - takenBytes);
         return take(rowBytes);
     }
 
@@ -238,14 +239,9 @@ final class Exchange {
         admission.giveBack(beyondOwn(takenBytes));
         takenBytes = 0;
         if (hasEntered) {
-            admission.leave();
+            admission.leave(1);
             hasEntered = false;
         }
-    }
-
-    private void refuse(final String what) {
-        listener.makeRoom();
-        problem(Problem.overloaded(what));
     }
 
     private static long beyondOwn(final long bytes) {

@@ -1,7 +1,9 @@
 package io.suanpan.http;
 
 import io.suanpan.text.JsonBytes;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * Answer of a resource.
@@ -12,24 +14,34 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent") // made, sent and forgotten; nobody compares answers
 public record HttpAnswer(int status, String contentType, byte[] body) {
-    /**
-     * Creates an answer in JSON.
-     *
-     * @param status HTTP status
-     * @param json   the body; not copied
-     */
+    private static final int FIRST_BYTES = 1_024;
+
+    /** Creates an answer in JSON. The bytes are not copied. */
     public HttpAnswer(final int status, final byte[] json) {
         this(status, Exchange.JSON, json);
     }
 
-    /**
-     * Creates an answer from written JSON.
-     *
-     * @param status HTTP status
-     * @param json   complete text; copied
-     * @return the answer
-     */
-    public static HttpAnswer of(final int status, final JsonBytes json) {
+    /** Creates an answer of one line: an object with the members that a writer adds. */
+    public static HttpAnswer of(final int status, final Consumer<JsonBytes> members) {
+        final JsonBytes json = new JsonBytes(FIRST_BYTES).startObject();
+        members.accept(json);
+        json.endObject().newLine();
         return new HttpAnswer(status, Arrays.copyOf(json.bytes(), json.length()));
+    }
+
+    /** As {@link #of}, with the outcome of an operator's request and its reason; null = there is none. */
+    public static HttpAnswer ofOutcome(final int status, final String outcome, final String reason, final Consumer<JsonBytes> members) {
+        return of(status, json -> {
+            json.name("outcome").text(outcome);
+            if (reason != null) {
+                json.name("reason").escaped(reason);
+            }
+            members.accept(json);
+        });
+    }
+
+    /** Text of the body. */
+    public String text() {
+        return new String(body, StandardCharsets.UTF_8);
     }
 }

@@ -2,14 +2,13 @@ package io.suanpan.http;
 
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.suanpan.access.AccessKey;
+import io.suanpan.access.Admission;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.Node;
@@ -33,6 +32,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Metrics of the HTTP server, the engine and the JVM, in Prometheus text format. Thread-safe. */
 final class HttpMetrics {
@@ -60,7 +60,7 @@ final class HttpMetrics {
         registerBooks(status);
         registerJvm();
         context.meters().forEach(this::register);
-        gauge("suanpan_http_requests_in_flight", "Open requests for commands and records.", admission::requests);
+        gauge("suanpan_http_requests_in_flight", "Open requests for commands and records.", admission::open);
         gauge("suanpan_http_queued_bytes", "Bytes of open requests and of rows of their answers, without the first 4096 of each request.",
             admission::bytes);
         counter("suanpan_http_overloaded_total", "Requests refused as overloaded.", overloads::sum);
@@ -132,12 +132,12 @@ final class HttpMetrics {
 
     private void table(
         final String name, final String help, final Function<LedgerProgress.Reading, TableRows> rows, final SuanpanStatus status) {
-        GaugeWithCallback.builder().name(name).help(help).labelNames("table").callback(callback -> {
+        register(Meter.gauges(name, help, samples -> {
             final TableRows now = rows.apply(status.ledger());
             for (final LedgerTable table : LedgerTable.values()) {
-                callback.call(now.of(table), table.text());
+                samples.add(now.of(table), table.text());
             }
-        }).register(registry);
+        }, "table"));
     }
 
     private void registerBooks(final SuanpanStatus status) {
@@ -158,21 +158,16 @@ final class HttpMetrics {
     }
 
     private void registerKeys(final Keys keys) {
-        CounterWithCallback.builder().name("suanpan_refused_total").help("Requests and connections refused because of their keys.")
-            .labelNames("reason").callback(callback -> {
-                for (final Refusal refusal : Refusal.values()) {
-                    callback.call((double) keys.refused(refusal), refusal.text());
-                }
-            }).register(registry);
+        register(Meter.counters("suanpan_refused_total", "Requests and connections refused because of their keys.",
+            samples -> Stream.of(Refusal.values()).forEach(refusal -> samples.add((double) keys.refused(refusal), refusal.text())),
+            "reason"));
         keyed("suanpan_key_requests_total", "Requests with each key.", AccessKey::requests, keys);
         keyed("suanpan_key_refused_total", "Requests with each key that it does not allow.", AccessKey::refusals, keys);
     }
 
     private void keyed(final String name, final String help, final ToLongFunction<AccessKey> count, final Keys keys) {
-        CounterWithCallback.builder().name(name).help(help).labelNames("key", "name")
-            .callback(callback -> keys.all()
-                .forEach(key -> callback.call((double) count.applyAsLong(key), Integer.toString(key.number()), key.name())))
-            .register(registry);
+        register(Meter.counters(name, help, samples -> keys.all()
+            .forEach(key -> samples.add((double) count.applyAsLong(key), Integer.toString(key.number()), key.name())), "key", "name"));
     }
 
     private void registerJvm() {

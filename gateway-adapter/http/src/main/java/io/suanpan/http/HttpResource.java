@@ -25,23 +25,13 @@ public interface HttpResource {
     }
 
     /**
-     * Answers a POST. Called on one of the server's threads, and must not block it. By default it answers like a GET,
-     * because the resource has nothing to do.
-     *
-     * @param whenDone receives the answer, once, on any thread
-     */
-    default void act(final Consumer<HttpAnswer> whenDone) {
-        whenDone.accept(look());
-    }
-
-    /**
-     * Answers a POST with parameters. Called on one of the server's threads, and must not block it.
+     * Answers a POST. Called on one of the server's threads, and must not block it. By default it answers like a GET.
      *
      * @param query    the part of the URL after the question mark; null = there is none
      * @param whenDone receives the answer, once, on any thread
      */
     default void act(final String query, final Consumer<HttpAnswer> whenDone) {
-        act(whenDone);
+        whenDone.accept(look());
     }
 
     /** Act that a POST with this query asks for, for the journal; null = it changes nothing. */

@@ -16,6 +16,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.suanpan.access.Admission;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -73,12 +74,11 @@ final class Listener {
     private Handler handler;
     private volatile Channel port;
     private volatile String date = now();
-    private volatile boolean isRoomNeeded;
     private volatile boolean isStopping;
 
     Listener(final HttpContext context) {
         this.context = context;
-        admission = new Admission(context.requests(), context.queuedBytes());
+        admission = new Admission(context.requests(), context.queuedBytes(), 0);
         // Half of the cores are for the engine, and half of the threads for work that takes long.
         final int loopCount = Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), context.threads()) / 2);
         final int workerCount = context.threads() - loopCount;
@@ -131,11 +131,6 @@ final class Listener {
         return isStopping;
     }
 
-    /** Ends slow connections soon, because a request was refused for lack of room. */
-    void makeRoom() {
-        isRoomNeeded = true;
-    }
-
     /** Accepts no new requests, waits for the answers to those in progress, and ends connections and threads. */
     void close() {
         isStopping = true;
@@ -143,7 +138,7 @@ final class Listener {
         if (port != null && port.isOpen()) {
             port.close().awaitUninterruptibly();
         }
-        await(() -> connections.isEmpty() && admission.requests() == 0, deadlineNs);
+        await(() -> connections.isEmpty() && admission.open() == 0, deadlineNs);
         timer.shutdown(); // without interrupts: they would close the files that a thread reads
         workers.shutdown();
         await(() -> timer.isTerminated() && workers.isTerminated(), deadlineNs);
@@ -161,8 +156,7 @@ final class Listener {
         date = now();
         final long longestNs = TimeUnit.MILLISECONDS.toNanos(context.idleTimeoutMs());
         final boolean isFull = connections.size() >= context.connections();
-        final long transferNs = isFull || isRoomNeeded ? Math.min(HURRIED_NS, longestNs) : longestNs;
-        isRoomNeeded = false;
+        final long transferNs = admission.takeTightness() || isFull ? Math.min(HURRIED_NS, longestNs) : longestNs;
         endSlow(isFull ? transferNs : longestNs, transferNs);
     }
 

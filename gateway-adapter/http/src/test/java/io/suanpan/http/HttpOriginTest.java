@@ -37,7 +37,7 @@ class HttpOriginTest {
         }
 
         @Override
-        public void act(final Consumer<HttpAnswer> whenDone) {
+        public void act(final String query, final Consumer<HttpAnswer> whenDone) {
             snapshots.incrementAndGet();
             whenDone.accept(look());
         }

@@ -43,7 +43,7 @@ class HttpPathsTest {
         }
 
         @Override
-        public void act(final Consumer<HttpAnswer> whenDone) {
+        public void act(final String query, final Consumer<HttpAnswer> whenDone) {
             look();
         }
     }
@@ -61,7 +61,7 @@ class HttpPathsTest {
         }
 
         @Override
-        public void act(final Consumer<HttpAnswer> whenDone) {
+        public void act(final String query, final Consumer<HttpAnswer> whenDone) {
             whenDone.accept(look());
         }
     }

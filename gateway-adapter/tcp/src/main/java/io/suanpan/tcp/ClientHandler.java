@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.suanpan.access.AccessKey;
+import io.suanpan.access.Admission;
 import io.suanpan.engine.command.CommandBatch;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,7 +30,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     }
 
     private final Service service;
-    private final TcpLimits admission;
+    private final Admission admission;
     private final OpenRequests open;
     private final Requests requests;
     private final ReadyReplies ready = new ReadyReplies();

@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.suanpan.access.Admission;
 import io.suanpan.access.Entrance;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
@@ -20,11 +21,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Reads and searches by reference that a node answers from its own state, in any role. Thread-safe; never waits. */
 final class LocalRequests {
     private final Node node;
-    private final TcpLimits admission;
+    private final Admission admission;
     private final SequenceWait sequences;
     private final Entrance reads;
 
-    LocalRequests(final Node node, final TcpLimits admission, final SequenceWait sequences) {
+    LocalRequests(final Node node, final Admission admission, final SequenceWait sequences) {
         this.node = node;
         this.admission = admission;
         this.sequences = sequences;

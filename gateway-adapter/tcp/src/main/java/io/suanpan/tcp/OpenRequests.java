@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.suanpan.access.Admission;
 import java.util.ArrayDeque;
 
 /** Requests of one connection without an answer, and the replies that they use in turn. Its event loop only. */
@@ -8,7 +9,7 @@ final class OpenRequests {
     private static final int BYTES_SHARE = 16;
 
     private final ClientHandler connection;
-    private final TcpLimits admission;
+    private final Admission admission;
     private final int mostCommands;
     private final long mostBytes;
     private final ArrayDeque<Reply> spare = new ArrayDeque<>();

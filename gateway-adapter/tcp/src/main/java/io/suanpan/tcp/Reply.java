@@ -3,6 +3,7 @@ package io.suanpan.tcp;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.suanpan.access.Admission;
 import io.suanpan.access.Entrance;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
@@ -76,7 +77,7 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     }
 
     /** Reserves more memory for the answer. False = there is none. */
-    boolean takeMore(final TcpLimits admission, final long more) {
+    boolean takeMore(final Admission admission, final long more) {
         moreBytes = admission.take(more) ? more : 0;
         return moreBytes > 0;
     }

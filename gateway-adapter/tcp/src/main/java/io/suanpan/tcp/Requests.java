@@ -2,6 +2,7 @@ package io.suanpan.tcp;
 
 import io.netty.buffer.ByteBuf;
 import io.suanpan.access.AccessKey;
+import io.suanpan.access.Admission;
 import io.suanpan.access.Entrance;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.command.CommandBatch;
@@ -17,7 +18,7 @@ final class Requests {
 
     private final ClientHandler connection;
     private final Service service;
-    private final TcpLimits admission;
+    private final Admission admission;
     private final OpenRequests open;
     private final Entrance entrance;
     private final UnsafeBuffer frames = new UnsafeBuffer(0, 0);

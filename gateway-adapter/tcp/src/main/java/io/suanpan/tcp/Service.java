@@ -1,6 +1,7 @@
 package io.suanpan.tcp;
 
 import io.netty.util.concurrent.FastThreadLocal;
+import io.suanpan.access.Admission;
 import io.suanpan.access.Keys;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
@@ -15,7 +16,7 @@ final class Service {
     final TcpContext context;
     final Node node;
     final Keys keys;
-    final TcpLimits admission;
+    final Admission admission;
     final LocalRequests local;
     final Set<ClientHandler> connections = ConcurrentHashMap.newKeySet();
     final Durations durations = new Durations();
@@ -33,7 +34,7 @@ final class Service {
         this.context = context;
         this.node = node;
         this.keys = context.keys();
-        this.admission = new TcpLimits(context.commands(), context.queuedBytes());
+        this.admission = new Admission(context.commands(), context.queuedBytes(), context.queuedBytes() / 4);
         this.local = new LocalRequests(node, admission, new SequenceWait(node.status()::sequence, context.sequenceTimeoutMs(), timer));
     }
 

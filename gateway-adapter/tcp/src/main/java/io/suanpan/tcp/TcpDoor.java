@@ -84,7 +84,7 @@ public final class TcpDoor implements AutoCloseable {
     }
 
     private void endDue() {
-        final long patienceMs = service.admission.wasTight()
+        final long patienceMs = service.admission.takeTightness()
             ? Math.min(PATIENCE_WHEN_TIGHT_MS, context.idleTimeoutMs()) : context.idleTimeoutMs();
         for (final ClientHandler connection : service.connections) {
             connection.endIfDue(TimeUnit.MILLISECONDS.toNanos(patienceMs));
@@ -108,7 +108,7 @@ public final class TcpDoor implements AutoCloseable {
 
     /** Number of commands that wait for the engine. */
     public int commands() {
-        return service.admission.commands();
+        return service.admission.open();
     }
 
     /** Memory of all requests in progress and their answers, in bytes. */

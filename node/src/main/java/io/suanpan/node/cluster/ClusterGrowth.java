@@ -4,8 +4,8 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.ring.OwnCommand;
+import io.suanpan.http.RefusedActException;
 import io.suanpan.node.compose.MemberNode;
-import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class ClusterGrowth implements SizesResource.Growth {
 
     private void requireOthers(final SizesRequest request) {
         if (addresses.size() != node.context().members().size()) {
-            throw new GrowthRefusedException("cluster.http-addresses is not set: this member cannot ask the others whether they have enough"
+            throw new RefusedActException("cluster.http-addresses is not set: this member cannot ask the others whether they have enough"
                 + " memory");
         }
         requireOthers(addresses, node.context().memberId(), request);
@@ -51,14 +51,14 @@ public final class ClusterGrowth implements SizesResource.Growth {
     static void requireOthers(final List<String> addresses, final int own, final SizesRequest request) {
         final String obstacles = OtherMembers.obstacles(addresses, own, request.path(true));
         if (obstacles != null) {
-            throw new GrowthRefusedException(obstacles);
+            throw new RefusedActException(obstacles);
         }
     }
 
     private long send(final Command command) {
         final CompletableFuture<Result> answer = OwnCommand.send(node, command);
         if (answer == null) {
-            throw new GrowthRefusedException("The leader cannot be reached. Nothing has changed on any member");
+            throw new RefusedActException("The leader cannot be reached. Nothing has changed on any member");
         }
         try {
             return answer.join().sequence();

@@ -1,7 +1,6 @@
 package io.suanpan.node.cluster;
 
 import io.suanpan.node.snapshots.SnapshotResource;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -108,7 +107,7 @@ public final class ClusterNodes {
      */
     public Map<String, String> requestPurge(final MemberReport leader, final boolean forced, final Deadline deadline)
         throws InterruptedException {
-        return post(leader, forced ? PurgeRequests.FORCED_PATH : PurgeRequests.PATH, deadline, "purge its log");
+        return post(leader, forced ? MemberActs.FORCED_PURGE : MemberActs.PURGE, deadline, "purge its log");
     }
 
     /**
@@ -120,22 +119,17 @@ public final class ClusterNodes {
      * @throws InterruptedException if the thread is interrupted
      */
     public Map<String, String> requestStepDown(final MemberReport leader, final Deadline deadline) throws InterruptedException {
-        return post(leader, StepDownRequests.PATH, deadline, "agree to step down");
+        return post(leader, MemberActs.STEP_DOWN, deadline, "agree to step down");
     }
 
     /** Tells all nodes that a backup is complete. A node that does not answer goes on showing the backup before. */
     public void reportBackup() {
-        nodes.stream().map(node -> client.post(node, BackupReports.PATH, REPORT).exceptionally(failure -> null)).toList()
+        nodes.stream().map(node -> client.post(node, MemberActs.BACKUP, REPORT).exceptionally(failure -> null)).toList()
             .forEach(CompletableFuture::join);
     }
 
     private Map<String, String> post(final MemberReport to, final String path, final Deadline deadline, final String what)
         throws InterruptedException {
-        final String body = client.post(to.node(), path, deadline, () -> "member " + to.member() + " to " + what).body();
-        try {
-            return MemberReport.values(body);
-        } catch (final IOException e) {
-            throw new NoAnswerException(to.node() + " sent an answer that is not that of a cluster member: " + e.getMessage(), e);
-        }
+        return NodeJson.of(to.node(), client.post(to.node(), path, deadline, () -> "member " + to.member() + " to " + what)).values();
     }
 }

@@ -3,10 +3,11 @@ package io.suanpan.node.cluster;
 import io.suanpan.access.ActJournal;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.http.ChangeResource;
+import io.suanpan.http.RefusedActException;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.rules.RulesRequest;
 import io.suanpan.node.rules.RulesResource;
-import io.suanpan.node.rules.UpgradeRefusedException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -40,7 +41,7 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
     public void requireReady() {
         final String obstacle = node.obstacle();
         if (obstacle != null) {
-            throw new UpgradeRefusedException("this member is not ready: " + obstacle + ". Try again");
+            throw new RefusedActException("this member is not ready: " + obstacle + ". Try again");
         }
     }
 
@@ -48,7 +49,7 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
     public void upgrade(final RulesRequest request) {
         final int members = node.context().members().size();
         if (members > 1 && addresses.size() != members) {
-            throw new UpgradeRefusedException("cluster.http-addresses is not set: this member cannot ask the others for their builds."
+            throw new RefusedActException("cluster.http-addresses is not set: this member cannot ask the others for their builds."
                 + " Set it on all members");
         }
         if (node.leads()) {
@@ -70,7 +71,7 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
         final String obstacles = Stream.of(RulesResource.obstacle(node.member().copies(), rules),
             OtherMembers.obstacles(addresses, node.context().memberId(), check)).filter(Objects::nonNull).collect(Collectors.joining(". "));
         if (!obstacles.isEmpty()) {
-            throw new UpgradeRefusedException(obstacles);
+            throw new RefusedActException(obstacles);
         }
         node.member().service().upgrade(RulesVersion.of(rules));
         new ActJournal(node).add(Act.UPGRADE, 0, isJournaled -> {}); // the switch follows the next command
@@ -79,13 +80,13 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
     private void forward(final RulesRequest request) {
         final String leader = node.leader();
         if (leader == null || request.step() == RulesRequest.Step.FORWARDED) {
-            throw new UpgradeRefusedException("an election is in progress, or the leader cannot be reached. Try again");
+            throw new RefusedActException("an election is in progress, or the leader cannot be reached. Try again");
         }
         final String path = new RulesRequest(request.rules(), RulesRequest.Step.FORWARDED).path();
         final HttpResponse<String> answer = new NodeClient().post(URI.create(leader), path, FORWARD).join();
         final String obstacle = OtherMembers.obstacle(answer);
-        if (obstacle != null && !answer.body().contains(RulesResource.UNKNOWN)) { // otherwise the switch may still come
-            throw new UpgradeRefusedException("The leader (" + leader + ") " + obstacle);
+        if (obstacle != null && !answer.body().contains(ChangeResource.UNKNOWN)) { // otherwise the switch may still come
+            throw new RefusedActException("The leader (" + leader + ") " + obstacle);
         }
     }
 }

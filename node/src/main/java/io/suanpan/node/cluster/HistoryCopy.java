@@ -1,7 +1,5 @@
 package io.suanpan.node.cluster;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import io.suanpan.node.cluster.HistoryFiles.HistoryFile;
@@ -136,6 +134,6 @@ public final class HistoryCopy implements HttpResource {
     }
 
     private static HttpAnswer refusal(final int status, final String reason) {
-        return new HttpAnswer(status, ("{\"outcome\":\"refused\",\"reason\":\"" + reason + "\"}\n").getBytes(US_ASCII));
+        return HttpAnswer.ofOutcome(status, "refused", reason, json -> {});
     }
 }

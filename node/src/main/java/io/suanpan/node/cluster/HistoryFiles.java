@@ -1,14 +1,10 @@
 package io.suanpan.node.cluster;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -22,7 +18,6 @@ import java.util.regex.Pattern;
  * @param files      all files
  */
 record HistoryFiles(int member, long snapshot, long generation, List<HistoryFile> files) {
-    private static final JsonFactory JSON = new JsonFactory();
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]*(\\.[a-z]+)?");
     /** File with the list of the other files. */
     private static final String ROOT = "CURRENT";
@@ -69,37 +64,21 @@ record HistoryFiles(int member, long snapshot, long generation, List<HistoryFile
      * @throws IOException if it is not a valid list
      */
     static HistoryFiles read(final byte[] json) throws IOException {
-        final Map<String, String> head = new HashMap<>();
+        final NodeJson list;
+        try {
+            list = NodeJson.read(new String(json, StandardCharsets.UTF_8));
+        } catch (final IOException e) {
+            throw new IOException("sent no list of files: " + e.getMessage(), e);
+        }
         final List<HistoryFile> files = new ArrayList<>();
-        try (JsonParser parser = JSON.createParser(json)) {
-            parser.nextToken();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                final String name = parser.currentName();
-                if (parser.nextToken() == JsonToken.START_ARRAY) {
-                    while (parser.nextToken() == JsonToken.START_OBJECT) {
-                        files.add(file(values(parser)));
-                    }
-                } else {
-                    head.put(name, parser.getText());
-                }
-            }
-            if (files.stream().noneMatch(file -> file.name.equals(ROOT))) {
-                throw new IOException("sent a list without the file " + ROOT);
-            }
-            return new HistoryFiles((int) number(head, "member"), number(head, "snapshot"), number(head, "generation"), files);
-        } catch (final JsonProcessingException e) {
-            throw new IOException("sent no list of files: " + e.getOriginalMessage(), e);
+        for (final Map<String, String> row : list.rows()) {
+            files.add(file(row));
         }
-    }
-
-    private static Map<String, String> values(final JsonParser parser) throws IOException {
-        final Map<String, String> values = new HashMap<>();
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            final String name = parser.currentName();
-            parser.nextToken();
-            values.put(name, parser.getText());
+        if (files.stream().noneMatch(file -> file.name.equals(ROOT))) {
+            throw new IOException("sent a list without the file " + ROOT);
         }
-        return values;
+        final Map<String, String> head = list.values();
+        return new HistoryFiles((int) number(head, "member"), number(head, "snapshot"), number(head, "generation"), files);
     }
 
     private static HistoryFile file(final Map<String, String> values) throws IOException {

@@ -48,11 +48,11 @@ public final class MemberList implements HttpResource {
         }
         if (round.isDone()) {
             final List<CompletableFuture<String>> members = nodes.stream().map(this::ask).toList();
-            round = CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
-                final JsonBytes json = new JsonBytes(BYTES).startObject().name("members").startArray();
+            round = CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new)).thenApply(done -> HttpAnswer.of(OK, json -> {
+                json.name("members").startArray();
                 members.forEach(member -> json.literal(member.join()));
-                return HttpAnswer.of(OK, json.endArray().endObject().newLine());
-            });
+                json.endArray();
+            }));
         }
         return round;
     }

@@ -1,12 +1,8 @@
 package io.suanpan.node.cluster;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.engine.command.RulesVersion;
 import java.io.IOException;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -47,8 +43,6 @@ public record MemberReport(
     int rules,
     int newest) {
 
-    private static final JsonFactory JSON = new JsonFactory();
-
     /** Report of a node that did not answer. */
     static MemberReport silent(final URI node, final String fault) {
         return new MemberReport(node, fault, -1, "", -1, false, 0, "", 0, 0, 0, 0, "", null, 0, 0);
@@ -57,7 +51,7 @@ public record MemberReport(
     /** Reads what {@link MemberView} writes. */
     static MemberReport read(final URI node, final String json) {
         try {
-            final Map<String, String> values = values(json);
+            final Map<String, String> values = NodeJson.read(json).values();
             return new MemberReport(node, null, Integer.parseInt(values.get("member")), values.get("role"),
                 Long.parseLong(values.get("term")), Boolean.parseBoolean(values.get("has_leader")),
                 Long.parseLong(values.get("sequence")), values.get("digest"), Long.parseLong(values.get("lag_bytes")),
@@ -72,19 +66,6 @@ public record MemberReport(
     /** The release with version 2 of the rules names no version. */
     private static int version(final Map<String, String> values, final String name) {
         return values.containsKey(name) ? Integer.parseInt(values.get(name)) : RulesVersion.V2.number();
-    }
-
-    /** The scalar members of an object. */
-    static Map<String, String> values(final String json) throws IOException {
-        final Map<String, String> values = new HashMap<>();
-        try (JsonParser parser = JSON.createParser(json)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token.isScalarValue()) {
-                    values.put(parser.currentName(), parser.getText());
-                }
-            }
-        }
-        return values;
     }
 
     /** Whether the node may answer later. */

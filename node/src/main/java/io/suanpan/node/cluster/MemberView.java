@@ -14,8 +14,6 @@ public final class MemberView implements HttpResource {
     /** Path of the full status. */
     public static final String PATH = "/v1/cluster";
 
-    private static final int BYTES = 1_024;
-
     private final MemberNode node;
 
     /** Creates the view of a member, which must be open as long as this is used. */
@@ -41,9 +39,12 @@ public final class MemberView implements HttpResource {
 
     @Override
     public HttpAnswer look() {
+        return HttpAnswer.of(200, this::writeAll);
+    }
+
+    private void writeAll(final JsonBytes json) {
         final LedgerProgress.Reading progress = node.status().ledger();
-        final JsonBytes json = new JsonBytes(BYTES);
-        json.startObject().name("member").plain(node.context().memberId()).name("members").plain(node.context().members().size())
+        json.name("member").plain(node.context().memberId()).name("members").plain(node.context().members().size())
             .name("role").text(node.role()).name("leader").plain(node.leaderId()).name("term").plain(node.member().term())
             .name("has_leader").bool(node.client().status().state() == ClientState.CONNECTED)
             .name("sequence").plain(progress.sequence())
@@ -61,7 +62,5 @@ public final class MemberView implements HttpResource {
         if (obstacle != null) {
             json.name("obstacle").escaped(obstacle);
         }
-        json.endObject().newLine();
-        return HttpAnswer.of(200, json);
     }
 }

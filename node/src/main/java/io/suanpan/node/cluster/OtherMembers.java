@@ -62,7 +62,7 @@ final class OtherMembers {
             return "runs an older build: install the new one there first";
         }
         try {
-            final String reason = MemberReport.values(response.body()).get("reason");
+            final String reason = NodeJson.read(response.body()).values().get("reason");
             return reason == null ? "answers " + response.statusCode() : "refuses: " + reason;
         } catch (final IOException e) {
             return "answers " + response.statusCode();

@@ -42,7 +42,7 @@ public final class ClusterSettings {
         member.durability(reader.named("cluster.durability", ClusterDurability.class, ClusterDurability::text));
         reader.choice("cluster.timeouts", TimeoutsName.class, name -> member.timeouts(name.timeouts()));
         reader.integer("cluster.max-sessions", member::maxSessions);
-        reader.integer("cluster.local-reads", member::localReads);
+        reader.integer("cluster.local-reads", member.service()::localReads);
         reader.time("cluster.checkpoint-interval", TimeUnit.NANOSECONDS, member.service()::checkpointIntervalNs);
         reader.together("cluster", member::conclude);
         return member;

@@ -3,34 +3,20 @@ package io.suanpan.node.rules;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.http.HttpAnswer;
-import io.suanpan.http.HttpResource;
-import io.suanpan.http.Incident;
+import io.suanpan.http.ChangeResource;
+import io.suanpan.http.RefusedActException;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.text.JsonBytes;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Resource {@code /v1/rules}: GET shows the version of the rules, and the faults that a newer one mends. POST switches to the
  * newest. With {@code ?check=true} it only says whether this node, and the standbys that it serves, can follow.
  */
-public final class RulesResource implements HttpResource {
+public final class RulesResource extends ChangeResource<RulesRequest> {
     /** Path of the resource. */
     public static final String PATH = "/v1/rules";
-    /** Beginning of the reason in an answer that cannot say whether the rules were switched. */
-    public static final String UNKNOWN = "the outcome is unknown";
-
-    private static final int BYTES = 1_024;
-    private static final int OK = 200;
-    private static final int BAD_REQUEST = 400;
-    private static final int CONFLICT = 409;
-
-    private static final Logger LOG = LoggerFactory.getLogger(RulesResource.class);
 
     private final SuanpanStatus status;
     private final Supplier<List<LogCopy>> copies;
@@ -42,14 +28,14 @@ public final class RulesResource implements HttpResource {
         /**
          * Switches the rules, and returns when this node follows them. This node supports them, and has older ones.
          *
-         * @throws UpgradeRefusedException if nothing was done
+         * @throws RefusedActException if nothing was done
          */
         void upgrade(RulesRequest request);
 
         /**
          * Checks that the node knows which rules it follows.
          *
-         * @throws UpgradeRefusedException if it does not know yet
+         * @throws RefusedActException if it does not know yet
          */
         default void requireReady() {}
     }
@@ -62,6 +48,7 @@ public final class RulesResource implements HttpResource {
      * @param upgrade switches the rules
      */
     public RulesResource(final SuanpanStatus status, final Supplier<List<LogCopy>> copies, final Upgrade upgrade) {
+        super("It is safe to ask again");
         this.status = status;
         this.copies = copies;
         this.upgrade = upgrade;
@@ -84,51 +71,25 @@ public final class RulesResource implements HttpResource {
     }
 
     @Override
-    public HttpAnswer look() {
-        return answer(OK, null, null);
+    protected RulesRequest request(final String query) {
+        return RulesRequest.of(query);
     }
 
     @Override
-    public Act actOf(final String query) {
-        try {
-            return RulesRequest.of(query).step() == RulesRequest.Step.WHOLE ? Act.UPGRADE : null;
-        } catch (final IllegalArgumentException e) {
-            return null; // the answer names the fault
-        }
+    protected Act actFor(final RulesRequest request) {
+        return request.step() == RulesRequest.Step.WHOLE ? Act.UPGRADE : null;
     }
 
     @Override
-    public void act(final String query, final Consumer<HttpAnswer> whenDone) {
-        final CompletableFuture<Void> told = CompletableFuture.supplyAsync(() -> answer(query)).thenAccept(whenDone);
-        LOG.debug("Newer rules requested: {}, done at once: {}", query, told.isDone());
-    }
-
-    /** Does what a POST with a query asks for, and returns when it is done. */
-    public HttpAnswer answer(final String query) {
-        final RulesRequest request;
-        try {
-            request = RulesRequest.of(query);
-        } catch (final IllegalArgumentException e) {
-            return answer(BAD_REQUEST, "refused", e.getMessage());
-        }
-        try {
-            return answer(OK, outcome(request), null);
-        } catch (final UpgradeRefusedException e) {
-            return answer(CONFLICT, "refused", e.getMessage());
-        } catch (final RuntimeException e) {
-            return answer(CONFLICT, "unknown", UNKNOWN + ": " + Incident.describe(e) + ". It is safe to ask again");
-        }
-    }
-
-    private String outcome(final RulesRequest request) {
+    protected String change(final RulesRequest request) {
         if (request.rules() > RulesVersion.NEWEST.number()) {
-            throw new UpgradeRefusedException("this build supports the rules up to version " + RulesVersion.NEWEST.number() + ", not "
+            throw new RefusedActException("this build supports the rules up to version " + RulesVersion.NEWEST.number() + ", not "
                 + request.rules() + ". Install the new build first");
         }
         if (request.step() == RulesRequest.Step.CHECK) {
             final String obstacle = obstacle(copies.get(), request.rules());
             if (obstacle != null) {
-                throw new UpgradeRefusedException(obstacle);
+                throw new RefusedActException(obstacle);
             }
             return "possible";
         }
@@ -140,15 +101,9 @@ public final class RulesResource implements HttpResource {
         return "upgraded";
     }
 
-    private HttpAnswer answer(final int code, final String outcome, final String reason) {
+    @Override
+    protected void write(final JsonBytes json) {
         final RulesVersion rules = status.ledger().rules();
-        final JsonBytes json = new JsonBytes(BYTES).startObject();
-        if (outcome != null) {
-            json.name("outcome").text(outcome);
-        }
-        if (reason != null) {
-            json.name("reason").escaped(reason);
-        }
         json.name("rules").plain(rules.number()).name("oldest_rules").plain(RulesVersion.OLDEST.number())
             .name("newest_rules").plain(RulesVersion.NEWEST.number()).name("known_faults").startArray();
         rules.faults().forEach(json::escaped);
@@ -156,7 +111,6 @@ public final class RulesResource implements HttpResource {
         for (final LogCopy copy : copies.get()) {
             json.startObject().name("address").escaped(copy.address()).name("newest_rules").plain(copy.newestRules()).endObject();
         }
-        json.endArray().endObject().newLine();
-        return HttpAnswer.of(code, json);
+        json.endArray();
     }
 }

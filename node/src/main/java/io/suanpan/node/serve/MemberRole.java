@@ -2,24 +2,19 @@ package io.suanpan.node.serve;
 
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.http.HttpContext;
-import io.suanpan.node.cluster.BackupReports;
 import io.suanpan.node.cluster.ClusterGrowth;
 import io.suanpan.node.cluster.ClusterUpgrade;
 import io.suanpan.node.cluster.HistoryCopy;
+import io.suanpan.node.cluster.MemberActs;
 import io.suanpan.node.cluster.MemberList;
 import io.suanpan.node.cluster.MemberMeters;
 import io.suanpan.node.cluster.MemberPlace;
 import io.suanpan.node.cluster.MemberView;
-import io.suanpan.node.cluster.PurgeRequests;
-import io.suanpan.node.cluster.SnapshotRequests;
-import io.suanpan.node.cluster.StepDownRequests;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.rules.RulesResource;
-import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
-import io.suanpan.node.snapshots.SnapshotResource;
 import io.suanpan.node.tasks.TaskNotes;
 import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.replication.member.ClusterMemberContext;
@@ -68,15 +63,11 @@ public final class MemberRole extends NodeRole {
         sizes = new SizesResource(node.status(), node.ledger(), new ClusterGrowth(node));
         http.health(view::write).resource(MemberView.PATH, view)
             .resource(MemberList.PATH, new MemberList(node.httpAddresses()))
-            .resource(SnapshotResource.PATH, new SnapshotRequests(node))
-            .resource(PurgeRequests.PATH, new PurgeRequests(node, false))
-            .resource(PurgeRequests.FORCED_PATH, new PurgeRequests(node, true))
-            .resource(StepDownRequests.PATH, new StepDownRequests(node, this::leave))
             .resource(SizesResource.PATH, sizes)
             .resource(RulesResource.PATH, new RulesResource(node.status(), node.member()::copies, new ClusterUpgrade(node)))
             .resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
-                node.ledger().remembersAll() ? run.data().resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot))
-            .resource(BackupReports.PATH, new BackupReports(new TaskNotes(run.data())));
+                node.ledger().remembersAll() ? run.data().resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot));
+        new MemberActs(node.member(), this::leave).offer(http, new TaskNotes(run.data()));
         MemberMeters.of(node).forEach(http::meter);
         SnapshotMeters.of(node.trim()).forEach(http::meter);
         new NodeMeters(http).ring(run.settings().cluster().client().ringCommands());
@@ -125,11 +116,7 @@ public final class MemberRole extends NodeRole {
             return;
         }
         try {
-            final String obstacle = sizes.obstacle(wanted);
-            if (obstacle != null) {
-                throw new GrowthRefusedException(obstacle);
-            }
-            sizes.grow(new SizesRequest(wanted, false));
+            sizes.change(new SizesRequest(wanted, false));
         } catch (final RuntimeException e) {
             LOG.warn(
                 "The settings have larger tables than the cluster: {}. The tables stay as they are. Any member with these settings tries it"

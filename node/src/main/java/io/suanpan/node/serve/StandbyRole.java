@@ -1,10 +1,9 @@
 package io.suanpan.node.serve;
 
 import io.suanpan.http.Meter;
+import io.suanpan.http.RefusedActException;
 import io.suanpan.node.compose.StandbyNode;
 import io.suanpan.node.rules.RulesResource;
-import io.suanpan.node.rules.UpgradeRefusedException;
-import io.suanpan.node.sizes.GrowthRefusedException;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.node.watch.WatchedNode;
@@ -46,10 +45,10 @@ public final class StandbyRole extends NodeRole {
         final StandbyView view = new StandbyView(node);
         run.http().health(view::write).resource(StandbyView.PATH, view)
             .resource(RulesResource.PATH, new RulesResource(node.status(), List::of, request -> {
-                throw new UpgradeRefusedException("a standby takes its rules from its cluster. Ask a member");
+                throw new RefusedActException("a standby takes its rules from its cluster. Ask a member");
             }))
             .resource(SizesResource.PATH, new SizesResource(node.status(), node.ledger(), request -> {
-                throw new GrowthRefusedException("a standby takes its sizes from its cluster. Ask a member");
+                throw new RefusedActException("a standby takes its sizes from its cluster. Ask a member");
             }))
             .meter(Meter.flag("suanpan_standby_live", "1 while the standby receives the cluster's log.", () -> node.backup().live()))
             .meter(Meter.gauge("suanpan_standby_lag_bytes", "Bytes of the log that the standby has not applied yet; -1 = unknown.",

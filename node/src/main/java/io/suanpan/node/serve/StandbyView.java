@@ -14,8 +14,6 @@ final class StandbyView implements HttpResource {
     /** Path of the full status. */
     static final String PATH = "/v1/standby";
 
-    private static final int BYTES = 1_024;
-
     private final StandbyNode node;
     private final Standby standby;
 
@@ -45,10 +43,13 @@ final class StandbyView implements HttpResource {
 
     @Override
     public HttpAnswer look() {
+        return HttpAnswer.of(200, this::writeAll);
+    }
+
+    private void writeAll(final JsonBytes json) {
         final LedgerProgress.Reading progress = node.status().ledger();
         final BackupStatus status = node.backup();
-        final JsonBytes json = new JsonBytes(BYTES);
-        json.startObject().name("role").text("standby").name("live").bool(status.live()).name("sequence").plain(progress.sequence())
+        json.name("role").text("standby").name("live").bool(status.live()).name("sequence").plain(progress.sequence())
             .name("digest").text(String.format(Locale.ROOT, "%016x", progress.digest()))
             .name("applied_position").plain(standby.appliedPosition()).name("copied_position").plain(status.position())
             .name("journal_sequence").plain(standby.journaled()).name("checkpoint_sequence").plain(progress.checkpoint())
@@ -59,7 +60,5 @@ final class StandbyView implements HttpResource {
         if (status.lastFailure() != null) { // the cause can name addresses and files, so only the log has it
             json.name("last_failure").text("see the node's log for the cause");
         }
-        json.endObject().newLine();
-        return HttpAnswer.of(200, json);
     }
 }

@@ -4,7 +4,6 @@ import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpResource;
 import io.suanpan.http.Incident;
-import io.suanpan.text.JsonBytes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -19,7 +18,6 @@ final class StopNotice implements HttpResource, AutoCloseable {
     private static final String PATH = "/v1/stop-notice";
     /** Shorter than the usual timeouts of connections and proxies. */
     private static final long LONGEST_WAIT_S = 20;
-    private static final int BYTES = 256;
 
     private final Supplier<Throwable> fault;
     private final BooleanSupplier stepsDown;
@@ -57,10 +55,11 @@ final class StopNotice implements HttpResource, AutoCloseable {
     }
 
     private static HttpAnswer answer(final String status, final Throwable cause) {
-        final JsonBytes json = new JsonBytes(BYTES).startObject().name("status").text(status);
-        if (cause != null) {
-            json.name("reason").escaped(Incident.describe(cause));
-        }
-        return HttpAnswer.of(200, json.endObject().newLine());
+        return HttpAnswer.of(200, json -> {
+            json.name("status").text(status);
+            if (cause != null) {
+                json.name("reason").escaped(Incident.describe(cause));
+            }
+        });
     }
 }

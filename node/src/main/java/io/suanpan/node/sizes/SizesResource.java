@@ -6,9 +6,9 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.http.ChangeResource;
 import io.suanpan.http.HttpAnswer;
-import io.suanpan.http.HttpResource;
-import io.suanpan.http.Incident;
+import io.suanpan.http.RefusedActException;
 import io.suanpan.text.JsonBytes;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -22,15 +22,11 @@ import org.slf4j.LoggerFactory;
  * Resource {@code /v1/sizes}: GET shows size and use of each table of the ledger. POST enlarges tables, for example with
  * {@code ?accounts=5000000}. With {@code &check=true} it only says whether this node can do it.
  */
-public final class SizesResource implements HttpResource {
+public final class SizesResource extends ChangeResource<SizesRequest> {
     /** Path of the resource. */
     public static final String PATH = "/v1/sizes";
 
-    private static final int BYTES = 1_024;
-    private static final int OK = 200;
     private static final int UNDER_WAY = 202;
-    private static final int BAD_REQUEST = 400;
-    private static final int CONFLICT = 409;
     /** Less than a connection may rest. */
     private static final long LONGEST_WAIT_S = 20;
 
@@ -47,7 +43,7 @@ public final class SizesResource implements HttpResource {
          * Enlarges the tables, and returns when it is done. This node has enough memory.
          *
          * @param request sizes that were asked for
-         * @throws GrowthRefusedException if nothing was done; names the reason
+         * @throws RefusedActException if nothing was done; names the reason
          */
         void grow(SizesRequest request);
     }
@@ -60,78 +56,48 @@ public final class SizesResource implements HttpResource {
      * @param growth enlarges the tables
      */
     public SizesResource(final SuanpanStatus status, final LedgerContext ledger, final Growth growth) {
+        super("See /v1/sizes of each node");
         this.status = status;
         this.ledger = ledger;
         this.growth = growth;
     }
 
     @Override
-    public HttpAnswer look() {
-        return answer(OK, null, null);
+    protected SizesRequest request(final String query) {
+        return SizesRequest.of(query);
     }
 
     @Override
-    public void act(final Consumer<HttpAnswer> whenDone) {
-        act(null, whenDone);
-    }
-
-    @Override
-    public Act actOf(final String query) {
-        try {
-            return SizesRequest.of(query).isCheck() ? null : Act.GROW;
-        } catch (final IllegalArgumentException e) {
-            return null; // the answer names the fault
-        }
+    protected Act actFor(final SizesRequest request) {
+        return request.isCheck() ? null : Act.GROW;
     }
 
     @Override
     public void act(final String query, final Consumer<HttpAnswer> whenDone) {
-        final CompletableFuture<Void> told = CompletableFuture.supplyAsync(() -> answer(query))
-            .completeOnTimeout(answer(UNDER_WAY, "under_way", null), LONGEST_WAIT_S, TimeUnit.SECONDS).thenAccept(whenDone);
-        LOG.debug("New sizes requested: {}, done at once: {}", query, told.isDone());
+        final CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
+        super.act(query, answer::complete);
+        final var unused = answer.completeOnTimeout(HttpAnswer.ofOutcome(UNDER_WAY, "under_way", null, this::write), LONGEST_WAIT_S,
+            TimeUnit.SECONDS).thenAccept(whenDone);
     }
 
-    private HttpAnswer answer(final String query) {
-        try {
-            final SizesRequest request = SizesRequest.of(query);
-            final String obstacle = obstacle(request.sizes());
-            if (obstacle != null) {
-                return answer(CONFLICT, "refused", obstacle);
-            }
-            if (request.isCheck()) {
-                return answer(OK, "possible", null);
-            }
-            grow(request);
-            return answer(OK, "grown", null);
-        } catch (final IllegalArgumentException e) {
-            return answer(BAD_REQUEST, "refused", e.getMessage());
-        } catch (final GrowthRefusedException e) {
-            return answer(CONFLICT, "refused", e.getMessage());
-        } catch (final RuntimeException e) {
-            return answer(CONFLICT, "unknown", "the outcome is unknown: " + Incident.describe(e) + ". See /v1/sizes of each node");
+    @Override
+    public String change(final SizesRequest request) {
+        final String obstacle = obstacle(request.sizes());
+        if (obstacle != null) {
+            throw new RefusedActException(obstacle);
         }
-    }
-
-    /**
-     * Enlarges tables, and logs it.
-     *
-     * @param request sizes that were asked for
-     * @throws GrowthRefusedException if nothing was done; names the reason
-     */
-    public void grow(final SizesRequest request) {
+        if (request.isCheck()) {
+            return "possible";
+        }
         final long startNs = System.nanoTime();
         growth.grow(request);
         LOG.info("The ledger's tables have new sizes after {} ms: {}", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs),
             status.ledger().sizes());
+        return "grown";
     }
 
-    /**
-     * Says why this node cannot enlarge its tables.
-     *
-     * @param wanted new sizes
-     * @return null = it can
-     */
-    public String obstacle(final TableRows wanted) {
+    /** Says why this node cannot enlarge its tables; null = it can. */
+    private String obstacle(final TableRows wanted) {
         final TableRows now = status.ledger().sizes();
         for (final LedgerTable table : LedgerTable.values()) {
             if (wanted.of(table) != 0 && wanted.of(table) < now.of(table)) {
@@ -159,20 +125,11 @@ public final class SizesResource implements HttpResource {
         return ignored.length() == 0 ? null : ignored.toString();
     }
 
-    private HttpAnswer answer(final int code, final String outcome, final String reason) {
+    @Override
+    protected void write(final JsonBytes json) {
         final LedgerProgress.Reading reading = status.ledger();
-        final JsonBytes json = new JsonBytes(BYTES);
-        json.startObject();
-        if (outcome != null) {
-            json.name("outcome").text(outcome);
-        }
-        if (reason != null) {
-            json.name("reason").escaped(reason);
-        }
         for (final LedgerTable table : LedgerTable.values()) {
             json.name(table.text()).plain(reading.sizes().of(table)).name(table.text() + "_used").plain(reading.used().of(table));
         }
-        json.endObject().newLine();
-        return HttpAnswer.of(code, json);
     }
 }

@@ -1,7 +1,5 @@
 package io.suanpan.node.snapshots;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.suanpan.engine.command.Act;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
@@ -9,11 +7,8 @@ import io.suanpan.snapshot.SnapshotOutcome;
 import io.suanpan.snapshot.SnapshotOutcome.Kind;
 import io.suanpan.snapshot.Snapshotter;
 import io.suanpan.snapshot.file.SnapshotCatalog;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Resource {@code /v1/snapshots}: GET lists snapshots, POST takes one. */
 public final class SnapshotResource implements HttpResource {
@@ -26,8 +21,6 @@ public final class SnapshotResource implements HttpResource {
     private static final int UNAVAILABLE = 503;
     /** Longest wait for a snapshot, shorter than the timeout of an idle connection. */
     private static final long LONGEST_WAIT_MS = 20_000;
-
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotResource.class);
 
     private final Snapshotter snapshotter;
     private final SnapshotCatalog catalog;
@@ -54,14 +47,9 @@ public final class SnapshotResource implements HttpResource {
     }
 
     @Override
-    public void act(final Consumer<HttpAnswer> whenDone) {
-        final CompletableFuture<Void> told = snapshotter.request().thenApply(SnapshotResource::answer)
-            .completeOnTimeout(underWay(), LONGEST_WAIT_MS, TimeUnit.MILLISECONDS).thenAccept(whenDone);
-        LOG.debug("Snapshot requested, done at once: {}", told.isDone());
-    }
-
-    private static HttpAnswer underWay() {
-        return new HttpAnswer(UNDER_WAY, "{\"outcome\":\"under_way\"}\n".getBytes(US_ASCII));
+    public void act(final String query, final Consumer<HttpAnswer> whenDone) {
+        final var unused = snapshotter.request().thenApply(SnapshotResource::answer)
+            .completeOnTimeout(HttpAnswer.ofOutcome(UNDER_WAY, "under_way", null, json -> {}), LONGEST_WAIT_MS, TimeUnit.MILLISECONDS).thenAccept(whenDone);
     }
 
     private static HttpAnswer answer(final SnapshotOutcome outcome) {

@@ -1,10 +1,12 @@
 package io.suanpan.node.watch;
 
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.node.rules.RulesResource;
 import java.time.LocalDate;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Logs changes of the service that clients get: read-only mode, overload and the book date. Single thread. */
+/** Logs changes of the service that clients get: read-only mode, overload, the book date and the rules. Single thread. */
 final class ServiceWatch {
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -12,6 +14,7 @@ final class ServiceWatch {
     private final Consumer<String> news;
     private boolean wasReadOnly;
     private int lastBookDate;
+    private RulesVersion lastRules = RulesVersion.NEWEST;
     private long toldRefusals;
     private long toldNs;
 
@@ -35,6 +38,14 @@ final class ServiceWatch {
         if (bookDate != lastBookDate) {
             lastBookDate = bookDate;
             news.accept("The book date is " + LocalDate.ofEpochDay(bookDate));
+        }
+    }
+
+    /** Tells when newer rules wait, and when the version changes. */
+    void onRules(final RulesVersion rules) {
+        if (rules != lastRules) {
+            lastRules = rules;
+            news.accept("The ledger follows the rules of " + RulesResource.describe(rules));
         }
     }
 

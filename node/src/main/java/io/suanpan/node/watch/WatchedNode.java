@@ -18,7 +18,6 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     private final DiskWatch disk;
     private final ClockWatch clock;
     private final TableWatch tables;
-    private final RulesWatch rules = new RulesWatch();
     private final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
 
     /**
@@ -56,7 +55,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         clock.look();
         tables.look(reading);
         if (obstacle() == null) { // before that, a member replays commands of earlier rules
-            rules.look(reading.rules());
+            service.onRules(reading.rules());
         }
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
-import io.suanpan.node.sizes.GrowthRefusedException;
+import io.suanpan.http.RefusedActException;
 import io.suanpan.node.sizes.SizesRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,10 +27,10 @@ class ClusterGrowthTest {
             ClusterGrowth.requireOthers(addresses, 0, REQUEST);
             assertEquals("accounts=5000000&check=true", small.query);
             small.obstacle = "memory: too little";
-            final String refused = assertThrows(GrowthRefusedException.class, () -> ClusterGrowth.requireOthers(addresses, 0, REQUEST))
+            final String refused = assertThrows(RefusedActException.class, () -> ClusterGrowth.requireOthers(addresses, 0, REQUEST))
                 .getMessage();
             assertEquals("Member 1 (" + small.uri() + ") refuses: memory: too little. Nothing has changed on any member", refused);
-            assertTrue(assertThrows(GrowthRefusedException.class,
+            assertTrue(assertThrows(RefusedActException.class,
                 () -> ClusterGrowth.requireOthers(List.of(able.uri().toString(), able.uri().toString(), down), 0, REQUEST)).getMessage()
                 .startsWith("Member 2 (" + down + ") cannot be reached"));
         }

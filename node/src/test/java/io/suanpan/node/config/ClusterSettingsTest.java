@@ -76,7 +76,7 @@ class ClusterSettingsTest {
         assertEquals(1 << 20, member.network().windowBytes());
         assertEquals("max", member.network().logFlowControl());
         assertEquals(7, member.maxSessions());
-        assertEquals(9, member.localReads());
+        assertEquals(9, member.service().localReads());
         assertFalse(settings.forward());
         assertEquals(1_024, settings.readyLagBytes());
         assertEquals(List.of("http://a:8711", "https://b", "http://[::1]:8711"), settings.httpAddresses());
@@ -110,7 +110,7 @@ class ClusterSettingsTest {
         assertEquals(itself.durability(), member.durability());
         assertEquals(itself.timeouts(), member.timeouts());
         assertEquals(itself.maxSessions(), member.maxSessions());
-        assertEquals(itself.localReads(), member.localReads());
+        assertEquals(itself.service().localReads(), member.service().localReads());
         assertTrue(settings.forward());
         assertEquals(List.of(), settings.httpAddresses());
         assertEquals(itself.service().checkpointIntervalNs(), member.service().checkpointIntervalNs());

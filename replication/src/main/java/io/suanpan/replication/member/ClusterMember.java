@@ -9,7 +9,6 @@ import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.driver.LogCopy;
-import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.feed.JournalFeed;
 import io.suanpan.replication.service.LedgerService;
@@ -49,8 +48,7 @@ public final class ClusterMember implements AutoCloseable {
         this.errors = new AeronErrors("member " + context.memberId());
         this.parts = new MemberParts(context, errors, this::onDamage);
         this.journal = context.journal() == null ? null : new JournalFeed(context.journal());
-        this.host = new LedgerHost(context.localReads(), context.service().ledger().pageRows(), RestingIdleStrategy::wake,
-            context.network().idleStrategy().get());
+        this.host = context.service().newHost(context.network().idleStrategy().get());
         this.service = new LedgerService(journal == null ? context.service() : context.service().conclude().feed(journal), host);
         this.door = new SessionDoor(context.service().keys(), service::fullMember);
     }

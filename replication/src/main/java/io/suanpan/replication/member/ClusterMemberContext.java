@@ -1,20 +1,16 @@
 package io.suanpan.replication.member;
 
-import io.suanpan.engine.settings.Context;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.replication.service.LedgerServiceContext;
 import io.suanpan.replication.upkeep.OutOfReachException;
-import io.suanpan.replication.upkeep.UpkeepContext;
 import io.suanpan.replication.wire.LogVersion;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * Settings of a member. Set them, then pass the context to {@link ClusterMember#launch}, which concludes it; later
  * changes have no effect.
  */
-public final class ClusterMemberContext extends Context<ClusterMemberContext> {
+public final class ClusterMemberContext extends LogContext<ClusterMemberContext> {
     /**
      * Version of this build's interpretation of the log. The major number changes when a message gets another effect on
      * state, digest, answer or journal, because all members must interpret a log alike.
@@ -22,17 +18,12 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
     public static final int LOG_VERSION = LogVersion.OWN;
 
     private int memberId;
-    private List<MemberAddress> members = MemberAddress.local(1, 9_100);
-    private Path directory = Path.of("data");
-    private NetworkContext network = new NetworkContext();
     private Timeouts timeouts = Timeouts.DEFAULT;
     private ClusterDurability durability = ClusterDurability.CLUSTER;
     private int maxSessions = 1_000;
-    private int localReads = 1_024;
     private int logVersion = LOG_VERSION;
     private LedgerServiceContext service = new LedgerServiceContext();
     private JournalContext journal;
-    private UpkeepContext upkeep = new UpkeepContext();
     private Runnable onTermination = () -> {};
     private Consumer<OutOfReachException> onOutOfReach = fault -> {};
 
@@ -48,48 +39,6 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
 
     public int memberId() {
         return memberId;
-    }
-
-    /**
-     * Sets the addresses of all members, including this one.
-     *
-     * @param value addresses by member id, the same on every member
-     */
-    public ClusterMemberContext members(final List<MemberAddress> value) {
-        members = List.copyOf(value);
-        return this;
-    }
-
-    public List<MemberAddress> members() {
-        return members;
-    }
-
-    /**
-     * Sets the directory of this member's log, snapshots and journal.
-     *
-     * @param value directory for this member only
-     */
-    public ClusterMemberContext directory(final Path value) {
-        directory = value;
-        return this;
-    }
-
-    public Path directory() {
-        return directory;
-    }
-
-    /**
-     * Sets the network settings of this member.
-     *
-     * @param value concluded together with this context
-     */
-    public ClusterMemberContext network(final NetworkContext value) {
-        network = value;
-        return this;
-    }
-
-    public NetworkContext network() {
-        return network;
     }
 
     /**
@@ -127,14 +76,6 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
     }
 
     /**
-     * Sets how many batches of reads this member answers from its own state at the same time. It refuses further ones.
-     */
-    public ClusterMemberContext localReads(final int value) {
-        localReads = value;
-        return this;
-    }
-
-    /**
      * Sets the version of this build's interpretation of the log. Only for builds that must differ, such as in tests.
      *
      * @param value version in Agrona's encoding; members with different major numbers refuse each other's log. A new
@@ -143,10 +84,6 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
     public ClusterMemberContext logVersion(final int value) {
         logVersion = value;
         return this;
-    }
-
-    public int localReads() {
-        return localReads;
     }
 
     public int logVersion() {
@@ -182,20 +119,6 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
     }
 
     /**
-     * Sets the settings for automatic snapshots, and for how much of snapshots and log is kept.
-     *
-     * @param value concluded together with this context
-     */
-    public ClusterMemberContext upkeep(final UpkeepContext value) {
-        upkeep = value;
-        return this;
-    }
-
-    public UpkeepContext upkeep() {
-        return upkeep;
-    }
-
-    /**
      * Sets the receiver of a fault: this member can no longer join, because the others have purged the part of the log
      * that it lacks.
      *
@@ -226,34 +149,31 @@ public final class ClusterMemberContext extends Context<ClusterMemberContext> {
 
     @Override
     protected ClusterMemberContext complete() {
-        if (members.isEmpty() || members.size() % 2 == 0) {
-            throw new IllegalArgumentException("members: must be an odd number, is " + members.size());
+        if (members().isEmpty() || members().size() % 2 == 0) {
+            throw new IllegalArgumentException("members: must be an odd number, is " + members().size());
         }
-        if (memberId < 0 || memberId >= members.size()) {
-            throw new IllegalArgumentException("member_id: must be 0 to " + (members.size() - 1) + ", is " + memberId);
+        if (memberId < 0 || memberId >= members().size()) {
+            throw new IllegalArgumentException("member_id: must be 0 to " + (members().size() - 1) + ", is " + memberId);
         }
         if (maxSessions < 1) {
             throw new IllegalArgumentException("max_sessions: must be at least 1, is " + maxSessions);
         }
-        if (localReads < 1) {
-            throw new IllegalArgumentException("local_reads: must be at least 1, is " + localReads);
-        }
-        network = network.conclude().complete(members);
-        upkeep = upkeep.conclude().complete(network.termBytes());
+        super.complete();
+        upkeep().complete(network().complete(members()).termBytes());
         service = service.conclude();
         if (journal != null) {
-            journal = journal.conclude().directory(directory).parameters(service.ledger().parameters());
+            journal = journal.conclude().directory(directory()).parameters(service.ledger().parameters());
         }
         return this;
     }
 
     /** Address of this member. */
     MemberAddress address() {
-        return members.get(memberId);
+        return members().get(memberId);
     }
 
     /** Directory of the media driver: the configured one, or one that no other member on this machine uses. */
     String driverDirectory() {
-        return network.aeronDirectory() != null ? network.aeronDirectory() : address().driverDirectory();
+        return network().aeronDirectory() != null ? network().aeronDirectory() : address().driverDirectory();
     }
 }

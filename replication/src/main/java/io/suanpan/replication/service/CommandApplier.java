@@ -69,7 +69,7 @@ public final class CommandApplier {
     }
 
     /** Creates an applier that counts the results of its commands. */
-    CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress, final ResultCounts counts) {
+    public CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress, final ResultCounts counts) {
         this.counts = counts;
         this.ledger = ledger;
         this.applied = applied;

@@ -5,6 +5,9 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** Journal of the commands that the service has applied. The cluster deletes its own log. Service's thread. */
 public interface Feed extends AppliedHandler {
+    /** Feed of a node without a journal, for capacity studies and tests. */
+    Feed NONE = (frames, digestSequence, digest, bookDate, logPosition) -> {};
+
     /**
      * Starts after the state with which the service begins.
      *
@@ -12,7 +15,7 @@ public interface Feed extends AppliedHandler {
      * @param digest   digest of that state
      * @throws RuntimeException if the journal ends before that state
      */
-    void start(long sequence, long digest);
+    default void start(final long sequence, final long digest) {}
 
     /**
      * Forces all commands so far to disk.
@@ -20,11 +23,13 @@ public interface Feed extends AppliedHandler {
      * @param idle idle strategy for waiting
      * @return end of the journal; null = there is no journal
      */
-    JournalPoint force(IdleStrategy idle);
+    default JournalPoint force(final IdleStrategy idle) {
+        return null;
+    }
 
     /** Throws an exception if the journal cannot be written. */
     default void requireHealthy() {}
 
     /** Writes the commands that wait, and closes the journal. */
-    void close();
+    default void close() {}
 }

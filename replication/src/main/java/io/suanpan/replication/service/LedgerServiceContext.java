@@ -2,42 +2,21 @@ package io.suanpan.replication.service;
 
 import io.suanpan.access.Keys;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.settings.Context;
 import io.suanpan.replication.state.SnapshotStream;
 import io.suanpan.replication.state.StateStream;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.snapshot.format.Compression;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /** Settings of {@link LedgerService}. Set them, then pass the context to the service; later changes have no effect. */
-public final class LedgerServiceContext extends Context<LedgerServiceContext> {
-    private LedgerContext ledger = new LedgerContext();
+public final class LedgerServiceContext extends HostContext<LedgerServiceContext> {
     private Keys keys = new Keys();
-    private Feed feed = new NoFeed();
-    private Supplier<RecordHistory> history;
+    private Feed feed = Feed.NONE;
     private SnapshotStream snapshots = new StateStream(Compression.LZ4);
-    private FaultHandler faultHandler = FaultHandler.HALT;
     private int answerQueueBytes = 16 << 20;
     private long checkpointIntervalNs = TimeUnit.SECONDS.toNanos(5);
     private ToIntFunction<Ledger> betweenMessages = ledger -> 0;
-
-    /**
-     * Sets the capacity of the ledger, and its rules for remembering ids.
-     *
-     * @param value the same on every node
-     */
-    public LedgerServiceContext ledger(final LedgerContext value) {
-        ledger = value;
-        return this;
-    }
-
-    public LedgerContext ledger() {
-        return ledger;
-    }
 
     /** Sets the keys with which clients open sessions. By default they need none. */
     public LedgerServiceContext keys(final Keys value) {
@@ -63,20 +42,6 @@ public final class LedgerServiceContext extends Context<LedgerServiceContext> {
         return feed;
     }
 
-    /**
-     * Sets the opener of this node's history. The service's thread calls it, and the host closes the history.
-     *
-     * @param value null = no history; otherwise the ledger must {@linkplain LedgerContext#remembersAll remember all}
-     */
-    public LedgerServiceContext history(final Supplier<RecordHistory> value) {
-        history = value;
-        return this;
-    }
-
-    public Supplier<RecordHistory> history() {
-        return history;
-    }
-
     /** Sets the format of the state in snapshots. */
     public LedgerServiceContext snapshots(final SnapshotStream value) {
         snapshots = value;
@@ -85,20 +50,6 @@ public final class LedgerServiceContext extends Context<LedgerServiceContext> {
 
     public SnapshotStream snapshots() {
         return snapshots;
-    }
-
-    /**
-     * Sets the handler that ends the process when this node must not continue.
-     *
-     * @param value only tests use another than {@link FaultHandler#HALT}
-     */
-    public LedgerServiceContext faultHandler(final FaultHandler value) {
-        faultHandler = value;
-        return this;
-    }
-
-    public FaultHandler faultHandler() {
-        return faultHandler;
     }
 
     /**
@@ -149,11 +100,5 @@ public final class LedgerServiceContext extends Context<LedgerServiceContext> {
 
     public ToIntFunction<Ledger> betweenMessages() {
         return betweenMessages;
-    }
-
-    @Override
-    protected LedgerServiceContext complete() {
-        ledger = ledger.conclude();
-        return this;
     }
 }

@@ -14,7 +14,7 @@ public final class Principal {
     public static final long ANYONE = of(0, Role.OPERATE);
 
     /** The members themselves. No session can be this, because a wrong checkpoint or upgrade would stop all members. */
-    static final long NODE = ANYONE | 1 << Operation.CHECKPOINT.number() | 1 << Operation.UPGRADE.number();
+    public static final long NODE = ANYONE | 1 << Operation.CHECKPOINT.number() | 1 << Operation.UPGRADE.number();
 
     private Principal() {}
 

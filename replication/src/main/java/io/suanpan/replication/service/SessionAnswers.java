@@ -8,7 +8,9 @@ import io.aeron.exceptions.AeronException;
 import io.suanpan.access.Keys;
 import io.suanpan.engine.ring.HistoryReader;
 import io.suanpan.replication.wire.EgressMessage;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableRingBuffer;
 
 /**
  * Answers to one session. Only the leader sends them; followers drop them.
@@ -24,7 +26,9 @@ final class SessionAnswers implements HeldAnswers.Session {
     private final ClientSession session;
     private final long principal;
     private final EgressHeader header;
-    private final AnswerQueue queue;
+    private final ExpandableRingBuffer queue;
+    private final ExpandableRingBuffer.MessageConsumer sendQueued = (buffer, offset, length, end) -> !isLost()
+        && send(buffer, offset, length);
     private final HeldAnswers held;
     private Aeron aeron;
     private long registrationId = Aeron.NULL_VALUE;
@@ -35,7 +39,7 @@ final class SessionAnswers implements HeldAnswers.Session {
         this.session = session;
         this.principal = Principal.decode(session.encodedPrincipal());
         this.header = header;
-        this.queue = new AnswerQueue(queueBytes);
+        this.queue = new ExpandableRingBuffer(0, BitUtil.findNextPositivePowerOfTwo(queueBytes), false);
         this.held = new HeldAnswers(this, reader::complete, queueBytes);
     }
 
@@ -82,7 +86,7 @@ final class SessionAnswers implements HeldAnswers.Session {
         }
         registrationId = Aeron.NULL_VALUE;
         aeron = null;
-        queue.clear();
+        queue.reset(ExpandableRingBuffer.HEADER_LENGTH);
         held.clear();
     }
 
@@ -94,7 +98,7 @@ final class SessionAnswers implements HeldAnswers.Session {
         if (queue.isEmpty() && publication != null && send(buffer, offset, length)) {
             return;
         }
-        lost = lost || !queue.offer(buffer, offset, length);
+        lost = lost || !queue.append(buffer, offset, length);
     }
 
     /** Whether answers wait, or the publication is not open yet. */
@@ -112,16 +116,12 @@ final class SessionAnswers implements HeldAnswers.Session {
         return lost;
     }
 
-    /** Sends as many waiting answers as there is room for, and returns their number. */
+    /** Sends as many waiting answers as there is room for; returns 0 if it has sent none. */
     int poll() {
         if (publication == null && !adopt()) {
             return 0;
         }
-        int work = 0;
-        while (!lost && !queue.isEmpty() && send(queue.memory(), queue.offset(), queue.length())) {
-            queue.remove();
-            work++;
-        }
+        int work = queue.consume(sendQueued, Integer.MAX_VALUE);
         while (!lost && queue.isEmpty() && held.sendNext()) {
             work++;
         }

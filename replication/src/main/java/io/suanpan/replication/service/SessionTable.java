@@ -87,7 +87,7 @@ final class SessionTable {
         }
     }
 
-    /** Sends as many waiting answers as there is room for, and returns their number. */
+    /** Sends as many waiting answers as there is room for; returns 0 if it has sent none. */
     int poll() {
         int work = 0;
         for (int i = waiting.size() - 1; i >= 0; i--) {

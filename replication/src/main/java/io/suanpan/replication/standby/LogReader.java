@@ -10,20 +10,41 @@ import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.suanpan.replication.service.LedgerReplica;
+import io.suanpan.replication.service.CommandApplier;
+import io.suanpan.replication.service.MessageSender;
+import io.suanpan.replication.service.Principal;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
 
-/** Passes the messages of the cluster's log on to a replica. Ignores entries about timers and snapshots. */
-final class LogReader implements FragmentHandler {
+/**
+ * Applies the messages of the cluster's log as {@link io.suanpan.replication.service.LedgerService} does on the members, and sends no
+ * answers. Ignores entries about timers and snapshots. One thread. An exception means that the state differs, or may differ, from
+ * that of the members: do not apply anything after it.
+ */
+final class LogReader implements FragmentHandler, MessageSender {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SessionMessageHeaderDecoder message = new SessionMessageHeaderDecoder();
     private final SessionOpenEventDecoder opened = new SessionOpenEventDecoder();
     private final SessionCloseEventDecoder closed = new SessionCloseEventDecoder();
     private final NewLeadershipTermEventDecoder term = new NewLeadershipTermEventDecoder();
-    private final LedgerReplica replica;
+    private final CommandApplier applier;
+    private final Long2LongHashMap principals;
+    private long principal;
 
-    LogReader(final LedgerReplica replica) {
-        this.replica = replica;
+    /** Continues from a state, with the principals of its open sessions by session id. Keeps that map, and changes it. */
+    LogReader(final CommandApplier applier, final Long2LongHashMap principals) {
+        this.applier = applier;
+        this.principals = principals;
+    }
+
+    @Override
+    public long principal() {
+        return principal;
+    }
+
+    @Override
+    public void onAnswer(final DirectBuffer buffer, final int offset, final int length) {
+        // The leader answers.
     }
 
     /** Handles one complete message. */
@@ -37,21 +58,22 @@ final class LogReader implements FragmentHandler {
         switch (messageHeader.templateId()) {
             case SessionMessageHeaderDecoder.TEMPLATE_ID -> {
                 message.wrapAndApplyHeader(buffer, offset, messageHeader);
-                replica.onMessage(message.clusterSessionId(), message.timestamp(), buffer, offset + AeronCluster.SESSION_HEADER_LENGTH,
-                    length - AeronCluster.SESSION_HEADER_LENGTH, header.position());
+                principal = principals.getOrDefault(message.clusterSessionId(), Principal.NODE); // without a session, a member sent it
+                applier.onMessage(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH,
+                    message.timestamp(), header.position(), this);
             }
             case SessionOpenEventDecoder.TEMPLATE_ID -> {
                 opened.wrapAndApplyHeader(buffer, offset, messageHeader);
                 opened.skipResponseChannel();
-                final byte[] principal = new byte[opened.encodedPrincipalLength()];
-                opened.getEncodedPrincipal(principal, 0, principal.length);
-                replica.onSessionOpen(opened.clusterSessionId(), principal);
+                final byte[] encoded = new byte[opened.encodedPrincipalLength()];
+                opened.getEncodedPrincipal(encoded, 0, encoded.length);
+                principals.put(opened.clusterSessionId(), Principal.decode(encoded));
             }
             case SessionCloseEventDecoder.TEMPLATE_ID ->
-                replica.onSessionClose(closed.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
+                principals.remove(closed.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
             case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
                 term.wrapAndApplyHeader(buffer, offset, messageHeader);
-                replica.onTerm(term.termBaseLogPosition(), term.appVersion());
+                applier.onTerm(term.termBaseLogPosition(), term.appVersion());
             }
             case TimerEventDecoder.TEMPLATE_ID, ClusterActionRequestDecoder.TEMPLATE_ID -> {
                 // The ledger does not use this message.

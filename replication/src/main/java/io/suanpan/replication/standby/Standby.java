@@ -9,10 +9,8 @@ import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.backup.LogBackup;
-import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.recording.RecordedLog;
 import io.suanpan.replication.service.HistoryExpiry;
-import io.suanpan.replication.service.LedgerReplica;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -44,8 +42,7 @@ public final class Standby implements CommandSource, AutoCloseable {
 
     private Standby(final StandbyContext context) {
         this.context = context.conclude();
-        this.host = new LedgerHost(this.context.localReads(), this.context.ledger().pageRows(), RestingIdleStrategy::wake,
-            this.context.backup().network().idleStrategy().get());
+        this.host = this.context.newHost(this.context.backup().network().idleStrategy().get());
         this.backup = LogBackup.launch(context.backup());
     }
 
@@ -88,11 +85,10 @@ public final class Standby implements CommandSource, AutoCloseable {
     }
 
     private void follow(final AeronArchive archive, final RecordedLog log, final StandbyStart start, final IdleStrategy idle) {
-        final LedgerReplica replica = begun.replica();
         appliedPosition = begun.position();
         final HistoryExpiry expiry = begun.expiry();
         long lookedNs = System.nanoTime();
-        try (LogTail tail = new LogTail(archive, log, begun.position(), new LogReader(replica))) {
+        try (LogTail tail = new LogTail(archive, log, begun.position(), begun.reader())) {
             while (!closing) {
                 final int fragments = tail.poll();
                 appliedPosition = tail.position();

@@ -1,24 +1,16 @@
 package io.suanpan.replication.standby;
 
-import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
-import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.settings.Context;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.replication.backup.BackupContext;
-import io.suanpan.replication.service.FaultHandler;
+import io.suanpan.replication.service.HostContext;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 
 /** Settings of a standby. Set them, then pass the context to {@link Standby#launch}; later changes have no effect. */
-public final class StandbyContext extends Context<StandbyContext> {
+public final class StandbyContext extends HostContext<StandbyContext> {
     private BackupContext backup = new BackupContext();
-    private LedgerContext ledger = new LedgerContext();
     private JournalContext journal = new JournalContext();
-    private Supplier<RecordHistory> history;
     private LongPredicate historyCopy = snapshot -> true;
-    private FaultHandler faultHandler = FaultHandler.HALT;
-    private int localReads = 1_024;
 
     /**
      * Sets the backup of the cluster's log.
@@ -35,20 +27,6 @@ public final class StandbyContext extends Context<StandbyContext> {
     }
 
     /**
-     * Sets the capacity of the ledger, and its rules for remembering ids.
-     *
-     * @param value the same as on every member
-     */
-    public StandbyContext ledger(final LedgerContext value) {
-        ledger = value;
-        return this;
-    }
-
-    public LedgerContext ledger() {
-        return ledger;
-    }
-
-    /**
      * Sets the settings of the journal.
      *
      * @param value settings whose directory and parameters are replaced
@@ -60,20 +38,6 @@ public final class StandbyContext extends Context<StandbyContext> {
 
     public JournalContext journal() {
         return journal;
-    }
-
-    /**
-     * Sets the opener of the standby's history. The standby's thread calls it, and the standby closes the history.
-     *
-     * @param value null = no history; otherwise the ledger must {@linkplain LedgerContext#remembersAll remember all}
-     */
-    public StandbyContext history(final Supplier<RecordHistory> value) {
-        history = value;
-        return this;
-    }
-
-    public Supplier<RecordHistory> history() {
-        return history;
     }
 
     /**
@@ -92,39 +56,11 @@ public final class StandbyContext extends Context<StandbyContext> {
         return historyCopy;
     }
 
-    /**
-     * Sets the handler that ends the process when the standby's state differs, or may differ, from the members' state.
-     *
-     * @param value only tests use another than {@link FaultHandler#HALT}
-     */
-    public StandbyContext faultHandler(final FaultHandler value) {
-        faultHandler = value;
-        return this;
-    }
-
-    public FaultHandler faultHandler() {
-        return faultHandler;
-    }
-
-    /**
-     * Sets the most batches of reads in progress.
-     *
-     * @param value at least 1
-     */
-    public StandbyContext localReads(final int value) {
-        localReads = value;
-        return this;
-    }
-
-    public int localReads() {
-        return localReads;
-    }
-
     @Override
     protected StandbyContext complete() {
         backup = backup.conclude();
-        ledger = ledger.conclude();
-        journal = journal.conclude().directory(backup.directory()).durability(Durability.PROCESS).parameters(ledger.parameters());
+        super.complete();
+        journal = journal.conclude().directory(backup.directory()).durability(Durability.PROCESS).parameters(ledger().parameters());
         return this;
     }
 }

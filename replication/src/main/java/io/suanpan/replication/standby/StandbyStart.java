@@ -12,9 +12,9 @@ import io.suanpan.journal.file.JournalFile;
 import io.suanpan.replication.feed.JournalFeed;
 import io.suanpan.replication.recording.RecordedLog;
 import io.suanpan.replication.recording.ServiceSnapshot;
+import io.suanpan.replication.service.CommandApplier;
 import io.suanpan.replication.service.HistoryExpiry;
 import io.suanpan.replication.service.HistoryOpening;
-import io.suanpan.replication.service.LedgerReplica;
 import io.suanpan.replication.state.SnapshotHead;
 import io.suanpan.replication.state.StateStream;
 import io.suanpan.snapshot.format.Compression;
@@ -50,10 +50,10 @@ final class StandbyStart {
         this.idle = idle;
     }
 
-    /** Replica after its start, and the position at which it continues in the log. Without an expiry, the history keeps all. */
-    record Begun(LedgerReplica replica, JournalFeed feed, HistoryExpiry expiry, long position) {}
+    /** Reader of the log after the start, and the position at which it continues in the log. Without an expiry, the history keeps all. */
+    record Begun(LogReader reader, JournalFeed feed, HistoryExpiry expiry, long position) {}
 
-    /** Starts the replica; returns null if the required data was not copied yet. */
+    /** Starts the ledger; returns null if the required data was not copied yet. */
     Begun begin(final RecordedLog log) {
         final Path directory = context.backup().directory();
         final List<JournalFile> files = JournalFile.list(directory.resolve(JournalContext.QUEUE_DIRECTORY));
@@ -128,6 +128,7 @@ final class StandbyStart {
         host.start(ledger, history, position);
         final HistoryExpiry expiry = history == null || context.ledger().keepForS() == 0 ? null
             : new HistoryExpiry(history, ledger, position);
-        return new Begun(new LedgerReplica(ledger, principals, feed, host), feed, expiry, position);
+        feed.start(ledger.sequence(), ledger.digest());
+        return new Begun(new LogReader(new CommandApplier(ledger, feed, host.progress(), host.results()), principals), feed, expiry, position);
     }
 }

@@ -1,8 +1,5 @@
 package io.suanpan.node.cli.books;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.backoffice.audit.AuditFailedException;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cluster.ClusterNodes;
@@ -10,11 +7,11 @@ import io.suanpan.node.cluster.ClusterSnapshot;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.cluster.NodeClient;
+import io.suanpan.node.cluster.NodeJson;
 import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -41,16 +38,12 @@ final class NodeState {
         if (new ClusterFiles(data).exist()) {
             return ofCluster(node, data, deadline);
         }
-        try {
-            final HttpResponse<String> response = new NodeClient().post(node, PATH, deadline, () -> node + " to take a snapshot");
-            final long sequence = sequence(response.body());
-            if (response.statusCode() != OK || sequence == 0) {
-                throw new AuditFailedException(node + ": took no snapshot: " + response.body().strip(), null);
-            }
-            return new SnapshotCatalog(data).file(sequence);
-        } catch (final IOException e) {
-            throw new AuditFailedException(node + ": the answer is not that of a Suanpan node: " + e.getMessage(), e);
+        final HttpResponse<String> response = new NodeClient().post(node, PATH, deadline, () -> node + " to take a snapshot");
+        final String sequence = NodeJson.of(node, response).values().getOrDefault("sequence", "");
+        if (response.statusCode() != OK || !sequence.matches("[1-9][0-9]{0,17}")) {
+            throw new AuditFailedException(node + ": took no snapshot: " + response.body().strip(), null);
         }
+        return new SnapshotCatalog(data).file(Long.parseLong(sequence));
     }
 
     /** Lets the leader take a snapshot of the cluster, and waits until a member's or a standby's directory has it. */
@@ -65,17 +58,5 @@ final class NodeState {
         return deadline.await(() -> data + " to have the snapshot", "A standby copies it later. Audit again then, without --node.",
             () -> SnapshotRange.reached(data).stream().filter(entry -> entry.fault() == null && entry.sequence() >= leader.sequence())
                 .map(CatalogEntry::file).findFirst().orElse(null));
-    }
-
-    /** Value of {@code sequence} in a flat JSON object; 0 = missing. */
-    private static long sequence(final String body) throws IOException {
-        try (JsonParser parser = new JsonFactory().createParser(body)) {
-            while (parser.nextToken() != null) {
-                if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT && parser.currentName().equals("sequence")) {
-                    return parser.getLongValue();
-                }
-            }
-            return 0;
-        }
     }
 }
