@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.suanpan.access.Admission;
 import io.suanpan.engine.Node;
 import java.util.ArrayDeque;
 
@@ -10,7 +11,7 @@ final class OpenRequests {
 
     private final ClientHandler connection;
     private final Node node;
-    private final TcpLimits admission;
+    private final Admission admission;
     private final int mostCommands;
     private final long mostBytes;
     private final ArrayDeque<Reply> spare = new ArrayDeque<>();
