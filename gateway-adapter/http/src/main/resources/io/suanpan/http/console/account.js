@@ -38,15 +38,18 @@ export const balances = ({ ledger, available, ...sums }) => tiles([
   [t('Held debits'), amount(sums.debits_pending, ledger)],
   [t('Held credits'), amount(sums.credits_pending, ledger)]]);
 
-const details = (node, found, { name, owner } = namesOf(found.id)) => panel(t('Details'), setName(node, found.id), facts([
-  name && [t('Name'), h('bdi', name)],
-  owner && [t('Owner'), h('bdi', owner)],
-  [t('Ledger and code'), [codeName('ledgers', found.ledger), ' · ', codeName('account_codes', found.code)]],
-  [t('Debits'), money(found.debits_posted, found.ledger)],
-  [t('Credits'), money(found.credits_posted, found.ledger)],
-  [t('Opened'), time(found.timestamp)],
-  ...['user_data_128', 'user_data_64', 'user_data_32'].map(key => String(found[key]) !== '0' && [key, found[key]]),
-]));
+function details(node, found) {
+  const { name, owner } = namesOf(found.id);
+  return panel(t('Details'), setName(node, found.id), facts([
+    name && [t('Name'), h('bdi', name)],
+    owner && [t('Owner'), h('bdi', owner)],
+    [t('Ledger and code'), [codeName('ledgers', found.ledger), ' · ', codeName('account_codes', found.code)]],
+    [t('Debits'), money(found.debits_posted, found.ledger)],
+    [t('Credits'), money(found.credits_posted, found.ledger)],
+    [t('Opened'), time(found.timestamp)],
+    ...['user_data_128', 'user_data_64', 'user_data_32'].map(key => String(found[key]) !== '0' && [key, found[key]]),
+  ]));
+}
 
 function limits(node, found) {
   const source = use(`/v1/limits?account_id=${found.id}`, LIVE_MS);

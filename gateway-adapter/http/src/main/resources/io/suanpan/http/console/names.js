@@ -1,4 +1,4 @@
-// Names of accounts, ledgers and codes. A page shows those that are known, and the frame then loads those that it has asked for.
+// Names of accounts, ledgers and codes. A page shows those that are known; main.js then loads those that it asked for.
 const MOST_KNOWN = 10000;
 /** @type {Map<string, {name: ?string, owner: ?string}>} */
 const accounts = new Map();

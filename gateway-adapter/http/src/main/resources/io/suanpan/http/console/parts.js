@@ -73,7 +73,8 @@ export const pager = (name, next) => (next || route()[name]) && h('div.tools.pag
   button(t('Next page'), () => go({ [name]: next }), { disabled: !next }));
 
 /** Name of a code with its number, or only the number. The list is account_codes or transfer_codes. */
-export const codeName = (list, code) => nameOf(list, code) ? [h('bdi', nameOf(list, code)), h('small', ' ', code)] : code;
+export const codeName = (list, code) =>
+  nameOf(list, code) ? [h('bdi', nameOf(list, code)), h('small', ' ', code)] : code;
 
 /** Name of an account, or else its owner, behind its number. */
 export function accountName(id) {

@@ -44,7 +44,8 @@ function step(node, record, all) {
       t('To'), ' ', accountLink(record.credit_account_id)),
     reason && h('p.effect', h('b', term(reason)), ' ', h('code', reason), h('br'),
       record.leg > 0 && [t('At leg {0}.', record.leg), ' '], figures(record, ledger)),
-    record.rule && h('p', t('Fee rule'), ' ', h('bdi', record.rule), ' ', h('small', t('version {0}', record.rule_version))),
+    record.rule && h('p', t('Fee rule'), ' ', h('bdi', record.rule), ' ',
+      h('small', t('version {0}', record.rule_version))),
     record.refunded && h('p', t('Refunded so far: {0}', money(record.refunded, ledger))),
     record.status === 'expired'
       && h('p', t('Expired at {0}', time(BigInt(record.timestamp) + BigInt(record.timeout_s) * 1000000000n))),
