@@ -15,6 +15,7 @@ import static io.suanpan.engine.command.Operation.UNFREEZE;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBuilder;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.TransferFlags;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ final class PlayMaker {
         final List<Command> play = new ArrayList<>();
         final int first = memory.bookDate() + 1;
         for (int date = first; date < first + CALENDAR_DATES; date++) {
-            play.add(Command.of(DAY_CUT).bookDate(date).build());
+            play.add(Command.of(DAY_CUT).bookDate(Math.min(date, DayCuts.LAST_DATE)).build());
             play.add(maker.posting(TRANSFER, 1, 2, now).toBuilder().flags(0).amount(dice.below(3)).build());
         }
         for (int i = 0; i < 5; i++) {
