@@ -177,7 +177,7 @@ public final class NameBooks {
     }
 
     private static String text(final long[] words) {
-        return NameFrames.text(i -> (byte) (words[TEXT + i / Long.BYTES] >>> i % Long.BYTES * Byte.SIZE));
+        return NameFrames.text(i -> (byte) (words[TEXT + i / Long.BYTES] >>> (i % Long.BYTES * Byte.SIZE)));
     }
 
     /** Hash of a text with its key; 0 = it is empty. */
