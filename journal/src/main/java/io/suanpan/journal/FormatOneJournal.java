@@ -4,7 +4,6 @@ import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
-import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ public final class FormatOneJournal {
             try (JournalWalk walk = new JournalWalk(files.subList(i, i + 1))) {
                 walk.next();
                 if (walk.parameters() != null) {
-                    return FormatOneParameters.are(Parameters.decode(walk.parameters()));
+                    return FormatOneParameters.are(walk.parameters());
                 }
             }
         }

@@ -95,12 +95,7 @@ public record JournalBackup(long firstSequence, long lastSequence) {
 
     private static JournalBackup read(final Path data) {
         try (JournalReader reader = JournalReader.open(data, 1, Long.MAX_VALUE)) {
-            while (reader.next()) {
-                // The reader checks each entry.
-            }
-            if (reader.fault() != null) {
-                throw new DamagedJournalException(reader.place(), reader.fault());
-            }
+            reader.checkRest();
             return new JournalBackup(reader.firstSequence(), reader.lastSequence());
         }
     }

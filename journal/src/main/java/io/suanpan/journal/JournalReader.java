@@ -1,9 +1,10 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.log.EntryHandler;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
-import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.ring.RingScan;
@@ -90,6 +91,35 @@ public final class JournalReader implements AutoCloseable {
         return false;
     }
 
+    /**
+     * Passes the remaining entries to a handler.
+     *
+     * @throws DamagedJournalException at the first fault
+     */
+    @Internal
+    public void replay(final EntryHandler handler, final JournalProgress progress) {
+        while (next()) {
+            handler.onEntry(entry().frames(), entry().digestSequence(), entry().digest(), entry().bookDate());
+            progress.onProgress(documents(), lastSequence(), bytes(), totalBytes);
+        }
+        checkRest();
+    }
+
+    /**
+     * Reads the remaining entries only to check them.
+     *
+     * @throws DamagedJournalException at the first fault
+     */
+    @Internal
+    public void checkRest() {
+        while (next()) {
+            // The walk checks each entry.
+        }
+        if (fault() != null) {
+            throw new DamagedJournalException(place(), fault());
+        }
+    }
+
     /** Current entry, valid until {@link #next()}. */
     public EntryView entry() {
         return walk.entry();
@@ -136,8 +166,7 @@ public final class JournalReader implements AutoCloseable {
 
     /** Ledger parameters of the journal, sorted by name; empty before the first file was read. */
     public SortedMap<String, String> parameters() {
-        final byte[] parameters = walk.parameters();
-        return parameters == null ? Collections.emptySortedMap() : Parameters.decode(parameters);
+        return walk.parameters() == null ? Collections.emptySortedMap() : walk.parameters();
     }
 
     /** Entries that were read so far, including those before the range in the first file. */

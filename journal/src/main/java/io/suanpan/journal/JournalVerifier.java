@@ -1,6 +1,7 @@
 package io.suanpan.journal;
 
-import io.suanpan.engine.log.DigestTrail;
+import io.suanpan.engine.ledger.ReplayException;
+import io.suanpan.engine.log.EntryHandler;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.RollSummary;
 import io.suanpan.journal.entry.EntryView;
@@ -13,15 +14,14 @@ import java.util.concurrent.Future;
 
 /**
  * Checks a stopped journal from the first byte to the last: checksums, chain, sequences, timestamps, the commit ring,
- * archives and their manifests. With a {@link DigestReplay} it checks the digest of the state too. Writes nothing;
+ * archives and their manifests. With a replay it checks the digest of the state too. Writes nothing;
  * single thread; for one use.
  */
 public final class JournalVerifier {
     private final JournalFiles files;
     private final PublicKey key;
-    private final DigestReplay replay;
+    private final EntryHandler replay;
     private final JournalProgress progress;
-    private DigestTrail digests;
     private long compared;
     private int archives;
     private String fault;
@@ -32,11 +32,12 @@ public final class JournalVerifier {
      *
      * @param files    files of the journal, with archives if it has any
      * @param key      key of the archives' signatures; null = do not check signatures
-     * @param replay   applies the commands from the first on; null = do not check digests
+     * @param replay   applies the commands from the first on, and throws {@link ReplayException} for a wrong digest; null = do not
+     *                 check digests
      * @param progress receives first the checked bytes of archives, from other threads but never concurrently; then
      *                 each entry
      */
-    public JournalVerifier(final JournalFiles files, final PublicKey key, final DigestReplay replay, final JournalProgress progress) {
+    public JournalVerifier(final JournalFiles files, final PublicKey key, final EntryHandler replay, final JournalProgress progress) {
         this.files = files;
         this.key = key;
         this.replay = replay;
@@ -96,17 +97,12 @@ public final class JournalVerifier {
             return;
         }
         final EntryView entry = reader.entry();
-        if (digests == null) {
-            replay.begin(entry.digest());
-            digests = new DigestTrail(0, replay.digest());
-        }
-        fault = digests.fault(entry.lastSequence(), entry.digestSequence(), entry.digest());
-        if (fault != null) {
+        try {
+            replay.onEntry(entry.frames(), entry.digestSequence(), entry.digest(), entry.bookDate());
+            compared++;
+        } catch (final ReplayException e) {
+            fault = e.getMessage();
             place = reader.place();
-            return;
         }
-        compared++;
-        replay.apply(entry.frames());
-        digests.add(entry.lastSequence(), replay.digest());
     }
 }

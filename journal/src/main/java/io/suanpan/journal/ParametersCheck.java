@@ -1,7 +1,6 @@
 package io.suanpan.journal;
 
 import io.suanpan.engine.log.FormatOneParameters;
-import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import java.util.Objects;
@@ -30,7 +29,7 @@ final class ParametersCheck {
         try (JournalWalk walk = new JournalWalk(
             JournalFile.list(context.directory().resolve(JournalContext.QUEUE_DIRECTORY)).stream().limit(1).toList())) {
             walk.next();
-            return walk.parameters() == null ? null : FormatOneParameters.migrated(Parameters.decode(walk.parameters()));
+            return walk.parameters() == null ? null : FormatOneParameters.migrated(walk.parameters());
         }
     }
 

@@ -9,6 +9,7 @@ import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
+import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
@@ -22,11 +23,9 @@ import io.suanpan.journal.queue.QueueForcer;
 import io.suanpan.journal.queue.QueueRewrite;
 import io.suanpan.journal.queue.QueueSettings;
 import io.suanpan.journal.queue.UnreadableQueueException;
-import io.suanpan.journal.recovery.Backing;
 import io.suanpan.journal.recovery.RecoveryReport;
 import io.suanpan.journal.recovery.TailRepair;
 import io.suanpan.journal.ring.CommitRing;
-import io.suanpan.journal.ring.ForcedBehind;
 import io.suanpan.journal.ring.RingFile;
 import io.suanpan.journal.ring.RingScan;
 import java.io.IOException;
@@ -89,11 +88,11 @@ final class Recovery {
             requireArchived(walk);
             requireEnd(walk, ring);
             final TailRepair repair = new TailRepair(
-                context.isMigrating() ? settings.withFullFiles() : settings, files.stream().map(JournalFile::path).toList(), backing(ring),
+                context.isMigrating() ? settings.withFullFiles() : settings, files.stream().map(JournalFile::path).toList(), ring,
                 powerFailed);
             repair.repair(walk);
             if (walk.parameters() != null) {
-                order.resume(walk.order());
+                order.begin(walk.order().point());
             }
             final EntryStore store = reopen(repair, walk.place().offset(), ring);
             report = repair.report(entries, order.nextSequence() - 1, walk.bytes(), restored, stateTimestamp);
@@ -107,12 +106,8 @@ final class Recovery {
             order.begin(context.beginning());
             stateTimestamp = order.lastTimestamp();
         } else {
-            order.begin(EntryChain.first(parameters));
+            order.begin(new JournalPoint(1, 0, EntryChain.first(parameters)));
         }
-    }
-
-    private static Backing backing(final RingScan ring) {
-        return ring == null ? Backing.NONE : new Backing(ring.forcedThrough(), ring.forcedThrough() + 1, ring.lastSequence());
     }
 
     /** An answered command may be only in the ring until Chronicle has it too. */
@@ -305,23 +300,9 @@ final class Recovery {
         appender.force();
         CycleFiles.forceDirectory(context.directory());
         final CommitRing ring = new CommitRing(context.ringFile(), context.disk(), context.ringBytes(),
-            EntryLayout.maxBytes(context.entryCommands()), base, behind(forcer));
+            EntryLayout.maxBytes(context.entryCommands()), base, forcer);
         forcer.start(base);
         return new DiskStore(appender, ring, forcer);
-    }
-
-    private static ForcedBehind behind(final QueueForcer forcer) {
-        return new ForcedBehind() {
-            @Override
-            public long forcedSequence() {
-                return forcer.forcedSequence();
-            }
-
-            @Override
-            public void awaitForced(final long position) {
-                forcer.awaitForced(position);
-            }
-        };
     }
 
     RecoveryReport report() {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.process.SmallDisk;
-import io.suanpan.journal.archive.ArchiveContext;
+import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.file.CycleFiles;
@@ -44,7 +44,7 @@ class ArchiveDiskFullTest {
         final Path queue = data.resolve(JournalContext.QUEUE_DIRECTORY);
         final int files = CycleFiles.list(queue).size();
         try (SmallDisk disk = SmallDisk.mount(archive, DISK_BYTES, BALLAST_BYTES)) {
-            final ArchiveContext archiving = new ArchiveContext().queueDirectory(queue).target(archive).floor(LAST);
+            final ArchiveSettings archiving = new ArchiveSettings(queue, archive, Long.MAX_VALUE, LAST, null, bytes -> {}, step -> {});
             final UncheckedIOException full = assertThrows(UncheckedIOException.class, () -> new JournalArchiver(archiving).run());
             assertTrue(full.getMessage().startsWith("cannot archive to " + archive + ": No space left on device"), full.getMessage());
             final int archived = ArchivedFile.list(archive).size();

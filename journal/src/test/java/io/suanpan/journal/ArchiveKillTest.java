@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.stream.Campaign;
-import io.suanpan.journal.archive.ArchiveContext;
 import io.suanpan.journal.archive.ArchiveProcess;
+import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchiveStep;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.archive.ManifestKeys;
@@ -87,8 +87,8 @@ class ArchiveKillTest {
         assertEquals(FILES - removed, CycleFiles.list(queue).size(), "files left");
         assertHolds(archives);
         assertRecovers(LAST);
-        new JournalArchiver(new ArchiveContext().queueDirectory(queue).target(archive).floor(FLOOR)
-            .signingKey(ManifestKeys.privateKey(keyFile))).run();
+        new JournalArchiver(
+            new ArchiveSettings(queue, archive, Long.MAX_VALUE, FLOOR, ManifestKeys.privateKey(keyFile), bytes -> {}, done -> {})).run();
         assertEquals(FILES - REMOVABLE, CycleFiles.list(queue).size(), "files left at last");
         assertHolds(FILES - 1);
         try (Stream<Path> files = Files.list(archive)) {

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.log.Durability;
-import io.suanpan.journal.archive.ArchiveContext;
 import io.suanpan.journal.archive.ArchiveOutcome;
+import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.file.CycleFiles;
@@ -19,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +52,8 @@ class ArchiveTest {
         return JournalRig.context(data, Durability.PROCESS).rollBytes(1 << 18);
     }
 
-    private ArchiveContext archiving() {
-        return new ArchiveContext().queueDirectory(queue()).target(archive);
+    private ArchiveSettings archiving(final Path target, final long floor, final PrivateKey key) {
+        return new ArchiveSettings(queue(), target, Long.MAX_VALUE, floor, key, bytes -> {}, step -> {});
     }
 
     private Path queue() {
@@ -72,7 +73,7 @@ class ArchiveTest {
     void shouldReadAndVerifyAnArchiveInPlace() {
         final List<Path> files = CycleFiles.list(queue());
         final long last = verify(null).lastSequence();
-        final List<ArchiveOutcome> outcomes = new JournalArchiver(archiving().floor(Long.MAX_VALUE)).run();
+        final List<ArchiveOutcome> outcomes = new JournalArchiver(archiving(archive, Long.MAX_VALUE, null)).run();
         assertEquals(files.size() - 1, outcomes.size());
         assertEquals(files.subList(files.size() - 1, files.size()), CycleFiles.list(queue()));
         final VerifyReport report = verify(null);
@@ -92,10 +93,10 @@ class ArchiveTest {
     @Test
     void shouldKeepOriginalsAboveTheFloorAndRemoveThemOnceItRises() {
         final int files = CycleFiles.list(queue()).size();
-        assertTrue(new JournalArchiver(archiving()).run().stream().noneMatch(ArchiveOutcome::removed));
+        assertTrue(new JournalArchiver(archiving(archive, 0, null)).run().stream().noneMatch(ArchiveOutcome::removed));
         assertEquals(files, CycleFiles.list(queue()).size());
         assertTrue(verify(null).valid());
-        final List<ArchiveOutcome> again = new JournalArchiver(archiving().floor(Long.MAX_VALUE)).run();
+        final List<ArchiveOutcome> again = new JournalArchiver(archiving(archive, Long.MAX_VALUE, null)).run();
         assertTrue(again.stream().allMatch(outcome -> outcome.removed() && !outcome.written()), again::toString);
         assertEquals(1, CycleFiles.list(queue()).size());
         assertTrue(verify(null).valid());
@@ -103,7 +104,7 @@ class ArchiveTest {
 
     @Test
     void shouldRefuseADirectoryWithinTheJournal() {
-        final ArchiveContext within = archiving().target(queue().resolve("archive"));
+        final ArchiveSettings within = archiving(queue().resolve("archive"), 0, null);
         assertThrows(IllegalArgumentException.class, () -> new JournalArchiver(within).run());
         assertFalse(Files.exists(within.target()));
     }
@@ -111,7 +112,7 @@ class ArchiveTest {
     @Test
     void shouldAskForTheSignatureOfTheKey() throws GeneralSecurityException {
         final KeyPair key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        new JournalArchiver(archiving().floor(Long.MAX_VALUE).signingKey(key.getPrivate())).run();
+        new JournalArchiver(archiving(archive, Long.MAX_VALUE, key.getPrivate())).run();
         assertTrue(verify(key).valid());
         final VerifyReport other = verify(KeyPairGenerator.getInstance("Ed25519").generateKeyPair());
         assertEquals("the signature does not match this manifest and key", other.fault());
@@ -124,7 +125,7 @@ class ArchiveTest {
 
     @Test
     void shouldRefuseAFlippedBitAndATruncatedArchive() throws IOException {
-        new JournalArchiver(archiving().floor(Long.MAX_VALUE)).run();
+        new JournalArchiver(archiving(archive, Long.MAX_VALUE, null)).run();
         final Path file = first().archive();
         final byte[] whole = Files.readAllBytes(file);
         for (int i = 0; i < FLIPS; i++) {
@@ -142,7 +143,7 @@ class ArchiveTest {
 
     @Test
     void shouldRefuseSwappedMissingAndEditedFiles() throws IOException {
-        new JournalArchiver(archiving().floor(Long.MAX_VALUE)).run();
+        new JournalArchiver(archiving(archive, Long.MAX_VALUE, null)).run();
         final List<ArchivedFile> archived = ArchivedFile.list(archive);
         final ArchivedFile middle = archived.get(1);
         final Path aside = home.resolve("aside");

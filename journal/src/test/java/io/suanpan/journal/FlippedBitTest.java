@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.ledger.ReplayException;
+import io.suanpan.engine.log.DigestTrail;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.log.EntryHandler;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
@@ -155,32 +159,37 @@ class FlippedBitTest {
         final VerifyReport report = new JournalVerifier(JournalFiles.of(directory), null, new Digests(200), (d, s, b, t) -> {}).verify();
         assertFalse(report.valid());
         assertTrue(report.place().sequence() > 200);
-        assertTrue(report.fault().startsWith("digest after sequence 2"), report.fault());
+        assertTrue(report.fault().contains(": digest after sequence 2"), report.fault());
     }
 
     @Test
     void shouldFindAWrongDigestAtTheVeryStart() {
         final VerifyReport report = new JournalVerifier(JournalFiles.of(directory), null, new Digests(-1), (d, s, b, t) -> {}).verify();
-        assertTrue(report.fault().startsWith("digest after sequence 0:"), report.fault());
+        assertTrue(report.fault().contains(": digest after sequence 0:"), report.fault());
         assertEquals(1, report.place().sequence());
     }
 
     /** Digests as they were written up to a sequence, and wrong ones after it. */
-    private static final class Digests implements DigestReplay {
+    private static final class Digests implements EntryHandler {
         private final long rightThrough;
-        private long sequence;
+        private final DigestTrail trail;
 
         private Digests(final long rightThrough) {
             this.rightThrough = rightThrough;
+            trail = new DigestTrail(0, digest(0));
         }
 
         @Override
-        public void apply(final FrameWindow frames) {
-            sequence += frames.count();
+        public void onEntry(final FrameWindow frames, final long digestSequence, final long digest, final int bookDate) {
+            final long last = CommandFrame.sequence(frames.buffer(), frames.offset(frames.count() - 1));
+            final String fault = trail.fault(last, digestSequence, digest);
+            if (fault != null) {
+                throw new ReplayException(fault, last - frames.count() + 1);
+            }
+            trail.add(last, digest(last));
         }
 
-        @Override
-        public long digest() {
+        private long digest(final long sequence) {
             return FrameSource.digest(sequence) + (sequence > rightThrough ? 1 : 0);
         }
     }

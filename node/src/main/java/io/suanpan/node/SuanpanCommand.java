@@ -1,6 +1,14 @@
 package io.suanpan.node;
 
+import io.suanpan.backoffice.audit.AuditFailedException;
+import io.suanpan.backoffice.export.BadSelectionException;
+import io.suanpan.backoffice.export.ExportFailedException;
+import io.suanpan.backoffice.past.PastFailedException;
+import io.suanpan.backoffice.reconcile.bill.BadInputException;
 import io.suanpan.engine.command.UnknownRulesException;
+import io.suanpan.engine.state.StateException;
+import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.cli.BackupVerb;
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExecVerb;
@@ -29,8 +37,14 @@ import io.suanpan.node.cli.lists.HoldsVerb;
 import io.suanpan.node.cluster.NoAnswerException;
 import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.config.SettingsException;
+import io.suanpan.node.exec.BadLineException;
+import io.suanpan.node.exec.ScriptFailedException;
+import io.suanpan.replication.seed.SeedException;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -73,6 +87,15 @@ import picocli.CommandLine.ParseResult;
     })
 public final class SuanpanCommand implements Terminal.Owner {
     static final String HELP = "help";
+
+    /** Exceptions whose message tells the user which input is wrong. */
+    private static final List<Class<?>> BAD_INPUTS = List.of(
+        SettingsException.class, BadLineException.class, BadInputException.class, BadSelectionException.class);
+    /** Exceptions whose message tells the user why the work has failed. */
+    private static final List<Class<?>> FAILURES = List.of(
+        IOException.class, UncheckedIOException.class, OpeningException.class, NoAnswerException.class, UnknownRulesException.class,
+        DamagedJournalException.class, DirectoryInUseException.class, StateException.class, ScriptFailedException.class,
+        AuditFailedException.class, PastFailedException.class, ExportFailedException.class, SeedException.class);
 
     private final Terminal terminal;
     private final PrintWriter out;
@@ -142,10 +165,10 @@ public final class SuanpanCommand implements Terminal.Owner {
             err.println(nameOf(line) + ": " + end.getMessage());
             return end.exitCode();
         }
-        if (failure instanceof SettingsException || failure instanceof OpeningException || failure instanceof NoAnswerException
-            || failure instanceof UnknownRulesException) {
+        final boolean isBadInput = BAD_INPUTS.stream().anyMatch(type -> type.isInstance(failure));
+        if (isBadInput || FAILURES.stream().anyMatch(type -> type.isInstance(failure))) {
             err.println(nameOf(line) + ": " + failure.getMessage());
-            return failure instanceof SettingsException ? ExitCode.USAGE : ExitCode.FAILED;
+            return isBadInput ? ExitCode.USAGE : ExitCode.FAILED;
         }
         return onFault(nameOf(line), failure);
     }

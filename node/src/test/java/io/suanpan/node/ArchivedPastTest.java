@@ -13,7 +13,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.archive.ArchiveContext;
+import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.file.JournalFile;
@@ -72,7 +72,7 @@ class ArchivedPastTest {
             node.snapshotter().request().join();
             digest = node.engine().status().digest();
         }
-        new JournalArchiver(new ArchiveContext().queueDirectory(queue()).target(archive).floor(PAYMENTS + 2)).run();
+        new JournalArchiver(new ArchiveSettings(queue(), archive, Long.MAX_VALUE, PAYMENTS + 2, null, bytes -> {}, step -> {})).run();
         assertEquals(1, JournalFile.list(queue()).size());
         assertTrue(archived().size() >= 4, () -> archived().toString());
     }

@@ -1,11 +1,8 @@
 package io.suanpan.backoffice.audit;
 
-import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
-import io.suanpan.journal.DigestReplay;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
@@ -15,7 +12,6 @@ import io.suanpan.journal.entry.DamagedJournalException;
 import java.io.UncheckedIOException;
 import java.security.PublicKey;
 import java.util.SortedMap;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Checks a journal. Applies its commands to a new ledger to check the digests in it. */
 public final class JournalCheck {
@@ -34,43 +30,15 @@ public final class JournalCheck {
         return new JournalVerifier(files, key, replay(files), progress).verify();
     }
 
-    private static DigestReplay replay(final JournalFiles files) {
+    private static LedgerReplay replay(final JournalFiles files) {
         try (JournalReader reader = JournalReader.open(files, 1, 1)) {
             reader.next();
             final SortedMap<String, String> parameters = reader.parameters();
             return parameters.isEmpty() || reader.firstSequence() > 1 ? null
-                : new Replay(new Ledger(LedgerContext.of(parameters)));
+                : new LedgerReplay(new Ledger(LedgerContext.of(parameters)));
         } catch (final DamagedJournalException | UncheckedIOException e) {
             // The verifier finds the same damage and reports its place.
             return null;
-        }
-    }
-
-    private static final class Replay implements DigestReplay {
-        private final Ledger ledger;
-        private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
-        private UnsafeBuffer memory = new UnsafeBuffer(new byte[0]);
-
-        private Replay(final Ledger ledger) {
-            this.ledger = ledger;
-        }
-
-        @Override
-        public void begin(final long firstDigest) {
-            LedgerReplay.begin(ledger, firstDigest);
-        }
-
-        @Override
-        public void apply(final FrameWindow frames) {
-            if (memory.capacity() < frames.count() * ResultFrame.BYTES) {
-                memory = new UnsafeBuffer(new byte[frames.count() * ResultFrame.BYTES]);
-            }
-            ledger.apply(frames, results.wrap(memory, frames.count()));
-        }
-
-        @Override
-        public long digest() {
-            return ledger.digest();
         }
     }
 }

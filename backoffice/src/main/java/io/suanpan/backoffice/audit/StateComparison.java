@@ -4,20 +4,12 @@ import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.Ledger;
 
-/** Compares three results account by account: the sum of the postings, the ledger's replay, and the live state. */
-final class StateComparison {
-    private final AccountStates replay;
-    private final Balances unlike;
-
-    /**
-     * Creates a comparison with the replayed accounts, and the balances that the postings give for the first account
-     * where the replay has others; null = none.
-     */
-    StateComparison(final AccountStates replay, final Balances unlike) {
-        this.replay = replay;
-        this.unlike = unlike;
-    }
-
+/**
+ * Compares three results account by account: the sum of the postings, the ledger's replay, and the live state.
+ *
+ * @param unlike balances that the postings give for the first account where the replay has others; null = none
+ */
+record StateComparison(AccountStates replay, Balances unlike) {
     /** Finds the first difference in order of opening; null = none. */
     Finding run(final Ledger live) {
         final AccountWalk walk = new AccountWalk(live);

@@ -99,10 +99,8 @@ final class KeyRegistry implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try {
+        try (lines) {
             postings.close();
-        } finally {
-            lines.close();
         }
     }
 }

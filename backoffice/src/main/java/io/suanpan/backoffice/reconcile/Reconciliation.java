@@ -10,7 +10,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Compares one of our exports with a bill. Reads and checks both files completely before it compares them. For one use,
@@ -19,7 +21,7 @@ import java.util.List;
 public final class Reconciliation {
     private final ReconcileSettings context;
     private final ReconcileProgress progress;
-    private final Summary summary = new Summary();
+    private final Map<Summary.Group, Summary.Tally> tallies = new HashMap<>();
     private final List<Match.Listener> listeners = new ArrayList<>();
 
     /**
@@ -68,10 +70,9 @@ public final class Reconciliation {
             ours.sort("sorting our postings", progress);
             final BillTotals totals = readTheirs(bill, billFile, theirs);
             theirs.sort("sorting the bill", progress);
-            summary.sides(footer.complete(), ours.count(), leftOut, totals.rows(), totals.fees());
-            match(ours, theirs);
+            final long unsettled = match(ours, theirs);
+            return new Summary(tallies, footer.complete(), ours.count(), totals, leftOut, unsettled);
         }
-        return summary;
     }
 
     private void requireBookDate(final Path export, final ExportFooter footer) {
@@ -116,13 +117,15 @@ public final class Reconciliation {
         return context.keys().byChannelNo() ? row.channelNo() : row.merchantNo();
     }
 
-    private void match(final SortedLines ours, final SortedLines theirs) throws IOException {
+    /** Returns the number of unsettled holds. */
+    private long match(final SortedLines ours, final SortedLines theirs) throws IOException {
         final long whole = ours.bytes() + theirs.bytes();
         final long rowBytes = whole / Math.max(1, ours.count() + theirs.count());
         final Side ourSide = new Side(ours, true, context.keys().addLegs());
         final Side theirSide = new Side(theirs, false, false);
         final Matcher matcher = new Matcher(ourSide, theirSide, match -> {
-            summary.add(match);
+            final Summary.Group group = new Summary.Group(match.outcome(), match.kind());
+            tallies.put(group, tallies.getOrDefault(group, Summary.Tally.NONE).with(match));
             for (final Match.Listener listener : listeners) {
                 listener.onMatch(match);
             }
@@ -133,6 +136,6 @@ public final class Reconciliation {
         for (final Match.Listener listener : listeners) {
             listener.flush();
         }
-        summary.unsettled(matcher.unsettled());
+        return matcher.unsettled();
     }
 }

@@ -1,123 +1,46 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.reconcile.bill.BillTotals;
 import io.suanpan.backoffice.reconcile.bill.Kind;
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.EnumMap;
 import java.util.Map;
 
-/** Result of a reconciliation: counts and sums by outcome and kind. */
-public final class Summary {
-    private final Map<MatchOutcome, Map<Kind, Tally>> tallies = new EnumMap<>(MatchOutcome.class);
-    private boolean complete;
-    private long duplicates;
-    private long ourRows;
-    private long theirRows;
-    private long notCompared;
-    private long unsettled;
-    private BigDecimal theirFees;
+/**
+ * Result of a reconciliation.
+ *
+ * @param tallies     counts and sums of the groups that have matches
+ * @param isComplete  whether the book date is closed, so that our side is final; as in the export
+ * @param ourRows     number of account lines that a bill can contain, including postings, holds and their ends
+ * @param bill        rows and fees of the bill
+ * @param notCompared number of account lines that no bill contains: settlements, costs, corrections and other codes
+ * @param unsettled   number of holds without a capture that the bill does not have either: live and released ones
+ */
+public record Summary(Map<Group, Tally> tallies, boolean isComplete, long ourRows, BillTotals bill, long notCompared, long unsettled) {
+    /** Matches with one outcome and of one kind. */
+    public record Group(MatchOutcome outcome, Kind kind) {}
 
-    Summary() {
-        for (final MatchOutcome outcome : MatchOutcome.values()) {
-            final Map<Kind, Tally> byKind = new EnumMap<>(Kind.class);
-            for (final Kind kind : Kind.values()) {
-                byKind.put(kind, new Tally());
-            }
-            tallies.put(outcome, byKind);
+    /** Count of matches and of the duplicates among them, and the sum of each side in minor units. */
+    public record Tally(long count, long duplicates, BigInteger ours, BigInteger theirs) {
+        static final Tally NONE = new Tally(0, 0, BigInteger.ZERO, BigInteger.ZERO);
+
+        Tally with(final Match match) {
+            return new Tally(count + 1, duplicates + (match.duplicate() ? 1 : 0), ours.add(BigInteger.valueOf(match.ourAmount())),
+                theirs.add(BigInteger.valueOf(match.theirAmount())));
         }
-    }
-
-    void add(final Match match) {
-        tallies.get(match.outcome()).get(match.kind()).add(match.ourAmount(), match.theirAmount());
-        duplicates += match.duplicate() ? 1 : 0;
-    }
-
-    void sides(final boolean isComplete, final long ours, final long leftOut, final long theirs, final BigDecimal fees) {
-        complete = isComplete;
-        ourRows = ours;
-        notCompared = leftOut;
-        theirRows = theirs;
-        theirFees = fees;
-    }
-
-    void unsettled(final long count) {
-        unsettled = count;
     }
 
     /** Counts and sums of the matches with a result. */
     public Tally tally(final MatchOutcome outcome, final Kind kind) {
-        return tallies.get(outcome).get(kind);
+        return tallies.getOrDefault(new Group(outcome, kind), Tally.NONE);
     }
 
     /** Whether everything matches: no differences and no duplicate keys. */
     public boolean isEqual() {
-        return duplicates == 0 && tallies.entrySet().stream().filter(entry -> entry.getKey() != MatchOutcome.EQUAL)
-            .flatMap(entry -> entry.getValue().values().stream()).allMatch(tally -> tally.count() == 0);
-    }
-
-    /** Whether the book date is closed, so that our side is final; as in the export. */
-    public boolean isComplete() {
-        return complete;
+        return duplicates() == 0 && tallies.keySet().stream().allMatch(group -> group.outcome == MatchOutcome.EQUAL);
     }
 
     /** Number of matches that are duplicates: a side has their key more than once. */
     public long duplicates() {
-        return duplicates;
-    }
-
-    /** Number of account lines that a bill can contain, including postings, holds and their ends. */
-    public long ourRows() {
-        return ourRows;
-    }
-
-    /** Number of rows in the bill. */
-    public long theirRows() {
-        return theirRows;
-    }
-
-    /**
-     * Number of account lines that are not compared, because no bill contains them: settlements, costs, corrections and
-     * other codes.
-     */
-    public long notCompared() {
-        return notCompared;
-    }
-
-    /** Number of holds without a capture that the bill does not have either: live and released ones. */
-    public long unsettled() {
-        return unsettled;
-    }
-
-    /** Fees in the bill, in major units; null = the bill has none. */
-    public BigDecimal theirFees() {
-        return theirFees;
-    }
-
-    /** Count of matches, and the sum of each side in minor units. */
-    public static final class Tally {
-        private long count;
-        private BigInteger ours = BigInteger.ZERO;
-        private BigInteger theirs = BigInteger.ZERO;
-
-        private void add(final long ourAmount, final long theirAmount) {
-            count++;
-            ours = ours.add(BigInteger.valueOf(ourAmount));
-            theirs = theirs.add(BigInteger.valueOf(theirAmount));
-        }
-
-        /** Number of matches. */
-        public long count() {
-            return count;
-        }
-
-        /** Our side, in minor units. */
-        public BigInteger ours() {
-            return ours;
-        }
-
-        /** Their side, in minor units. */
-        public BigInteger theirs() {
-            return theirs;
-        }
+        return tallies.values().stream().mapToLong(Tally::duplicates).sum();
     }
 }

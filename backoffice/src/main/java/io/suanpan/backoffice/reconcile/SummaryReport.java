@@ -6,21 +6,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /** Prints a summary, for people and as JSON. */
-public final class SummaryReport {
-    private final ReconcileSettings context;
-    private final Summary summary;
-
-    /**
-     * Creates a report.
-     *
-     * @param context settings of the reconciliation
-     * @param summary result of the reconciliation
-     */
-    public SummaryReport(final ReconcileSettings context, final Summary summary) {
-        this.context = context;
-        this.summary = summary;
-    }
-
+public record SummaryReport(ReconcileSettings context, Summary summary) {
     /** Prints a summary for people. */
     public void print(final PrintWriter out) {
         out.printf(Locale.ROOT, "book date %s%s, account %d, ledger %d, minor units: %s%n%n", date(),
@@ -34,11 +20,11 @@ public final class SummaryReport {
                 payments.ours(), payments.theirs(), refunds.count(), refunds.ours(), refunds.theirs());
         }
         out.printf(Locale.ROOT, "%nrows: %,d ours, %,d in the bill; %,d with a key that appears more than once%n", summary.ourRows(),
-            summary.theirRows(), summary.duplicates());
+            summary.bill().rows(), summary.duplicates());
         out.printf(Locale.ROOT, "not compared: %,d lines that are never in a bill, %,d holds that moved no money%n", summary.notCompared(),
             summary.unsettled());
-        if (summary.theirFees() != null) {
-            out.printf(Locale.ROOT, "fees of the bill: %s, in major units%n", summary.theirFees().toPlainString());
+        if (summary.bill().fees() != null) {
+            out.printf(Locale.ROOT, "fees of the bill: %s, in major units%n", summary.bill().fees().toPlainString());
         }
         out.flush();
     }
@@ -53,11 +39,11 @@ public final class SummaryReport {
             .name("ledger").plain(context.ledger())
             .name("equal").bool(summary.isEqual())
             .name("our_rows").plain(summary.ourRows())
-            .name("their_rows").plain(summary.theirRows())
+            .name("their_rows").plain(summary.bill().rows())
             .name("duplicates").plain(summary.duplicates())
             .name("not_compared").plain(summary.notCompared())
             .name("unsettled").plain(summary.unsettled())
-            .name("their_fees").text(summary.theirFees() == null ? null : summary.theirFees().toPlainString())
+            .name("their_fees").text(summary.bill().fees() == null ? null : summary.bill().fees().toPlainString())
             .name("outcomes").startObject();
         for (final MatchOutcome outcome : MatchOutcome.values()) {
             json.name(outcome.text()).startObject();

@@ -1,11 +1,10 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** Temporary directory for sorting. It is deleted with all files at the end, also after an interrupted run. */
 public final class WorkDirectory implements AutoCloseable {
@@ -37,10 +36,8 @@ public final class WorkDirectory implements AutoCloseable {
     }
 
     private void remove() {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            FileTree.delete(path);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

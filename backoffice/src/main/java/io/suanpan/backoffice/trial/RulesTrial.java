@@ -21,7 +21,7 @@ import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
-import io.suanpan.journal.entry.EntryView;
+import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.text.CommandWriter;
 import io.suanpan.text.JsonBytes;
@@ -85,20 +85,15 @@ public final class RulesTrial {
         final long first = real.sequence() + 1;
         final LedgerReplay replay = new LedgerReplay(real);
         try (JournalReader reader = JournalReader.open(files, first, Long.MAX_VALUE)) {
-            while (reader.next()) {
+            reader.replay((frames, digestSequence, digest, bookDate) -> {
                 if (real.rules() != RulesVersion.V1) { // commands of format 1 lack what later rules read from the history
                     tried.rules(RulesVersion.NEWEST);
                 }
-                final EntryView entry = reader.entry();
-                replay.onEntry(entry.frames(), entry.digestSequence(), entry.digest(), entry.bookDate());
-                apply(entry.frames(), tried);
+                replay.onEntry(frames, digestSequence, digest, bookDate);
+                apply(frames, tried);
                 compare(replay.results());
-                progress.onProgress(reader.documents(), entry.lastSequence(), reader.bytes(), reader.totalBytes());
-            }
-            if (reader.fault() != null) {
-                throw new AuditFailedException("the journal is damaged: " + reader.fault() + " (" + reader.place() + ")", null);
-            }
-        } catch (final ReplayException e) {
+            }, progress);
+        } catch (final ReplayException | DamagedJournalException e) {
             throw new AuditFailedException(e.getMessage(), e);
         }
         tried.rules(real.rules());

@@ -6,6 +6,7 @@ import io.suanpan.engine.log.Durability;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.config.TimeoutsName;
+import io.suanpan.node.local.LocalMembers;
 import io.suanpan.node.local.MemberProcesses;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
@@ -63,9 +64,9 @@ public record MemberSettings(
             ledger { accounts = %d, transfers = %d, holds = %d }
             cluster { timeouts = %s, purge = false, snapshot { every-commands = 0, every = 0 s } }
             """.formatted(accounts, transfers, holds, patience));
-        return new MemberProcesses(members, directory, new PrintWriter(Writer.nullWriter()),
-            new PrintWriter(System.err, true, StandardCharsets.UTF_8))
-            .config(common).basePort(basePort).http("127.0.0.1", basePort).jvmOptions(List.of(JavaCommand.NO_BOUNDS_CHECKS));
+        return new MemberProcesses(
+            new LocalMembers(members, directory, common, basePort, null, "127.0.0.1", basePort, List.of(JavaCommand.NO_BOUNDS_CHECKS)),
+            new PrintWriter(Writer.nullWriter()), new PrintWriter(System.err, true, StandardCharsets.UTF_8));
     }
 
     /** Nodes that {@link #processes()} starts. */

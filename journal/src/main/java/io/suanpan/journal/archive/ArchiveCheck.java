@@ -17,19 +17,10 @@ import java.util.function.LongConsumer;
 /**
  * Checks one archived roll file completely: the signature of its manifest, the manifest against the archive, the
  * archive against its documents, and the documents as in the journal. Reads the archive once. Single thread.
+ *
+ * @param key key with which every manifest must be signed; null = do not check signatures
  */
-public final class ArchiveCheck {
-    private final PublicKey key;
-
-    /**
-     * Prepares checks.
-     *
-     * @param key key with which every manifest must be signed; null = do not check signatures
-     */
-    public ArchiveCheck(final PublicKey key) {
-        this.key = key;
-    }
-
+public record ArchiveCheck(PublicKey key) {
     /**
      * Reads a manifest, and checks its signature.
      *
@@ -132,7 +123,7 @@ public final class ArchiveCheck {
         final MessageDigest archiveHash = sha256();
         final MessageDigest rawHash = sha256();
         try {
-            final RollSummary summary = RollCheck.of(JournalFile.hashed(archive, archiveHash, rawHash), progress);
+            final RollSummary summary = RollCheck.of(new JournalFile(archive, archiveHash, rawHash), progress);
             return new Content(summary, summary.bytes() + DocumentScanner.WORD_BYTES, hex(rawHash), Files.size(archive), hex(archiveHash));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read " + archive, e);

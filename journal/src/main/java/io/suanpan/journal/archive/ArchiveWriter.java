@@ -27,13 +27,13 @@ final class ArchiveWriter {
     private static final int LEVEL = 3;
     private static final int CHUNK_BYTES = 1 << 20;
 
-    private final ArchiveContext context;
+    private final ArchiveSettings settings;
     private final ArchivedFile archived;
     private final MessageDigest archiveHash = ArchiveCheck.sha256();
     private final MessageDigest rawHash = ArchiveCheck.sha256();
 
-    ArchiveWriter(final ArchiveContext context, final ArchivedFile archived) {
-        this.context = context;
+    ArchiveWriter(final ArchiveSettings settings, final ArchivedFile archived) {
+        this.settings = settings;
         this.archived = archived;
     }
 
@@ -48,17 +48,17 @@ final class ArchiveWriter {
         final Path part = part(archived.archive());
         try {
             compress(original, part);
-            context.done(ArchiveStep.COMPRESSED);
+            settings.onStep().accept(ArchiveStep.COMPRESSED);
             CycleFiles.force(part);
-            context.done(ArchiveStep.FORCED);
+            settings.onStep().accept(ArchiveStep.FORCED);
             final ArchiveManifest manifest = readBack(original, part);
-            context.done(ArchiveStep.READ_BACK);
+            settings.onStep().accept(ArchiveStep.READ_BACK);
             name(part, archived.archive());
-            context.done(ArchiveStep.NAMED);
+            settings.onStep().accept(ArchiveStep.NAMED);
             final byte[] description = ManifestCodec.encode(manifest);
             sign(description);
             put(archived.manifest(), description);
-            context.done(ArchiveStep.DESCRIBED);
+            settings.onStep().accept(ArchiveStep.DESCRIBED);
             return manifest;
         } finally {
             Files.deleteIfExists(part);
@@ -79,7 +79,7 @@ final class ArchiveWriter {
                 raw.clear().limit((int) Math.min(left, raw.capacity()));
                 readWhole(from, raw, original);
                 rawHash.update(raw.flip().duplicate());
-                context.progress().accept(raw.limit());
+                settings.progress().accept(raw.limit());
                 pack(compressor, raw, packed, to, left == raw.limit() ? EndDirective.END : EndDirective.CONTINUE);
             }
         }
@@ -108,8 +108,8 @@ final class ArchiveWriter {
     }
 
     private ArchiveManifest readBack(final RollSummary original, final Path part) throws IOException {
-        dropFromCache(part);
-        final ArchiveCheck.Content content = ArchiveCheck.read(part, context.progress());
+        PageCache.drop(part); // so that the next read comes from the disk
+        final ArchiveCheck.Content content = ArchiveCheck.read(part, settings.progress());
         final RollSummary copy = content.summary();
         if (copy.fault() != null || !copy.sameEntries(original) || !content.archiveSha256().equals(ArchiveCheck.hex(archiveHash))
             || !content.rawSha256().equals(ArchiveCheck.hex(rawHash))) {
@@ -120,23 +120,11 @@ final class ArchiveWriter {
             content.rawSha256(), content.archiveBytes(), content.archiveSha256(), copy.schemaVersion(), copy.parameters());
     }
 
-    /** Removes a file from the page cache, so that the next read comes from the disk. */
-    private static void dropFromCache(final Path file) throws IOException {
-        if (PageCache.isControllable()) {
-            final int descriptor = PageCache.open(file);
-            try {
-                PageCache.drop(descriptor, 0, 0);
-            } finally {
-                PageCache.close(descriptor);
-            }
-        }
-    }
-
     /** Signs a manifest, if there is a key. */
     void sign(final byte[] manifest) throws IOException {
-        if (context.signingKey() != null) {
-            put(archived.signature(), ManifestKeys.sign(context.signingKey(), manifest));
-            context.done(ArchiveStep.SIGNED);
+        if (settings.signingKey() != null) {
+            put(archived.signature(), ManifestKeys.sign(settings.signingKey(), manifest));
+            settings.onStep().accept(ArchiveStep.SIGNED);
         }
     }
 

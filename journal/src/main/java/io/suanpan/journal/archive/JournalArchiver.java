@@ -5,6 +5,7 @@ import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import java.io.IOException;
@@ -28,16 +29,16 @@ import java.util.stream.Stream;
  * one use.
  */
 public final class JournalArchiver {
-    private final ArchiveContext context;
+    private final ArchiveSettings settings;
     private final List<ArchiveOutcome> outcomes = new ArrayList<>();
 
     /**
      * Prepares a run.
      *
-     * @param context settings of the run
+     * @param settings settings of the run
      */
-    public JournalArchiver(final ArchiveContext context) {
-        this.context = context.conclude();
+    public JournalArchiver(final ArchiveSettings settings) {
+        this.settings = settings;
     }
 
     /**
@@ -54,10 +55,10 @@ public final class JournalArchiver {
     public List<ArchiveOutcome> run() {
         try {
             requireOutside();
-            final DirectoryLock lock = DirectoryLock.take(context.target());
+            final DirectoryLock lock = DirectoryLock.take(settings.target());
             try {
                 clear();
-                final List<Path> files = CycleFiles.list(context.queueDirectory());
+                final List<Path> files = CycleFiles.list(settings.queueDirectory());
                 for (int i = 0; i < files.size() - 1 && archive(files.get(i), files.get(i + 1)); i++) {
                     // oldest first, up to the first file that stays
                 }
@@ -66,24 +67,19 @@ public final class JournalArchiver {
             }
             return List.copyOf(outcomes);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot archive to " + context.target() + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot archive to " + settings.target() + ": " + e.getMessage(), e);
         }
     }
 
     private void requireOutside() throws IOException {
-        if (real(context.target().toAbsolutePath().normalize()).startsWith(context.queueDirectory().toRealPath())) {
-            throw new IllegalArgumentException(context.target() + ": must not be inside the journal's directory");
+        if (FileTree.realPath(settings.target()).startsWith(settings.queueDirectory().toRealPath())) {
+            throw new IllegalArgumentException(settings.target() + ": must not be inside the journal's directory");
         }
-    }
-
-    /** The real path of the existing part of a path. */
-    private static Path real(final Path path) throws IOException {
-        return Files.exists(path) ? path.toRealPath() : real(path.getParent()).resolve(path.getFileName());
     }
 
     /** Deletes incomplete files of a run that was killed. */
     private void clear() throws IOException {
-        try (Stream<Path> files = Files.list(context.target())) {
+        try (Stream<Path> files = Files.list(settings.target())) {
             for (final Path part : files.filter(JournalArchiver::isPart).toList()) {
                 Files.delete(part);
             }
@@ -98,23 +94,23 @@ public final class JournalArchiver {
     /** Archives one file. Returns false if neither this file nor a later one is due. */
     private boolean archive(final Path file, final Path follower) throws IOException {
         final JournalPoint end = begin(follower);
-        if (end == null || end.nextSequence() - 1 > context.upTo()) {
+        if (end == null || end.nextSequence() - 1 > settings.upTo()) {
             return false;
         }
-        final ArchivedFile archived = new ArchivedFile(file.getFileName().toString(), context.target());
-        final boolean stays = !context.mayRemove(end.nextSequence() - 1);
+        final ArchivedFile archived = new ArchivedFile(file.getFileName().toString(), settings.target());
+        final boolean stays = end.nextSequence() - 1 > settings.floor();
         final boolean described = Files.exists(archived.manifest());
         if (described && stays) {
             outcomes.add(new ArchiveOutcome(signed(archived), false, false));
             return true;
         }
-        final RollSummary original = RollCheck.of(new JournalFile(file), context.progress()).requireWhole();
+        final RollSummary original = RollCheck.of(new JournalFile(file), settings.progress()).requireWhole();
         if (!original.ended()) {
             return false;
         }
         requireFollows(original.end(), end, new JournalPlace(follower, 0, 0, end.nextSequence()));
         requireFollows(archivedEnd(archived), original.begin(), original.beginPlace());
-        final ArchiveManifest manifest = described ? signed(archived) : new ArchiveWriter(context, archived).write(original);
+        final ArchiveManifest manifest = described ? signed(archived) : new ArchiveWriter(settings, archived).write(original);
         if (!stays) {
             remove(original, archived, follower, described);
         }
@@ -132,7 +128,7 @@ public final class JournalArchiver {
     private ArchiveManifest signed(final ArchivedFile archived) throws IOException {
         final ArchiveManifest manifest = new ArchiveCheck(null).manifest(archived);
         if (!Files.exists(archived.signature())) {
-            new ArchiveWriter(context, archived).sign(Files.readAllBytes(archived.manifest()));
+            new ArchiveWriter(settings, archived).sign(Files.readAllBytes(archived.manifest()));
         }
         return manifest;
     }
@@ -140,7 +136,7 @@ public final class JournalArchiver {
     /** End of the archive before a file; null = the archive has nothing before it. */
     private JournalPoint archivedEnd(final ArchivedFile file) {
         ArchivedFile before = null;
-        for (final ArchivedFile archived : ArchivedFile.list(context.target())) {
+        for (final ArchivedFile archived : ArchivedFile.list(settings.target())) {
             if (archived.name().compareTo(file.name()) < 0 && Files.exists(archived.manifest())) {
                 before = archived;
             }
@@ -161,12 +157,12 @@ public final class JournalArchiver {
      */
     private void remove(final RollSummary original, final ArchivedFile archived, final Path follower, final boolean earlier)
         throws IOException {
-        if (earlier && !new ArchiveCheck(null).check(archived, context.progress()).requireWhole().sameEntries(original)) {
+        if (earlier && !new ArchiveCheck(null).check(archived, settings.progress()).requireWhole().sameEntries(original)) {
             throw new DamagedJournalException(original.beginPlace(), archived.archive() + " contains other entries than this file");
         }
         CycleFiles.force(follower);
         Files.delete(original.file());
-        CycleFiles.forceDirectory(context.queueDirectory());
-        context.done(ArchiveStep.REMOVED);
+        CycleFiles.forceDirectory(settings.queueDirectory());
+        settings.onStep().accept(ArchiveStep.REMOVED);
     }
 }

@@ -1,12 +1,10 @@
 package io.suanpan.journal.archive;
 
 import io.suanpan.journal.entry.JournalPoint;
-import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.function.LongConsumer;
 
 /**
@@ -42,12 +40,9 @@ public final class RollCheck {
             final JournalPoint begin = walk.begin();
             return new RollSummary(file.path(), begin, walk.beginPlace(), begin == null ? null : walk.order().point(), walk.place(),
                 firstTimestamp, walk.documents(), walk.documentsInFile(), walk.bytes(), walk.ended(), schemaVersion,
-                parameters(walk), walk.fault(), walk.fault() == null ? null : walk.place());
-        }
-    }
 
-    private static SortedMap<String, String> parameters(final JournalWalk walk) {
-        final byte[] parameters = walk.parameters();
-        return parameters == null ? Collections.emptySortedMap() : Parameters.decode(parameters);
+                walk.parameters() == null ? Collections.emptySortedMap() : walk.parameters(), walk.fault(),
+                walk.fault() == null ? null : walk.place());
+        }
     }
 }

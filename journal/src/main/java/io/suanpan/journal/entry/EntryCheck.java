@@ -4,7 +4,6 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -14,15 +13,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class EntryCheck {
     private static final String ADVICE = "; open it with the build that wrote it, or use a new directory";
 
-    private final ByteBuffer memory;
     private final UnsafeBuffer buffer;
-    private final CRC32C crc = new CRC32C();
+    private final Checksums crc;
     private final EntryView view = new EntryView();
     private boolean otherVersion;
 
     /** Creates a check for entries in direct memory. It does not change position and limit of the buffer. */
     public EntryCheck(final ByteBuffer memory) {
-        this.memory = memory.duplicate();
+        this.crc = new Checksums(memory);
         this.buffer = new UnsafeBuffer(memory);
     }
 
@@ -42,14 +40,14 @@ public final class EntryCheck {
         if (view.magic() != EntryLayout.MAGIC) {
             return "no entry begins here";
         }
-        if (crc(offset, EntryLayout.HEADER_CRC_OFFSET) != view.headerCrc()) {
+        if (crc.of(offset, EntryLayout.HEADER_CRC_OFFSET) != view.headerCrc()) {
             return "checksum of the header does not match";
         }
         final String shape = shapeFault(available);
         if (shape != null) {
             return shape;
         }
-        if (crc(offset + EntryLayout.HEADER_BYTES, view.payloadBytes()) != view.payloadCrc()) {
+        if (crc.of(offset + EntryLayout.HEADER_BYTES, view.payloadBytes()) != view.payloadCrc()) {
             return "checksum of the payload does not match";
         }
         return view.kind() == EntryLayout.COMMANDS ? framesFault() : null;
@@ -115,11 +113,5 @@ public final class EntryCheck {
             last = timestamp;
         }
         return last == view.lastTimestamp() ? null : "the timestamp of the last command is not that at the end of the entry";
-    }
-
-    private int crc(final int offset, final int length) {
-        crc.reset();
-        crc.update(memory.limit(offset + length).position(offset));
-        return (int) crc.getValue();
     }
 }

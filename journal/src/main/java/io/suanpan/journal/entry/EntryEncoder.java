@@ -5,7 +5,6 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -14,15 +13,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class EntryEncoder {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
-    private final ByteBuffer memory;
     private final UnsafeBuffer buffer;
-    private final CRC32C crc = new CRC32C();
+    private final Checksums crc;
     private final byte[] unpacked;
     private final UnsafeBuffer unpackedFrames;
 
     /** Creates an encoder that writes into direct memory. It does not change position and limit of the buffer. */
     public EntryEncoder(final ByteBuffer memory) {
-        this.memory = memory.duplicate();
+        this.crc = new Checksums(memory);
         this.buffer = new UnsafeBuffer(memory);
         unpacked = new byte[(memory.capacity() / FramePacking.MAX_BYTES + 1) << CommandFrame.SHIFT];
         unpackedFrames = new UnsafeBuffer(unpacked);
@@ -110,14 +108,8 @@ public final class EntryEncoder {
     private int seal(final int offset) {
         final int payloadBytes = buffer.getInt(offset + EntryLayout.PAYLOAD_BYTES_OFFSET, ORDER);
         final int payload = offset + EntryLayout.HEADER_BYTES;
-        buffer.putInt(offset + EntryLayout.PAYLOAD_CRC_OFFSET, crc(payload, payloadBytes), ORDER);
-        buffer.putInt(offset + EntryLayout.HEADER_CRC_OFFSET, crc(offset, EntryLayout.HEADER_CRC_OFFSET), ORDER);
+        buffer.putInt(offset + EntryLayout.PAYLOAD_CRC_OFFSET, crc.of(payload, payloadBytes), ORDER);
+        buffer.putInt(offset + EntryLayout.HEADER_CRC_OFFSET, crc.of(offset, EntryLayout.HEADER_CRC_OFFSET), ORDER);
         return EntryLayout.HEADER_BYTES + payloadBytes;
-    }
-
-    private int crc(final int offset, final int length) {
-        crc.reset();
-        crc.update(memory.limit(offset + length).position(offset));
-        return (int) crc.getValue();
     }
 }

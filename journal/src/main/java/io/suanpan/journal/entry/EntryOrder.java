@@ -8,48 +8,11 @@ public final class EntryOrder {
     private long lastTimestamp;
     private long chain;
 
-    /**
-     * Starts a journal.
-     *
-     * @param firstChain the link of its first entry
-     */
-    public void begin(final long firstChain) {
-        nextSequence = 1;
-        lastTimestamp = 0;
-        chain = firstChain;
-    }
-
-    /**
-     * Starts within a journal, at the beginning of a file.
-     *
-     * @param preamble preamble of that file
-     */
-    public void begin(final EntryView preamble) {
-        nextSequence = preamble.firstSequence();
-        lastTimestamp = preamble.timestamp();
-        chain = preamble.chain();
-    }
-
-    /**
-     * Starts within a journal, after entries that are elsewhere.
-     *
-     * @param point point after those entries
-     */
+    /** Starts after entries that are elsewhere, or at the first point of a journal. */
     public void begin(final JournalPoint point) {
         nextSequence = point.nextSequence();
         lastTimestamp = point.lastTimestamp();
         chain = point.chain();
-    }
-
-    /**
-     * Continues at the position of another order.
-     *
-     * @param other order after all entries so far
-     */
-    public void resume(final EntryOrder other) {
-        nextSequence = other.nextSequence;
-        lastTimestamp = other.lastTimestamp;
-        chain = other.chain;
     }
 
     /**

@@ -150,7 +150,8 @@ public final class DocumentScanner implements AutoCloseable {
         return length <= windowLength;
     }
 
-    static int read(final SeekableByteChannel channel, final long from, final ByteBuffer target) throws IOException {
+    /** Reads from a position until the target is full or the file ends. Returns the number of bytes. */
+    public static int read(final SeekableByteChannel channel, final long from, final ByteBuffer target) throws IOException {
         target.clear();
         channel.position(from);
         while (target.hasRemaining() && channel.read(target) > 0) {

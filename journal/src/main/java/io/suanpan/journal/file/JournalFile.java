@@ -25,14 +25,9 @@ public final class JournalFile {
     private static final int PREAMBLE_WINDOW_BYTES = 128 * 1024;
     private static final long NOT_READ = -1;
 
-    /** Opens a file. */
-    @FunctionalInterface
-    private interface Opener {
-        RollBytes open(Path path) throws IOException;
-    }
-
     private final Path path;
-    private final Opener opener;
+    private final MessageDigest archiveHash;
+    private final MessageDigest rawHash;
     private long firstSequence = NOT_READ;
     private long timestampBefore;
 
@@ -42,7 +37,7 @@ public final class JournalFile {
      * @param path path of Chronicle's file, or of its archive
      */
     public JournalFile(final Path path) {
-        this(path, JournalFile::open);
+        this(path, null, null);
     }
 
     /**
@@ -52,13 +47,10 @@ public final class JournalFile {
      * @param archiveHash receives the bytes of the archive
      * @param rawHash     receives the bytes of the original file
      */
-    public static JournalFile hashed(final Path path, final MessageDigest archiveHash, final MessageDigest rawHash) {
-        return new JournalFile(path, archive -> new ArchivedBytes(archive, archiveHash, rawHash));
-    }
-
-    private JournalFile(final Path path, final Opener opener) {
+    public JournalFile(final Path path, final MessageDigest archiveHash, final MessageDigest rawHash) {
         this.path = path;
-        this.opener = opener;
+        this.archiveHash = archiveHash;
+        this.rawHash = rawHash;
     }
 
     /**
@@ -114,11 +106,9 @@ public final class JournalFile {
      * @throws IOException if it cannot be opened
      */
     RollBytes open() throws IOException {
-        return opener.open(path);
-    }
-
-    private static RollBytes open(final Path path) throws IOException {
-        return isArchived(path) ? new ArchivedBytes(path, null, null) : new StoredBytes(FileChannel.open(path, StandardOpenOption.READ));
+        return isArchived(path) || archiveHash != null
+            ? new ArchivedBytes(path, archiveHash, rawHash)
+            : new StoredBytes(FileChannel.open(path, StandardOpenOption.READ));
     }
 
     /** Whether a file with this name is an archive. */

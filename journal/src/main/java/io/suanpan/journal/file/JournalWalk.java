@@ -11,6 +11,7 @@ import io.suanpan.journal.entry.Parameters;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * Walks through all entries of a journal in order, and checks the bytes, link, sequence and timestamp of each. Stops at
@@ -22,7 +23,7 @@ public final class JournalWalk implements AutoCloseable {
     private final DocumentScanner scanner;
     private final EntryOrder order = new EntryOrder();
     private final EntryView view = new EntryView();
-    private byte[] parameters;
+    private SortedMap<String, String> parameters;
     private JournalPoint begin;
     private JournalPlace beginPlace;
     private int fileIndex = -1;
@@ -64,10 +65,7 @@ public final class JournalWalk implements AutoCloseable {
 
     private boolean nextFile() {
         fault = fileIndex < 0 ? null : scanner.fault();
-        if (fault != null) {
-            return false;
-        }
-        if (fileIndex == files.size() - 1) {
+        if (fault != null || fileIndex == files.size() - 1) {
             return false;
         }
         if (fileIndex >= 0 && scanner.documents() == 0) {
@@ -112,18 +110,15 @@ public final class JournalWalk implements AutoCloseable {
     private void takePreamble(final int entry) {
         final byte[] found = new byte[view.payloadBytes()];
         scanner.window().buffer.getBytes(entry + EntryLayout.HEADER_BYTES, found);
-        final byte[] trimmed = Parameters.encode(Parameters.decode(found));
+        final SortedMap<String, String> decoded = Parameters.decode(found);
         if (parameters == null) {
-            parameters = trimmed;
-            if (view.firstSequence() > 1) {
-                order.begin(view);
-            } else {
-                order.begin(EntryChain.first(trimmed));
-            }
-            begin = order.point();
+            parameters = decoded;
+            begin = view.firstSequence() > 1
+                ? new JournalPoint(view.firstSequence(), view.timestamp(), view.chain())
+                : new JournalPoint(1, 0, EntryChain.first(Parameters.encode(decoded)));
+            order.begin(begin);
             beginPlace = entryPlace();
-        } else if (!Arrays.equals(parameters, trimmed)
-            && !FormatOneParameters.migrated(Parameters.decode(parameters)).equals(Parameters.decode(trimmed))) {
+        } else if (!parameters.equals(decoded) && !FormatOneParameters.migrated(parameters).equals(decoded)) {
             fault = "the parameters differ from those of the previous file";
             return;
         }
@@ -208,9 +203,9 @@ public final class JournalWalk implements AutoCloseable {
         return beginPlace;
     }
 
-    /** Parameters in the first preamble, as {@link Parameters} writes them; null before the first. */
-    public byte[] parameters() {
-        return parameters == null ? null : parameters.clone();
+    /** Parameters in the first preamble, read-only; null before it. */
+    public SortedMap<String, String> parameters() {
+        return parameters;
     }
 
     /** Entries of commands so far. */

@@ -7,6 +7,7 @@ import io.suanpan.journal.entry.JournalPlace;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import org.agrona.LangUtil;
 
 /**
  * {@link JournalWalk} on its own thread: it reads and checks the next entries while the caller applies the previous
@@ -104,17 +105,8 @@ public final class WalkAhead implements AutoCloseable {
         }
         window = ThreadEnd.take(filled);
         index = 0;
-        if (window == END) {
-            throwFailure();
-        }
-    }
-
-    private void throwFailure() {
-        if (failure instanceof Error error) {
-            throw error;
-        }
-        if (failure instanceof RuntimeException exception) {
-            throw exception;
+        if (window == END && failure != null) {
+            LangUtil.rethrowUnchecked(failure);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.suanpan.journal.queue;
 
+import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +68,9 @@ final class CacheTrimmer implements Runnable {
 
     private boolean work() throws IOException {
         if (room != target) {
-            finish();
+            if (descriptor != NOT_OPEN) {
+                PageCache.drop(descriptor, 0, 0); // the whole previous file, including pages that were mapped before
+            }
             leave();
             room = target;
             descriptor = PageCache.open(room.file());
@@ -89,13 +92,6 @@ final class CacheTrimmer implements Runnable {
         return worked;
     }
 
-    /** Releases the whole previous file from the page cache, including pages that were mapped before. */
-    private void finish() {
-        if (descriptor != NOT_OPEN) {
-            PageCache.drop(descriptor, 0, 0);
-        }
-    }
-
     private void leave() {
         if (descriptor != NOT_OPEN) {
             PageCache.close(descriptor);
@@ -106,6 +102,7 @@ final class CacheTrimmer implements Runnable {
     /** Ends the thread. */
     void close() {
         closed = true;
-        BackgroundThread.end(thread);
+        LockSupport.unpark(thread);
+        ThreadEnd.await(thread);
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.journal.queue;
 
+import io.suanpan.engine.ring.ThreadEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,6 +182,7 @@ final class PageToucher implements Runnable {
     /** Ends the thread; returns when it holds nothing more. */
     void close() {
         closed = true;
-        BackgroundThread.end(thread);
+        LockSupport.unpark(thread);
+        ThreadEnd.await(thread);
     }
 }

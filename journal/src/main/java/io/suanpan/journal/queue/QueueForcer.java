@@ -1,5 +1,6 @@
 package io.suanpan.journal.queue;
 
+import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.Disk;
 import java.io.IOException;
@@ -188,6 +189,7 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
     @Override
     public void close() {
         closed = true;
-        BackgroundThread.end(thread);
+        LockSupport.unpark(thread);
+        ThreadEnd.await(thread);
     }
 }

@@ -3,14 +3,13 @@ package io.suanpan.journal.queue;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DocumentScanner;
+import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /**
  * Cuts a file after its last whole document, by writing the documents again through Chronicle into a new file of the
@@ -134,10 +133,8 @@ public final class QueueRewrite {
         if (!Files.exists(aside)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(aside)) {
-            for (final Path path : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        try {
+            FileTree.delete(aside);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot remove " + aside, e);
         }

@@ -33,7 +33,10 @@ public final class TailRepair {
 
     private final QueueSettings settings;
     private final List<Path> files;
-    private final Backing backing;
+    /** Last sequence that Chronicle had certainly forced; 0 = unknown. The commit ring has the later ones. */
+    private final long forcedThrough;
+    /** Last sequence in the commit ring; 0 = there is no ring. */
+    private final long ringSequence;
     private final boolean powerFailed;
     private Path newest;
     private boolean continued;
@@ -48,13 +51,14 @@ public final class TailRepair {
      *
      * @param settings    settings of the queue
      * @param files       files of the queue, oldest first
-     * @param backing     sequences in the commit ring
+     * @param ring        contents of the commit ring; null = there is none
      * @param powerFailed whether unforced pages may be missing, including Chronicle's own index
      */
-    public TailRepair(final QueueSettings settings, final List<Path> files, final Backing backing, final boolean powerFailed) {
+    public TailRepair(final QueueSettings settings, final List<Path> files, final RingScan ring, final boolean powerFailed) {
         this.settings = settings;
         this.files = List.copyOf(files);
-        this.backing = backing;
+        this.forcedThrough = ring == null ? 0 : ring.forcedThrough();
+        this.ringSequence = ring == null ? 0 : ring.lastSequence();
         this.powerFailed = powerFailed;
     }
 
@@ -66,11 +70,11 @@ public final class TailRepair {
      */
     public void repair(final JournalWalk walk) {
         final JournalPlace place = walk.place();
-        if (place.sequence() <= backing.forcedThrough()) {
+        if (place.sequence() <= forcedThrough) {
             throw walk.fault() == null
-                ? DamagedJournalException.endsEarly(place, place.sequence() - 1, RingScan.TEXT, backing.to())
+                ? DamagedJournalException.endsEarly(place, place.sequence() - 1, RingScan.TEXT, ringSequence)
                 : new DamagedJournalException(place,
-                    walk.fault() + ", but the disk confirmed all entries up to sequence " + backing.forcedThrough());
+                    walk.fault() + ", but the disk confirmed all entries up to sequence " + forcedThrough);
         }
         if (place.file() == null) {
             return;
@@ -99,7 +103,7 @@ public final class TailRepair {
     private void requireTail(final JournalWalk walk, final int index, final long highest) {
         final long next = walk.place().sequence();
         final boolean gap = highest > next || (walk.fault() != null && index < files.size() - 1);
-        if (gap && !backing.has(next, Math.max(next, highest))) {
+        if (gap && Math.max(next, highest) > ringSequence) {
             throw new DamagedJournalException(walk.place(), walk.fault() == null ? "a document is missing" : walk.fault());
         }
     }
@@ -148,7 +152,7 @@ public final class TailRepair {
         if (published) {
             LOG.warn("The journal's end was cut at {}: {} bytes, because: {}. Copy of the old file: {}{}", place, cutBytes, reason,
                 keptAside,
-                backing.to() >= place.sequence() ? "; the commit ring contains the removed entries"
+                ringSequence >= place.sequence() ? "; the commit ring contains the removed entries"
                     : "; ITS LAST ENTRY IS LOST AND MAY HAVE BEEN ACKNOWLEDGED");
         } else if (cutBytes > 0) {
             LOG.warn("The journal's end was cut at {}: {} bytes, because: {}", place, cutBytes, reason);

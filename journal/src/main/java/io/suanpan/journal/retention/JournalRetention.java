@@ -1,10 +1,14 @@
 package io.suanpan.journal.retention;
 
+import io.suanpan.journal.archive.ArchiveCheck;
+import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.queue.QueueRewrite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -23,9 +27,9 @@ public final class JournalRetention {
 
     private final Path directory;
     private final RetentionRules rules;
-    private final Removal removal;
-    private Predicate<Path> archived = file -> false;
-    private boolean archives;
+    private final Consumer<Path> removal;
+    /** Null = there is no archive. */
+    private Predicate<Path> archived;
     private boolean force;
 
     /**
@@ -35,10 +39,11 @@ public final class JournalRetention {
      * @param rules     retention rules
      */
     public JournalRetention(final Path directory, final RetentionRules rules) {
-        this(directory, rules, Removal.REAL);
+        this(directory, rules, file -> QueueRewrite.drop(file, false));
     }
 
-    JournalRetention(final Path directory, final RetentionRules rules, final Removal removal) {
+    /** Lets tests interrupt the deletion. */
+    JournalRetention(final Path directory, final RetentionRules rules, final Consumer<Path> removal) {
         this.directory = directory;
         this.rules = rules;
         this.removal = removal;
@@ -51,8 +56,15 @@ public final class JournalRetention {
      */
     public JournalRetention archive(final Predicate<Path> isArchived) {
         archived = isArchived;
-        archives = true;
         return this;
+    }
+
+    /** Sets the directories of the archive. Each file is compared with its copy there. None = there is no archive. */
+    public JournalRetention archives(final List<Path> directories) {
+        final ArchiveCheck check = new ArchiveCheck(null);
+        final Predicate<Path> isArchived = file -> directories.stream()
+            .anyMatch(directory -> check.holds(new ArchivedFile(file.getFileName().toString(), directory), file));
+        return directories.isEmpty() ? this : archive(isArchived);
     }
 
     /** Allows deleting files that are too young or not archived yet. Files that a snapshot needs always stay. */
@@ -100,11 +112,11 @@ public final class JournalRetention {
         if (!isOld(ageS) && !isBeyond(bytesFromHere)) {
             return Verdict.WANTED;
         }
-        if (force || archived.test(file.path())) {
+        if (force) {
             return Verdict.DELETE;
         }
-        if (archives) {
-            return Verdict.NOT_ARCHIVED;
+        if (archived != null) {
+            return archived.test(file.path()) ? Verdict.DELETE : Verdict.NOT_ARCHIVED;
         }
         return ageS < rules.mustKeepForS() ? Verdict.TOO_YOUNG : Verdict.DELETE;
     }
@@ -125,7 +137,7 @@ public final class JournalRetention {
      */
     public void delete(final RetentionPlan plan) {
         for (final RetentionPlan.Judged file : plan.deleted()) {
-            removal.remove(file.file());
+            removal.accept(file.file());
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.suanpan.journal.ring;
 
+import io.suanpan.journal.entry.Checksums;
 import io.suanpan.journal.file.DirectFile;
 import io.suanpan.journal.file.Disk;
+import io.suanpan.journal.queue.QueueForcer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -25,10 +27,10 @@ public final class CommitRing implements AutoCloseable {
     private final FileChannel channel;
     private final long nonce;
     private final long ringBytes;
-    private final ForcedBehind behind;
+    private final QueueForcer behind;
     private final ByteBuffer memory;
     private final UnsafeBuffer buffer;
-    private final RingSeal seal;
+    private final Checksums crc;
     private int used = RingLayout.HEADER_BYTES;
     private long first;
     private long last;
@@ -44,10 +46,10 @@ public final class CommitRing implements AutoCloseable {
      * @param ringBytes  size of the ring
      * @param entryBytes size of the largest entry
      * @param base       last sequence so far
-     * @param behind     progress of forcing the files behind the ring
+     * @param behind     forces the files behind the ring
      */
     public CommitRing(final Path file, final Disk disk, final long ringBytes, final int entryBytes, final long base,
-        final ForcedBehind behind) {
+        final QueueForcer behind) {
         this.file = file;
         this.disk = disk;
         this.ringBytes = ringBytes;
@@ -60,7 +62,7 @@ public final class CommitRing implements AutoCloseable {
         }
         memory = DirectFile.memory(recordBytes(entryBytes, ringBytes));
         buffer = new UnsafeBuffer(memory);
-        seal = new RingSeal(memory);
+        crc = new Checksums(memory);
     }
 
     /**
@@ -146,7 +148,7 @@ public final class CommitRing implements AutoCloseable {
         buffer.putLong(RingLayout.POSITION_OFFSET, start);
         buffer.putLong(RingLayout.LENGTH_OFFSET, used - RingLayout.HEADER_BYTES);
         buffer.putLong(RingLayout.LENGTH_OFFSET + Long.BYTES, 0);
-        buffer.putInt(RingLayout.CRC_OFFSET, seal.of(0));
+        buffer.putInt(RingLayout.CRC_OFFSET, RingLayout.seal(crc, 0));
     }
 
     private void write(final long offset, final int length) {

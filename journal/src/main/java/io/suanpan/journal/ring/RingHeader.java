@@ -1,5 +1,6 @@
 package io.suanpan.journal.ring;
 
+import io.suanpan.journal.entry.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,7 +15,6 @@ import java.nio.channels.FileChannel;
  * @param base       last sequence that Chronicle had forced at the start of the generation
  */
 record RingHeader(long generation, long nonce, long ringBytes, long base) {
-
     /** The newest generation that a file holds; null = none can be read. */
     static RingHeader read(final FileChannel channel) throws IOException {
         RingHeader newest = null;
@@ -31,7 +31,7 @@ record RingHeader(long generation, long nonce, long ringBytes, long base) {
 
     private static RingHeader parse(final ByteBuffer memory) {
         if (memory.getInt(RingLayout.MAGIC_OFFSET) != RingLayout.SLOT_MAGIC
-            || memory.getInt(RingLayout.CRC_OFFSET) != new RingSeal(memory).of(0)) {
+            || memory.getInt(RingLayout.CRC_OFFSET) != RingLayout.seal(new Checksums(memory), 0)) {
             return null;
         }
         return new RingHeader(memory.getLong(RingLayout.GENERATION_OFFSET), memory.getLong(RingLayout.SLOT_NONCE_OFFSET),
@@ -46,7 +46,7 @@ record RingHeader(long generation, long nonce, long ringBytes, long base) {
         memory.putLong(RingLayout.SLOT_NONCE_OFFSET, nonce);
         memory.putLong(RingLayout.RING_BYTES_OFFSET, ringBytes);
         memory.putLong(RingLayout.BASE_OFFSET, base);
-        memory.putInt(RingLayout.CRC_OFFSET, new RingSeal(memory).of(0));
+        memory.putInt(RingLayout.CRC_OFFSET, RingLayout.seal(new Checksums(memory), 0));
         final long slot = generation % RingLayout.SLOTS;
         while (memory.hasRemaining()) {
             channel.write(memory, slot * RingLayout.BLOCK_BYTES + memory.position());

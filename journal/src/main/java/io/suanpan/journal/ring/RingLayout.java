@@ -1,5 +1,7 @@
 package io.suanpan.journal.ring;
 
+import io.suanpan.journal.entry.Checksums;
+
 /**
  * Byte layout of the commit ring. Integers are little-endian.
  *
@@ -51,5 +53,10 @@ final class RingLayout {
 
     static int aligned(final int bytes) {
         return bytes + BLOCK_BYTES - 1 & -BLOCK_BYTES;
+    }
+
+    /** Checksum that the header at an offset should have. */
+    static int seal(final Checksums memory, final int offset) {
+        return memory.of(offset + SEALED_OFFSET, HEADER_BYTES - SEALED_OFFSET);
     }
 }

@@ -1,9 +1,11 @@
 package io.suanpan.journal.ring;
 
+import io.suanpan.journal.entry.Checksums;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryCheck;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
+import io.suanpan.journal.file.DocumentScanner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -80,19 +82,15 @@ public final class RingScan {
     private static List<Placed> headers(final FileChannel channel, final RingHeader ring) throws IOException {
         final List<Placed> found = new ArrayList<>();
         final ByteBuffer window = ByteBuffer.allocateDirect(1 << 20).order(ByteOrder.LITTLE_ENDIAN);
-        final RingSeal seal = new RingSeal(window);
+        final Checksums crc = new Checksums(window);
         final long end = RingLayout.RING_START + ring.ringBytes();
         for (long start = RingLayout.RING_START; start < end; start += window.capacity()) {
-            window.clear();
-            while (window.hasRemaining() && channel.read(window, start + window.position()) > 0) {
-                // until the window is full or the file ends
-            }
-            final int length = (int) Math.min(window.position(), end - start);
+            final int length = (int) Math.min(DocumentScanner.read(channel, start, window), end - start);
             window.clear();
             for (int i = 0; i + RingLayout.HEADER_BYTES <= length; i += RingLayout.BLOCK_BYTES) {
                 if (window.getInt(i + RingLayout.MAGIC_OFFSET) == RingLayout.RECORD_MAGIC
                     && window.getLong(i + RingLayout.NONCE_OFFSET) == ring.nonce()
-                    && window.getInt(i + RingLayout.CRC_OFFSET) == seal.of(i)) {
+                    && window.getInt(i + RingLayout.CRC_OFFSET) == RingLayout.seal(crc, i)) {
                     found.add(new Placed(start + i, window.getLong(i + RingLayout.FIRST_OFFSET),
                         window.getLong(i + RingLayout.LAST_OFFSET), window.getLong(i + RingLayout.FORCED_OFFSET),
                         (int) window.getLong(i + RingLayout.LENGTH_OFFSET)));

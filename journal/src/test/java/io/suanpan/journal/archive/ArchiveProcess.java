@@ -17,9 +17,8 @@ public final class ArchiveProcess {
     public static void main(final String[] arguments) throws IOException {
         final ArchiveStep fatal = ArchiveStep.valueOf(arguments[4]);
         final int[] left = {Integer.parseInt(arguments[5])};
-        new JournalArchiver(new ArchiveContext().queueDirectory(Path.of(arguments[0])).target(Path.of(arguments[1]))
-            .signingKey(ManifestKeys.privateKey(Path.of(arguments[2]))).floor(Long.parseLong(arguments[3]))
-            .onStep(step -> {
+        new JournalArchiver(new ArchiveSettings(Path.of(arguments[0]), Path.of(arguments[1]), Long.MAX_VALUE, Long.parseLong(arguments[3]),
+            ManifestKeys.privateKey(Path.of(arguments[2])), bytes -> {}, step -> {
                 if (step == fatal && left[0]-- == 0) {
                     SelfKill.now();
                 }

@@ -1,6 +1,7 @@
 package io.suanpan.journal.retention;
 
 import io.suanpan.journal.SelfKill;
+import io.suanpan.journal.queue.QueueRewrite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ public final class RetentionProcess {
             if (left[0]-- == 0) {
                 killAt(point, file);
             }
-            Removal.REAL.remove(file);
+            QueueRewrite.drop(file, false);
         });
         retention.delete(retention.plan(Long.parseLong(arguments[1]), Long.MAX_VALUE));
     }
@@ -42,7 +43,7 @@ public final class RetentionProcess {
             switch (point) {
                 case BEFORE_DELETE -> SelfKill.now();
                 case DELETED -> Files.delete(file);
-                case FORCED -> Removal.REAL.remove(file);
+                case FORCED -> QueueRewrite.drop(file, false);
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,6 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.history.HistoryException;
-import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.queue.JournalFullException;
 import io.suanpan.node.compose.NodeBackup;
@@ -53,9 +52,7 @@ public final class BackupVerb extends Verb {
     }
 
     private void check(final Path from) {
-        if (!JournaledParameters.hasJournal(from)) {
-            throw VerbException.badInput(from + ": has no journal");
-        }
+        requireJournal(from);
         if (Files.exists(from.resolve("cluster"))) {
             throw VerbException.badInput(from + ": belongs to a cluster; use suanpan cluster backup");
         }

@@ -1,19 +1,16 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.backoffice.past.PastBooks;
-import io.suanpan.backoffice.past.PastFailedException;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.node.compose.EngineOpening;
 import io.suanpan.node.compose.NodeEngine;
-import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import io.suanpan.node.exec.BadLineException;
 import io.suanpan.node.exec.Script;
 import io.suanpan.node.exec.ScriptClock;
@@ -34,7 +31,6 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code suanpan exec}: one line of commands in, one line of results out, in order. */
@@ -84,7 +80,7 @@ public final class ExecVerb extends Verb {
     private String script;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, BadLineException, ScriptFailedException, InterruptedException {
         final ScriptClock clock = new ScriptClock();
         final OutputStream out = new FileOutputStream(FileDescriptor.out);
         final Until until = until();
@@ -97,10 +93,6 @@ public final class ExecVerb extends Verb {
                 runInPast(until, clock, in, out);
             }
             return ExitCode.OK;
-        } catch (final BadLineException | SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
-        } catch (final ScriptFailedException | OpeningException | PastFailedException | IOException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
     }
 
@@ -121,9 +113,9 @@ public final class ExecVerb extends Verb {
     private void runOnCluster(final InputStream in, final OutputStream out)
         throws BadLineException, ScriptFailedException, InterruptedException {
         if (data != null || durability != null || fromGenesis || !archive.directories().isEmpty() || until() != null) {
-            throw new ParameterException(spec.commandLine(), "--cluster: can be combined only with --config and --wait");
+            throw usage("--cluster: can be combined only with --config and --wait");
         }
-        try (ClusterConnection connection = new ClusterConnection(settings(), members())) {
+        try (ClusterConnection connection = new ClusterConnection(NodeSettings.of(config), members())) {
             awaitLeader(connection.client().status());
             new Script(connection.client(), null, in, out).run();
         }
@@ -139,7 +131,7 @@ public final class ExecVerb extends Verb {
         try {
             return MemberAddress.parse(cluster, ClusterSettings.DEFAULT_BASE_PORT);
         } catch (final IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--cluster: " + e.getMessage());
+            throw usage("--cluster: " + e.getMessage());
         }
     }
 
@@ -152,8 +144,8 @@ public final class ExecVerb extends Verb {
     }
 
     private PastBooks openPast(final Until until, final ScriptClock clock) {
-        try (ProgressReport progress = ProgressReport.onStandardError("replaying", Terminal.of(spec).errInteractive())) {
-            final NodeSettings settings = settings();
+        try (ProgressReport progress = progress("replaying")) {
+            final NodeSettings settings = NodeSettings.of(config);
             return PastBooks.open(settings.engine().clock(clock), settings::ledger, new JournalFiles(data, archive.directories(), 0),
                 SnapshotRange.catalog(data), until,
                 progress);
@@ -166,43 +158,38 @@ public final class ExecVerb extends Verb {
             return null;
         }
         if (data == null || durability != null || fromGenesis || (untilSequence != null && untilTime != null)) {
-            throw new ParameterException(spec.commandLine(),
-                "--until-sequence and --until-time need --data DIR, and cannot be combined with --durability or --from-genesis");
+            throw usage("--until-sequence and --until-time need --data DIR, and cannot be combined with --durability or --from-genesis");
         }
         if (untilSequence == null) {
             return Until.time(TimeText.nanoseconds("--until-time", untilTime));
         }
         if (untilSequence < 0) {
-            throw new ParameterException(spec.commandLine(), "--until-sequence: must not be negative, is " + untilSequence);
+            throw usage("--until-sequence: must not be negative, is " + untilSequence);
         }
         return Until.sequence(untilSequence);
     }
 
-    private NodeSettings settings() {
-        return config == null ? NodeSettings.defaults() : NodeSettings.read(config);
-    }
-
     private NodeEngine openEngine(final ScriptClock clock) {
-        try (ProgressReport progress = ProgressReport.onStandardError("recovering", Terminal.of(spec).errInteractive())) {
+        try (ProgressReport progress = progress("recovering")) {
             return opening(clock).progress(progress).open();
         }
     }
 
     private EngineOpening opening(final ScriptClock clock) {
-        final NodeSettings settings = settings();
+        final NodeSettings settings = NodeSettings.of(config);
         final EngineOpening opening = new EngineOpening(settings).clock(clock);
         if (data == null) {
             if (!archive.directories().isEmpty()) {
-                throw new ParameterException(spec.commandLine(), "--archive needs --data DIR");
+                throw usage("--archive needs --data DIR");
             }
             if (durability != null && durability != Durability.MEMORY) {
-                throw new ParameterException(spec.commandLine(), "--durability " + durability.text() + " needs --data DIR");
+                throw usage("--durability " + durability.text() + " needs --data DIR");
             }
             return opening.tables(TABLES);
         }
         final Durability level = durability == null ? settings.durability() : durability;
         if (level == Durability.MEMORY) {
-            throw new ParameterException(spec.commandLine(), "--durability memory: cannot be combined with --data");
+            throw usage("--durability memory: cannot be combined with --data");
         }
         return opening.keptIn(data, level).archives(archive.directories()).fromGenesis(fromGenesis);
     }

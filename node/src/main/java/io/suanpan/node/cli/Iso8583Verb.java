@@ -25,7 +25,7 @@ public final class Iso8583Verb extends Verb {
     private boolean isInsecure;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         try {
             final IsoSettings settings = IsoSettings.read(config);
             new Protection(settings.keys(), settings.tls(), isInsecure).requireSafe("host", settings.host());
@@ -33,8 +33,6 @@ public final class Iso8583Verb extends Verb {
             return ExitCode.OK;
         } catch (final IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
-        } catch (final IOException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
     }
 
@@ -45,8 +43,7 @@ public final class Iso8583Verb extends Verb {
         try (IsoServer server = new IsoServer(settings, System.getenv("SUANPAN_KEY"), certificate, Clock.systemUTC())) {
             server.open();
             shutdown.install();
-            out()
-                .println("ready at " + settings.host() + ":" + server.port() + ", metrics at " + server.metricsUrl());
+            out().println("ready at " + settings.host() + ":" + server.port() + ", metrics at " + server.metricsUrl());
             while (!shutdown.await(REFRESH_MS)) {
                 server.refresh();
             }

@@ -1,7 +1,6 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.JournaledParameters;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -24,8 +23,8 @@ public final class JournalChoice {
     /** Files of the journal, which must exist. */
     public JournalFiles files() {
         final List<Path> archives = archive.directories();
-        if (archives.isEmpty() && !JournaledParameters.hasJournal(data)) {
-            throw VerbException.badInput(data + ": has no journal");
+        if (archives.isEmpty()) {
+            Verb.requireJournal(data);
         }
         return new JournalFiles(data, archives, 0);
     }

@@ -20,5 +20,10 @@ public enum OutputFormat {
         public OutputFormat format() {
             return format;
         }
+
+        /** Whether the output is for programs. */
+        public boolean isJson() {
+            return format == JSON;
+        }
     }
 }

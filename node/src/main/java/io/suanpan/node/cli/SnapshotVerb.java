@@ -8,8 +8,6 @@ import io.suanpan.node.snapshots.SnapshotResource;
 import io.suanpan.snapshot.SnapshotOutcome;
 import io.suanpan.snapshot.SnapshotOutcome.Kind;
 import io.suanpan.snapshot.file.CatalogEntry;
-import io.suanpan.snapshot.file.SnapshotFile;
-import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotFacts;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -45,7 +43,7 @@ public final class SnapshotVerb extends Verb {
     }
 
     private int ofDirectory() {
-        try (NodeEngine engine = StoppedNode.open(spec, data, config)) {
+        try (NodeEngine engine = openStopped(data, config)) {
             final SnapshotOutcome outcome = engine.snapshotter().request().join();
             out().print(new String(SnapshotJson.outcome(outcome, true), StandardCharsets.UTF_8));
             return outcome.kind() == Kind.TAKEN || outcome.kind() == Kind.SKIPPED ? ExitCode.OK : ExitCode.FAILED;
@@ -76,24 +74,13 @@ public final class SnapshotVerb extends Verb {
 
         @Override
         public Integer call() {
-            final List<CatalogEntry> entries = SnapshotRange.catalog(data).list().stream().map(this::checked).toList();
+            final List<CatalogEntry> entries = SnapshotRange.catalog(data).list().stream()
+                .map(entry -> check ? SnapshotRange.checked(data, entry) : entry).toList();
             switch (choice.format()) {
                 case TEXT -> entries.forEach(entry -> out().println(text(entry)));
                 case JSON -> out().print(new String(SnapshotJson.list(entries, null), StandardCharsets.UTF_8));
             }
             return entries.stream().allMatch(entry -> entry.fault() == null) ? ExitCode.OK : ExitCode.FAILED;
-        }
-
-        private CatalogEntry checked(final CatalogEntry entry) {
-            if (!check || entry.fault() != null) {
-                return entry;
-            }
-            try (SnapshotFile file = SnapshotRange.catalog(data).open(entry.file())) {
-                file.check();
-                return entry;
-            } catch (final SnapshotException e) {
-                return new CatalogEntry(entry.file(), entry.sequence(), entry.bytes(), null, e);
-            }
         }
 
         private static String text(final CatalogEntry entry) {

@@ -1,14 +1,12 @@
 package io.suanpan.node.cli;
 
-import io.suanpan.backoffice.audit.AuditFailedException;
 import io.suanpan.backoffice.trial.RulesTrial;
 import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.state.StateException;
 import io.suanpan.http.HttpAnswer;
-import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.compose.NodeEngine;
+import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.rules.RulesResource;
@@ -62,8 +60,6 @@ public final class UpgradeVerb extends Verb {
         final RulesTrial.Report report;
         try (ProgressReport progress = progress("replaying")) {
             report = new RulesTrial(journal.files(), SnapshotRange.catalog(journal.data()), out()::println).run(progress);
-        } catch (final AuditFailedException | DamagedJournalException | StateException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
         out().flush();
         err().printf(Locale.ROOT,
@@ -78,12 +74,12 @@ public final class UpgradeVerb extends Verb {
         if (Files.isDirectory(data.resolve(MemberParts.CLUSTER))) {
             throw VerbException.badInput(data + ": belongs to a cluster. Start all members, and name one of them with --node");
         }
-        try (NodeEngine engine = StoppedNode.open(spec, data, config)) {
+        try (NodeEngine engine = openStopped(data, config)) {
             final HttpAnswer answer = new RulesResource(engine.engine().status(), List::of, request -> engine.engine().upgrade())
                 .answer(null);
             return print(answer.status(), new String(answer.body(), StandardCharsets.UTF_8));
-        } catch (final VerbException e) {
-            if (e.getCause() != null && e.getCause().getCause() instanceof DirectoryInUseException) {
+        } catch (final OpeningException e) {
+            if (e.getCause() instanceof DirectoryInUseException) {
                 throw VerbException.failed(e.getMessage() + ". Name a running node with --node", e);
             }
             throw e;

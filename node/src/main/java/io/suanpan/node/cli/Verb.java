@@ -1,7 +1,13 @@
 package io.suanpan.node.cli;
 
+import io.suanpan.engine.log.Durability;
+import io.suanpan.journal.JournaledParameters;
+import io.suanpan.node.compose.EngineOpening;
+import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.config.NodeSettings;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -10,8 +16,8 @@ import picocli.CommandLine.Spec;
 /**
  * Subcommand of the command line: a class with picocli's {@code @Command(name, description)}. {@link #call()} does the
  * work and returns an {@link ExitCode}. It throws {@link VerbException} for a fault that the user should read as one line;
- * invalid settings and a directory that cannot be opened end it in the same way. Any other exception is a defect and is
- * printed with its stack trace.
+ * the exceptions that {@code SuanpanCommand} lists end it in the same way. Any other exception is a defect and is printed
+ * with its stack trace.
  */
 public abstract class Verb implements Callable<Integer> {
     /** The {@code order} of an option that few users need. Help shows these options apart, after the others. */
@@ -39,11 +45,35 @@ public abstract class Verb implements Callable<Integer> {
 
     /** Starts to show the progress of a task. */
     protected final ProgressReport progress(final String task) {
-        return ProgressReport.onStandardError(task, Terminal.of(spec).errInteractive());
+        return ProgressReport.onStandardError(task, isInteractive());
+    }
+
+    /** Whether a person reads the messages. */
+    protected final boolean isInteractive() {
+        return Terminal.of(spec).errInteractive();
     }
 
     /** Creates the exception for options that cannot be used like this. */
     protected final ParameterException usage(final String rule) {
         return new ParameterException(spec.commandLine(), rule);
+    }
+
+    /** Recovers the engine of a stopped standalone node, with snapshots. Null as settings file means the defaults. */
+    protected final NodeEngine openStopped(final Path data, final Path config) {
+        if (!JournaledParameters.hasJournal(data)) {
+            throw VerbException.badInput(data + ": has no journal. Name a directory with --data, or a running node with --node");
+        }
+        try (ProgressReport progress = progress("recovering")) {
+            final NodeSettings settings = NodeSettings.of(config);
+            final Durability durability = settings.durability() == Durability.MEMORY ? Durability.DISK : settings.durability();
+            return new EngineOpening(settings).keptIn(data, durability).takingSnapshots().progress(progress).open();
+        }
+    }
+
+    /** Refuses a data directory without a journal. */
+    protected static void requireJournal(final Path data) {
+        if (!JournaledParameters.hasJournal(data)) {
+            throw VerbException.badInput(data + ": has no journal");
+        }
     }
 }

@@ -16,7 +16,6 @@ import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.MigratedJournal;
 import io.suanpan.journal.archive.ArchiveCheck;
 import io.suanpan.journal.archive.ArchivedFile;
-import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
@@ -250,7 +249,9 @@ final class DirectoryMigration {
             }
         };
         if (beginning != null && !files.list().isEmpty()) {
-            replayArchives(handler);
+            try (JournalReader reader = JournalReader.open(files, ledger.sequence() + 1, Long.MAX_VALUE)) {
+                reader.replay(handler, progress);
+            }
         }
         old.replay(ledger.sequence(), handler);
         if (digests.keySet().stream().anyMatch(sequence -> sequence > ledger.sequence())) {
@@ -266,19 +267,6 @@ final class DirectoryMigration {
             });
         }
         report.accept(String.format(Locale.ROOT, "replayed    up to sequence %,d, with the digests of format 1", ledger.sequence()));
-    }
-
-    private void replayArchives(final EntryHandler handler) {
-        try (JournalReader reader = JournalReader.open(files, ledger.sequence() + 1, Long.MAX_VALUE)) {
-            while (reader.next()) {
-                final EntryView entry = reader.entry();
-                handler.onEntry(entry.frames(), entry.digestSequence(), entry.digest(), entry.bookDate());
-                progress.onProgress(reader.documents(), entry.lastSequence(), reader.bytes(), reader.totalBytes());
-            }
-            if (reader.fault() != null) {
-                throw new OpeningException("the journal is damaged: " + reader.fault() + " at " + reader.place(), null);
-            }
-        }
     }
 
     /** Writes the snapshot, and loads it as a node does. The heap has room for only one ledger. */

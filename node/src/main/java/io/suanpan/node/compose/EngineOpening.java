@@ -230,13 +230,9 @@ public final class EngineOpening {
      */
     private void requireReadableUpTo(final long snapshotSequence) {
         try (JournalReader reader = JournalReader.open(new JournalFiles(data, archives, 0), 1, snapshotSequence)) {
-            while (reader.next()) {
-                // The reader checks each entry.
-            }
-            if (reader.fault() != null) {
-                throw new OpeningException("the journal is damaged: " + reader.fault() + " at " + reader.place()
-                    + ". Nothing was changed. Start without --from-genesis", null);
-            }
+            reader.checkRest();
+        } catch (final DamagedJournalException e) {
+            throw new OpeningException(e.getMessage() + ". Nothing was changed. Start without --from-genesis", e);
         }
     }
 

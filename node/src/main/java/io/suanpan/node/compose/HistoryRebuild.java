@@ -17,7 +17,6 @@ import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
-import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.node.config.NodeSettings;
@@ -29,25 +28,12 @@ import java.util.function.Consumer;
 /**
  * Rebuild of a history by replaying the journal from its first command. A standalone node may run meanwhile; it uses the
  * result as soon as it is finished. A member runs only with a whole history, because it must decide as the others do.
+ *
+ * @param settings settings of the node
+ * @param files    its journal, with archives back to the first command
+ * @param progress receives the progress of the replay
  */
-public final class HistoryRebuild {
-    private final NodeSettings settings;
-    private final JournalFiles files;
-    private final JournalProgress progress;
-
-    /**
-     * Creates a rebuild.
-     *
-     * @param settings settings of the node
-     * @param files    its journal, with archives back to the first command
-     * @param progress receives the progress of the replay
-     */
-    public HistoryRebuild(final NodeSettings settings, final JournalFiles files, final JournalProgress progress) {
-        this.settings = settings;
-        this.files = files;
-        this.progress = progress;
-    }
-
+public record HistoryRebuild(NodeSettings settings, JournalFiles files, JournalProgress progress) {
     /**
      * Result of a rebuild.
      *
@@ -93,28 +79,16 @@ public final class HistoryRebuild {
                 if (FormatOneParameters.are(journaled)) {
                     ledger.rules(RulesVersion.V1);
                 }
-                result = replay(reader, ledger, rebuilt);
+                new IdMemory(ledger).prepareHistory();
+                ledger.history(rebuilt);
+                reader.replay(new LedgerReplay(ledger), progress);
+                rebuilt.force();
+                result = new Result(rebuilt.durable(), ledger.sequence());
             }
             finish.accept(history);
             return result;
         } catch (final DamagedJournalException | ReplayException | HistoryException | StateException e) {
             throw new OpeningException(e.getMessage(), e);
         }
-    }
-
-    private Result replay(final JournalReader reader, final Ledger ledger, final DiskHistory rebuilt) {
-        new IdMemory(ledger).prepareHistory();
-        ledger.history(rebuilt);
-        final LedgerReplay replay = new LedgerReplay(ledger);
-        while (reader.next()) {
-            final EntryView entry = reader.entry();
-            replay.onEntry(entry.frames(), entry.digestSequence(), entry.digest(), entry.bookDate());
-            progress.onProgress(reader.documents(), entry.lastSequence(), reader.bytes(), reader.totalBytes());
-        }
-        if (reader.fault() != null) {
-            throw new OpeningException("the journal is damaged: " + reader.fault() + " at " + reader.place(), null);
-        }
-        rebuilt.force();
-        return new Result(rebuilt.durable(), ledger.sequence());
     }
 }

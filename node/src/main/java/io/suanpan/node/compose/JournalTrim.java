@@ -2,10 +2,8 @@ package io.suanpan.node.compose;
 
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.journal.JournalContext;
-import io.suanpan.journal.archive.ArchiveCheck;
-import io.suanpan.journal.archive.ArchiveContext;
+import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchiveStep;
-import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
@@ -126,10 +124,8 @@ public final class JournalTrim implements AutoCloseable {
 
     /** Archives files, and deletes none: the retention rules decide about that. */
     private void archive(final long floor) {
-        final ArchiveContext context = new ArchiveContext().queueDirectory(queue).target(archive).upTo(floor)
-            .progress(bytes -> requireOpen()).onStep(this::onStep);
         try {
-            new JournalArchiver(context).run();
+            new JournalArchiver(new ArchiveSettings(queue, archive, floor, 0, null, bytes -> requireOpen(), this::onStep)).run();
             new TaskNotes(data).note(Task.ARCHIVE, true);
         } catch (final Closing e) {
             LOG.debug("The node archives the journal after its next start");
@@ -156,10 +152,7 @@ public final class JournalTrim implements AutoCloseable {
     }
 
     private void delete(final long floor) {
-        final JournalRetention retention = new JournalRetention(queue, rules);
-        if (archive != null) {
-            retention.archive(file -> new ArchiveCheck(null).holds(new ArchivedFile(file.getFileName().toString(), archive), file));
-        }
+        final JournalRetention retention = new JournalRetention(queue, rules).archives(archive == null ? List.of() : List.of(archive));
         final RetentionPlan plan = retention.plan(floor, TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         retention.delete(plan);
         if (!plan.deleted().isEmpty()) {

@@ -14,6 +14,7 @@ import io.suanpan.journal.ParametersMismatchException;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.queue.JournalFullException;
 import io.suanpan.node.config.NodeSettings;
@@ -135,7 +136,7 @@ public final class Migration {
     }
 
     private void requireApart(final Path data, final Path to) throws IOException {
-        final Path real = real(to.toAbsolutePath().normalize());
+        final Path real = FileTree.realPath(to);
         final List<Path> read = new ArrayList<>(archives);
         read.add(data);
         for (final Path each : read) {
@@ -143,10 +144,6 @@ public final class Migration {
                 throw new OpeningException(to + " and " + each + " must not contain each other", null);
             }
         }
-    }
-
-    private static Path real(final Path path) throws IOException {
-        return Files.exists(path) ? path.toRealPath() : real(path.getParent()).resolve(path.getFileName());
     }
 
     /** A command takes 128 bytes in the old files. In the history and in the snapshot it takes less. */

@@ -1,12 +1,12 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.journal.FormatOneJournal;
+import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,7 +45,7 @@ final class MigrationTarget implements AutoCloseable {
             NodeBackup.force(directory);
             NodeBackup.force(directory.getParent());
             for (final Path file : contents(directory, mark)) {
-                delete(file);
+                FileTree.delete(file);
             }
             return new MigrationTarget(directory, mark, lock);
         } catch (final IOException | RuntimeException e) {
@@ -57,14 +57,6 @@ final class MigrationTarget implements AutoCloseable {
     private static List<Path> contents(final Path directory, final Path mark) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(each -> !each.equals(mark) && !each.endsWith(LOST_AND_FOUND)).toList();
-        }
-    }
-
-    private static void delete(final Path file) throws IOException {
-        try (Stream<Path> all = Files.walk(file)) {
-            for (final Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
         }
     }
 

@@ -16,38 +16,17 @@ import java.util.List;
  * Running engine, with information about its start.
  *
  * <p>Its closing thread must not be one of the engine's threads.
+ *
+ * @param engine      the engine, open until this is closed
+ * @param ledger      capacity of its ledger, and the rules for remembering ids; read-only
+ * @param log         its journal; null = none
+ * @param history     records on disk; null = the engine has no history
+ * @param choice      choice of the snapshot at the start; null = there is no journal
+ * @param snapshotter null = the engine takes no snapshots
+ * @param trim        archiving and deletion of old journal files; null = the engine takes no snapshots
  */
-public final class NodeEngine implements AutoCloseable {
-    private final Suanpan engine;
-    private final LedgerContext ledger;
-    private final ChronicleCommandLog log;
-    private final DiskHistory history;
-    private final SnapshotChoice choice;
-    private final Snapshotter snapshotter;
-    private final JournalTrim trim;
-
-    NodeEngine(
-        final Suanpan engine, final LedgerContext ledger, final ChronicleCommandLog log, final DiskHistory history,
-        final SnapshotChoice choice, final Snapshotter snapshotter, final JournalTrim trim) {
-        this.engine = engine;
-        this.ledger = ledger;
-        this.log = log;
-        this.history = history;
-        this.choice = choice;
-        this.snapshotter = snapshotter;
-        this.trim = trim;
-    }
-
-    /** The engine, open until this is closed. */
-    public Suanpan engine() {
-        return engine;
-    }
-
-    /** Capacity of the engine's ledger, and its rules for remembering ids, read-only. */
-    public LedgerContext ledger() {
-        return ledger;
-    }
-
+public record NodeEngine(Suanpan engine, LedgerContext ledger, ChronicleCommandLog log, DiskHistory history, SnapshotChoice choice,
+    Snapshotter snapshotter, JournalTrim trim) implements AutoCloseable {
     /** Failures that an acknowledged command survives. */
     public Durability durability() {
         return log == null ? Durability.MEMORY : log.durability();
@@ -63,11 +42,6 @@ public final class NodeEngine implements AutoCloseable {
         return log == null ? null : log.commits();
     }
 
-    /** Records on disk; null = the engine has no history. */
-    public DiskHistory history() {
-        return history;
-    }
-
     /** Snapshot from which the engine started; null = it started without a snapshot. */
     public SnapshotFacts snapshot() {
         return choice == null ? null : choice.loaded();
@@ -76,16 +50,6 @@ public final class NodeEngine implements AutoCloseable {
     /** Snapshots that were not usable, with the reasons, newest first. */
     public List<String> refusedSnapshots() {
         return choice == null ? List.of() : choice.refused();
-    }
-
-    /** Snapshots of the engine; null = the engine takes no snapshots. */
-    public Snapshotter snapshotter() {
-        return snapshotter;
-    }
-
-    /** Archiving and deletion of old journal files; null = the engine takes no snapshots. */
-    public JournalTrim trim() {
-        return trim;
     }
 
     @Override

@@ -37,22 +37,23 @@ public final class SnapshotRange {
     public static long oldest(final Path data) {
         final List<CatalogEntry> entries = reached(data);
         for (int i = entries.size() - 1; i >= 0; i--) {
-            if (isWhole(data, entries.get(i))) {
+            if (checked(data, entries.get(i)).fault() == null) {
                 return entries.get(i).sequence();
             }
         }
         return 0;
     }
 
-    private static boolean isWhole(final Path data, final CatalogEntry entry) {
+    /** Reads a snapshot completely. Returns its entry, with a fault if it is damaged. */
+    public static CatalogEntry checked(final Path data, final CatalogEntry entry) {
         if (entry.fault() != null) {
-            return false;
+            return entry;
         }
         try (SnapshotFile file = catalog(data).open(entry.file())) {
             file.check();
-            return true;
+            return entry;
         } catch (final SnapshotException e) {
-            return false;
+            return new CatalogEntry(entry.file(), entry.sequence(), entry.bytes(), null, e);
         }
     }
 

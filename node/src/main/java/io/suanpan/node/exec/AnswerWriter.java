@@ -20,7 +20,7 @@ final class AnswerWriter implements Runnable {
     static final int WINDOW = 16_384;
 
     private static final int FLUSH_BYTES = 64 * 1024;
-    private static final LineAnswer END = new LineAnswer(TextLine.ARRAY, 0, 0, 0, null);
+    private static final LineAnswer END = new LineAnswer(TextLine.ARRAY, 0, 0, 0);
 
     private final OutputStream out;
     private final LinkedBlockingQueue<LineAnswer> queue = new LinkedBlockingQueue<>();
@@ -43,11 +43,6 @@ final class AnswerWriter implements Runnable {
     void start() {
         thread.setDaemon(true);
         thread.start();
-    }
-
-    /** Thread that must be woken when an answer is complete. */
-    Thread thread() {
-        return thread;
     }
 
     /** Waits until there is room for one more line. */
@@ -104,23 +99,23 @@ final class AnswerWriter implements Runnable {
             flush();
             answer = queue.take();
         }
-        if (!answer.isComplete()) {
+        if (answer.missing.getCount() > 0) {
             flush();
-            answer.await();
+            answer.missing.await();
         }
         return answer;
     }
 
     private void write(final LineAnswer answer) {
-        if (answer.unknown() != null) {
-            failure = "line " + answer.lineNumber() + ": outcome unknown: " + answer.unknown();
+        if (answer.unknown != null) {
+            failure = "line " + answer.lineNumber + ": outcome unknown: " + answer.unknown;
             return;
         }
-        if (answer.line().kind() == TextLine.Kind.CLOCK) {
-            ResultFormatter.writeClock(answer.line().atNs(), text);
+        if (answer.line.kind() == TextLine.Kind.CLOCK) {
+            ResultFormatter.writeClock(answer.line.atNs(), text);
         } else {
-            ResultFormatter.write(answer.line(), answer.results(), references, text);
-            noteTimestamps(answer.results());
+            ResultFormatter.write(answer.line, answer.results, references, text);
+            noteTimestamps(answer.results);
         }
         text.newLine();
         if (text.length() >= FLUSH_BYTES) {
@@ -149,6 +144,6 @@ final class AnswerWriter implements Runnable {
     }
 
     private static int weight(final LineAnswer answer) {
-        return (int) Math.min(WINDOW, Math.max(1, answer.count() + answer.mostRows()));
+        return (int) Math.min(WINDOW, Math.max(1, answer.size));
     }
 }

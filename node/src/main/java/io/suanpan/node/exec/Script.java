@@ -112,7 +112,7 @@ public final class Script {
             setClock(line.atNs());
         }
         check.accept(batch);
-        final LineAnswer answer = new LineAnswer(line, lineNumber, batch.count(), batch.mostRows(), answers.thread());
+        final LineAnswer answer = new LineAnswer(line, lineNumber, batch.count(), batch.mostRows());
         answers.reserve(answer);
         if (batch.count() > 0) {
             submit(answer);

@@ -22,37 +22,19 @@ final class MemberProcess {
     private static final double SHARE_OF_MEMORY = 60;
     private static final long LAST_WORDS_MS = 2_000;
 
-    private final int id;
-    private final Process process;
+    final int id;
+    final Process process;
     private final List<Thread> listeners = new ArrayList<>();
     private volatile boolean ready;
 
-    private MemberProcess(final int id, final Process process) {
-        this.id = id;
-        this.process = process;
-    }
-
-    /**
-     * Starts a member.
-     *
-     * @param id     id of the member
-     * @param count  number of members, which share the memory
-     * @param jvmOptions options in addition to the options of this JVM
-     * @param config file with its settings
-     * @param out    receives its standard output
-     * @param err    receives its standard error
-     * @return the member, which is not ready yet
-     * @throws IOException if the process cannot be started
-     */
-    static MemberProcess start(
-        final int id, final int count, final List<String> jvmOptions, final Path config, final PrintWriter out, final PrintWriter err)
-        throws IOException {
-        final ProcessBuilder builder = new ProcessBuilder(command(count, jvmOptions, config));
+    /** Starts a member whose settings file is written. It is not ready yet. The writers receive its standard output and error. */
+    MemberProcess(final int id, final LocalMembers settings, final PrintWriter out, final PrintWriter err) throws IOException {
+        final ProcessBuilder builder = new ProcessBuilder(command(settings.count(), settings.jvmOptions(), settings.file(id)));
         builder.environment().remove(JsonLog.VARIABLE); // this process reads the lines, and prints them for people
-        final MemberProcess member = new MemberProcess(id, builder.start());
-        member.passOn(member.process.getInputStream(), out);
-        member.passOn(member.process.getErrorStream(), err);
-        return member;
+        this.id = id;
+        this.process = builder.start();
+        passOn(process.getInputStream(), out);
+        passOn(process.getErrorStream(), err);
     }
 
     private static List<String> command(final int count, final List<String> jvmOptions, final Path config) {
@@ -88,14 +70,6 @@ final class MemberProcess {
         listeners.add(thread);
     }
 
-    int id() {
-        return id;
-    }
-
-    ProcessHandle handle() {
-        return process.toHandle();
-    }
-
     boolean isAlive() {
         return process.isAlive();
     }
@@ -105,17 +79,12 @@ final class MemberProcess {
         return ready;
     }
 
-    /** Exit code of the process. */
-    int exitCode() {
-        return process.exitValue();
-    }
-
     /**
      * Requests the end of the process. This uses its handle, because {@link Process#destroy()} would also close the
      * pipes with its last messages.
      */
     void terminate() {
-        handle().destroy();
+        process.toHandle().destroy();
     }
 
     /** Waits until the process has ended, and its last messages are printed. */

@@ -1,13 +1,10 @@
 package io.suanpan.node.local;
 
 import io.suanpan.node.cluster.Deadline;
-import io.suanpan.node.config.ClusterSettings;
-import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.node.serve.ShutdownSignal;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,67 +22,16 @@ public final class MemberProcesses implements AutoCloseable {
     private static final long LOOK_MS = 50;
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
-    private final int count;
-    private final Path directory;
+    private final LocalMembers settings;
     private final PrintWriter out;
     private final PrintWriter err;
     private final List<MemberProcess> members = new ArrayList<>();
-    private Path config;
-    private int basePort = ClusterSettings.DEFAULT_BASE_PORT;
-    private TimeoutsName timeouts;
-    private List<String> jvmOptions = List.of();
-    private String httpHost = "127.0.0.1";
-    private int httpPort;
 
-    /**
-     * Creates a cluster.
-     *
-     * @param count     number of members, odd
-     * @param directory parent of the members' directories
-     * @param out       receives their standard output
-     * @param err       receives their standard error
-     */
-    public MemberProcesses(final int count, final Path directory, final PrintWriter out, final PrintWriter err) {
-        this.count = count;
-        this.directory = directory.toAbsolutePath().normalize();
+    /** Creates a cluster whose members print to these writers. */
+    public MemberProcesses(final LocalMembers settings, final PrintWriter out, final PrintWriter err) {
+        this.settings = settings;
         this.out = out;
         this.err = err;
-    }
-
-    /** Sets a settings file (HOCON) for all members; null = the defaults. */
-    public MemberProcesses config(final Path file) {
-        config = file;
-        return this;
-    }
-
-    /** Sets the first UDP port of the first member. Each member uses ten ports. */
-    public MemberProcesses basePort(final int port) {
-        basePort = port;
-        return this;
-    }
-
-    /** Sets the timeouts between members; null = as in the settings file. */
-    public MemberProcesses timeouts(final TimeoutsName name) {
-        timeouts = name;
-        return this;
-    }
-
-    /**
-     * Sets the HTTP address of the first member. The others use the following ports.
-     *
-     * @param host host of all members
-     * @param port port of the first member; 0 = any free port for each
-     */
-    public MemberProcesses http(final String host, final int port) {
-        httpHost = host;
-        httpPort = port;
-        return this;
-    }
-
-    /** Sets options for the members' JVMs, in addition to those of this JVM. */
-    public MemberProcesses jvmOptions(final List<String> options) {
-        jvmOptions = List.copyOf(options);
-        return this;
     }
 
     /**
@@ -116,15 +62,14 @@ public final class MemberProcesses implements AutoCloseable {
      * @throws IOException if one cannot be started; close this then
      */
     public void start() throws IOException {
-        final List<MemberAddress> addresses = MemberAddress.local(count, basePort);
-        for (int id = 0; id < count; id++) {
-            final int port = httpPort == 0 ? 0 : httpPort + id;
-            final Path file = MemberFile.write(directory, config, addresses, id, timeouts, httpHost, port);
-            final MemberProcess member = MemberProcess.start(id, count, jvmOptions, file, out, err);
+        for (int id = 0; id < settings.count(); id++) {
+            settings.writeFile(id);
+            final MemberProcess member = new MemberProcess(id, settings, out, err);
             members.add(member);
-            out.printf(Locale.ROOT, "member %d   http://%s:%s, UDP ports %d to %d, pid %d, settings %s%n", id, httpHost,
-                port == 0 ? "(any free port)" : Integer.toString(port), addresses.get(id).basePort(),
-                addresses.get(id).basePort() + MemberAddress.PORTS - 1, member.handle().pid(), file);
+            final int udpPort = settings.addresses().get(id).basePort();
+            out.printf(Locale.ROOT, "member %d   http://%s:%s, UDP ports %d to %d, pid %d, settings %s%n", id, settings.httpHost(),
+                settings.httpPort() == 0 ? "(any free port)" : Integer.toString(settings.httpPortOf(id)), udpPort,
+                udpPort + MemberAddress.PORTS - 1, member.process.pid(), settings.file(id));
         }
     }
 
@@ -146,17 +91,17 @@ public final class MemberProcesses implements AutoCloseable {
     }
 
     private String named(final Predicate<MemberProcess> which) {
-        return members.stream().filter(which).map(member -> "member " + member.id()).collect(Collectors.joining(", "));
+        return members.stream().filter(which).map(member -> "member " + member.id).collect(Collectors.joining(", "));
     }
 
     private void tellEnd(final MemberProcess member) {
-        err.printf(Locale.ROOT, "member %d has ended with exit code %d. Start it again with: suanpan serve --config %s%n", member.id(),
-            member.exitCode(), directory.resolve("member-" + member.id() + ".conf"));
+        err.printf(Locale.ROOT, "member %d has ended with exit code %d. Start it again with: suanpan serve --config %s%n", member.id,
+            member.process.exitValue(), settings.file(member.id));
     }
 
     /** Process of a member. */
     public ProcessHandle process(final int id) {
-        return members.get(id).handle();
+        return members.get(id).process.toHandle();
     }
 
     /**
@@ -176,12 +121,12 @@ public final class MemberProcesses implements AutoCloseable {
         boolean clean = !left.isEmpty();
         for (final MemberProcess member : left) {
             if (member.isAlive()) {
-                err.printf(Locale.ROOT, "member %d has not ended within %d s and was killed. It recovers at its next start%n", member.id(),
+                err.printf(Locale.ROOT, "member %d has not ended within %d s and was killed. It recovers at its next start%n", member.id,
                     STOP_LIMIT.toSeconds());
                 member.kill();
             }
             member.awaitEnd();
-            clean &= member.exitCode() == 0;
+            clean &= member.process.exitValue() == 0;
         }
         return clean;
     }

@@ -1,5 +1,6 @@
 package io.suanpan.replication.client;
 
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
@@ -24,14 +25,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Agent's thread only; allocates nothing but causes of unknown outcomes.
  */
 final class AnswerDelivery {
-    /** Result of handling a message from the cluster. */
-    enum Verdict {
-        /** The message was handled. */
-        TAKEN,
-        /** An earlier answer, or a part of this one, is missing. */
-        GAP
-    }
-
     private static final int BOOK_DATE_MUST_ADVANCE = ResultCode.BOOK_DATE_MUST_ADVANCE.number();
     private static final int LINKED_EVENT_FAILED = ResultCode.LINKED_EVENT_FAILED.number();
 
@@ -51,60 +44,61 @@ final class AnswerDelivery {
         this.results = new ResultBatch(collector.rows());
     }
 
-    Verdict onMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+    /** Handles a message of the cluster. Returns false if an earlier answer, or a part of this one, is missing. */
+    boolean onMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         message.wrap(buffer, offset, length);
         final long correlationId = message.isWellFormed() ? message.correlationId() : 0;
         if (correlationId < inFlight.oldest() || correlationId >= inFlight.next()) {
             ClusterClientStatus.add(status.unexpectedAnswers, 1);
-            return Verdict.TAKEN;
+            return true;
         }
         if (message.kind() == EgressMessage.ROWS) {
             collector.onRows(message, buffer);
-            return Verdict.TAKEN;
+            return true;
         }
         if (correlationId > inFlight.oldest()) {
-            return Verdict.GAP;
+            return false;
         }
         return message.kind() == EgressMessage.REFUSED ? onRefused(correlationId) : onResults(buffer, correlationId, nowNs);
     }
 
-    private Verdict onRefused(final long correlationId) {
+    private boolean onRefused(final long correlationId) {
         ClusterClientStatus.add(status.refused, 1);
         giveUp(new RefusedException(message.refusal(), inFlight.is(correlationId, InFlight.RESENT)));
-        return Verdict.TAKEN;
+        return true;
     }
 
-    private Verdict onResults(final DirectBuffer buffer, final long correlationId, final long nowNs) {
+    private boolean onResults(final DirectBuffer buffer, final long correlationId, final long nowNs) {
         final int count = inFlight.count(correlationId);
         if (message.count() != count) {
-            return Verdict.GAP;
+            return false;
         }
         frames.wrap(buffer, message.framesOffset(), count * ResultFrame.BYTES);
         if (inFlight.is(correlationId, InFlight.PAGES)) {
             results.frames().wrap(frames, count);
             if (!collector.isComplete(message.firstSequence(), results.rowCount())) {
-                return Verdict.GAP;
+                return false;
             }
             if (collector.isOverrun()) {
                 giveUp(new DeadlineException("unknown: the answer has more rows than this client has memory for", true, null));
-                return Verdict.TAKEN;
+                return true;
             }
         }
         if (inFlight.is(correlationId, InFlight.CONTROL) && inFlight.is(correlationId, InFlight.RESENT) && isAmbiguous(count)) {
             giveUp(new DeadlineException(
                 "unknown: the command was sent twice, and the second answer does not show the result of the first", true, null));
-            return Verdict.TAKEN;
+            return true;
         }
         status.onAnswered(message.firstSequence() + count - 1, count, nowNs - inFlight.madeNs(correlationId));
         handOver(buffer, message.framesOffset(), inFlight.first(correlationId), count);
-        return Verdict.TAKEN;
+        return true;
     }
 
     private boolean isAmbiguous(final int count) {
         for (int i = 0; i < count; i++) {
             final int offset = i * ResultFrame.BYTES;
             final int code = ResultFrame.resultCode(frames, offset);
-            if (Packing.isControl(ResultFrame.operation(frames, offset))
+            if (Operation.isOfOperators(ResultFrame.operation(frames, offset))
                 && (code == BOOK_DATE_MUST_ADVANCE || code == LINKED_EVENT_FAILED)) {
                 return true;
             }

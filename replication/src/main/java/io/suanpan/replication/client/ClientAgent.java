@@ -299,7 +299,7 @@ final class ClientAgent implements ClusterSession.Events {
             final int fullMember = DiskNotice.member(buffer, offset, length);
             if (fullMember != DiskNotice.NONE) {
                 disks.onNotice(fullMember, nowNs);
-            } else if (answers.onMessage(buffer, offset, length, nowNs) == AnswerDelivery.Verdict.GAP) {
+            } else if (!answers.onMessage(buffer, offset, length, nowNs)) {
                 sendAgain();
             }
         } catch (final Throwable e) { // also an Error: poll() throws it again, outside of the session

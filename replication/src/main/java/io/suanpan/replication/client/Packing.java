@@ -63,17 +63,13 @@ final class Packing {
         return true;
     }
 
-    static boolean isControl(final int operation) {
-        return Operation.isOfOperators(operation);
-    }
-
     private void look(final int count) {
         intake.commands(window, next, count);
         hasControl = false;
         rows = 0;
         for (int i = 0; i < count; i++) {
             final int operation = CommandFrame.operation(window.buffer(), window.offset(i));
-            hasControl |= isControl(operation);
+            hasControl |= Operation.isOfOperators(operation);
             rows += CommandFrame.mostRows(window.buffer(), window.offset(i));
         }
     }

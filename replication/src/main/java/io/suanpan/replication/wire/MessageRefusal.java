@@ -12,13 +12,8 @@ public enum MessageRefusal {
     /** The session's role does not allow one of the operations. */
     NOT_AUTHORISED(3);
 
-    private static final MessageRefusal[] BY_NUMBER = new MessageRefusal[values().length + 1];
-
-    static {
-        for (final MessageRefusal refusal : values()) {
-            BY_NUMBER[refusal.number] = refusal;
-        }
-    }
+    /** In the order of their numbers. */
+    private static final MessageRefusal[] ALL = values();
 
     private final int number;
 
@@ -38,6 +33,6 @@ public enum MessageRefusal {
      * @return null = unknown
      */
     public static MessageRefusal ofNumber(final int number) {
-        return number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
+        return number >= 1 && number <= ALL.length ? ALL[number - 1] : null;
     }
 }

@@ -111,25 +111,17 @@ public final class BillText implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try {
+        try (archive) {
             reader.close();
-        } finally {
-            archive.close();
         }
     }
 
+    /** Counts what a buffer reads from it. */
     private static final class Counted extends FilterInputStream {
         private long bytes;
 
         Counted(final InputStream in) {
             super(in);
-        }
-
-        @Override
-        public int read() throws IOException {
-            final int read = super.read();
-            bytes += read < 0 ? 0 : 1;
-            return read;
         }
 
         @Override

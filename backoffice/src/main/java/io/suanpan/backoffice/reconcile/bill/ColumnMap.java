@@ -7,7 +7,9 @@ import com.typesafe.config.ConfigValue;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -26,22 +28,24 @@ public final class ColumnMap {
     static final String FEE = "fee";
 
     private static final int MOST_DECIMALS = 8;
-    private static final Set<String> COLUMNS = Set.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, AMOUNT, KIND, STATUS, TIME, CURRENCY, FEE);
+    static final List<String> COLUMNS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, AMOUNT, KIND, STATUS, TIME, CURRENCY, FEE);
     private static final Set<String> SETTINGS = Set.of("charset", "delimiter", "quote", "comments", "skip-records", "columns", "unit",
         "decimals", "refunds", "kinds", "statuses");
 
+    /** Names of the mapped columns in the file, by their meaning. */
+    final Map<String, String> columns = new HashMap<>();
+    final Map<String, Kind> kinds;
+    final Map<String, Status> statuses;
+    final Charset charset;
+    final char delimiter;
+    final char quote;
+    final boolean comments;
+    final int skipRecords;
+    /** Number of digits after the point in amounts; 0 = amounts are in minor units. */
+    final int decimals;
+    final boolean refundsNegative;
     private final String file;
     private final Config config;
-    private final Map<String, String> columns = new HashMap<>();
-    private final Map<String, Kind> kinds;
-    private final Map<String, Status> statuses;
-    private final Charset charset;
-    private final char delimiter;
-    private final char quote;
-    private final boolean comments;
-    private final int skipRecords;
-    private final int decimals;
-    private final boolean refundsNegative;
 
     private ColumnMap(final String file, final Config config) {
         this.file = file;
@@ -83,7 +87,7 @@ public final class ColumnMap {
         }
     }
 
-    private void refuseUnknown(final Config given, final Set<String> known) {
+    private void refuseUnknown(final Config given, final Collection<String> known) {
         for (final Map.Entry<String, ConfigValue> entry : given.root().entrySet()) {
             require(known.contains(entry.getKey()), "line " + entry.getValue().origin().lineNumber() + ": " + entry.getKey()
                 + ": unknown setting; the known ones are " + String.join(", ", known.stream().sorted().toList()));
@@ -127,46 +131,5 @@ public final class ColumnMap {
         final int given = config.hasPath("decimals") ? config.getInt("decimals") : 2;
         require(given >= 0 && given <= MOST_DECIMALS, "decimals must be 0 to " + MOST_DECIMALS);
         return minor ? 0 : given;
-    }
-
-    String column(final String what) {
-        return columns.get(what);
-    }
-
-    Charset charset() {
-        return charset;
-    }
-
-    char delimiter() {
-        return delimiter;
-    }
-
-    char quote() {
-        return quote;
-    }
-
-    boolean comments() {
-        return comments;
-    }
-
-    int skipRecords() {
-        return skipRecords;
-    }
-
-    /** Number of digits after the point in amounts; 0 = amounts are in minor units. */
-    int decimals() {
-        return decimals;
-    }
-
-    boolean refundsNegative() {
-        return refundsNegative;
-    }
-
-    Map<String, Kind> kinds() {
-        return kinds;
-    }
-
-    Map<String, Status> statuses() {
-        return statuses;
     }
 }

@@ -3,19 +3,13 @@ package io.suanpan.backoffice.reconcile.bill;
 /** Direction of a payment's money. A payment and a refund never match each other, even if their numbers are equal. */
 public enum Kind {
     /** From a payer. */
-    PAYMENT('P'),
+    PAYMENT,
     /** Back to a payer. */
-    REFUND('R');
-
-    private final char letter;
-
-    Kind(final char letter) {
-        this.letter = letter;
-    }
+    REFUND;
 
     /** Capital letter of the kind in sorted lines. */
     public char letter() {
-        return letter;
+        return name().charAt(0);
     }
 
     /**
@@ -24,6 +18,6 @@ public enum Kind {
      * @param letter letter from a sorted line
      */
     public static Kind ofLetter(final char letter) {
-        return letter == PAYMENT.letter ? PAYMENT : REFUND;
+        return letter == PAYMENT.letter() ? PAYMENT : REFUND;
     }
 }

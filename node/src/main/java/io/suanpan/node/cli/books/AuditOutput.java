@@ -4,7 +4,6 @@ import io.suanpan.backoffice.audit.AuditReport;
 import io.suanpan.backoffice.audit.ExportReport;
 import io.suanpan.backoffice.audit.Finding;
 import io.suanpan.backoffice.audit.NamedPosting;
-import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.text.JsonBytes;
 import java.util.Locale;
 
@@ -14,37 +13,23 @@ final class AuditOutput {
 
     private AuditOutput() {}
 
-    static String of(final AuditReport report, final OutputFormat format) {
-        return switch (format) {
-            case TEXT -> text(report);
-            case JSON -> json(report);
-        };
-    }
-
-    static String of(final ExportReport report, final OutputFormat format) {
-        return switch (format) {
-            case TEXT -> text(report);
-            case JSON -> json(report);
-        };
-    }
-
-    private static String text(final ExportReport report) {
+    static String text(final ExportReport report) {
         final String read = String.format(Locale.ROOT, "%,d lines of %,d accounts", report.lines(), report.accounts());
         return report.fault() == null ? read + " in " + report.files() + " files: EQUAL, each balance follows from the previous one"
             : "DIFFERENT: " + report.file() + " line " + report.line() + ": " + report.fault() + " (after " + read + ")";
     }
 
-    private static String json(final ExportReport report) {
+    static String json(final ExportReport report) {
         final JsonBytes json = new JsonBytes(FIRST_BYTES);
         json.startObject().name("equal").bool(report.fault() == null).name("files").plain(report.files())
             .name("lines").plain(report.lines()).name("accounts").plain(report.accounts());
         if (report.fault() != null) {
             json.name("fault").escaped(report.fault()).name("file").escaped(report.file().toString()).name("line").plain(report.line());
         }
-        return string(json.endObject());
+        return json.endObject().toString();
     }
 
-    private static String text(final AuditReport report) {
+    static String text(final AuditReport report) {
         final StringBuilder text = new StringBuilder();
         line(text, "journal   from %s (sequence %d) to sequence %d: %,d postings", report.from(), report.fromSequence(),
             report.sequence(), report.postings());
@@ -81,7 +66,7 @@ final class AuditOutput {
             + (posting.version() == 0 ? "" : ", version " + posting.version()) + " (" + posting.how() + ")";
     }
 
-    private static String json(final AuditReport report) {
+    static String json(final AuditReport report) {
         final JsonBytes json = new JsonBytes(FIRST_BYTES);
         json.startObject().name("equal").bool(report.finding() == null)
             .name("from").escaped(report.from()).name("from_sequence").plain(report.fromSequence())
@@ -104,7 +89,7 @@ final class AuditOutput {
                 write(json.name("posting"), finding.posting());
             }
         }
-        return string(json.endObject());
+        return json.endObject().toString();
     }
 
     private static void text(final JsonBytes json, final String name, final String value) {
@@ -118,9 +103,5 @@ final class AuditOutput {
             .name("transfer_id").text(posting.id()).name("kind").text(posting.kind()).name("amount").plain(posting.amount())
             .name("timestamp").plain(posting.timestamp()).name("version").plain(posting.version()).name("how").escaped(posting.how())
             .endObject();
-    }
-
-    private static String string(final JsonBytes json) {
-        return json.toString();
     }
 }

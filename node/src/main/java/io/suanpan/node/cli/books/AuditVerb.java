@@ -12,7 +12,6 @@ import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.OutputFormat;
-import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.WaitOption;
@@ -70,7 +69,7 @@ public final class AuditVerb extends Verb {
         }
         try {
             final ExportReport report = new ExportCheck().run(exports);
-            spec.commandLine().getOut().println(AuditOutput.of(report, choice.format()));
+            out().println(choice.isJson() ? AuditOutput.json(report) : AuditOutput.text(report));
             return report.fault() == null ? ExitCode.OK : ExitCode.FAILED;
         } catch (final IOException e) {
             throw VerbException.badInput("--export: cannot be read: " + e.getMessage());
@@ -83,7 +82,7 @@ public final class AuditVerb extends Verb {
         if (against != null && node != null) {
             throw VerbException.badInput("--against and --node: use only one of them");
         }
-        try (ProgressReport progress = ProgressReport.onStandardError("auditing", Terminal.of(spec).errInteractive())) {
+        try (ProgressReport progress = progress("auditing")) {
             final SnapshotCatalog catalog = SnapshotRange.catalog(journal.data());
             final StateSource live = new SnapshotState(catalog, live(), files);
             final StateSource start = start(catalog, files, live);
@@ -92,12 +91,12 @@ public final class AuditVerb extends Verb {
                     "--from: is at sequence " + start.sequence() + ", after the live state at " + live.sequence());
             }
             final AuditReport report = new JournalAudit(files, start, live, progress).run();
-            spec.commandLine().getOut().println(AuditOutput.of(report, choice.format()));
+            out().println(choice.isJson() ? AuditOutput.json(report) : AuditOutput.text(report));
             notes.note(Task.AUDIT, report.finding() == null);
             return report.finding() == null ? ExitCode.OK : ExitCode.FAILED;
         } catch (final AuditFailedException | DamagedJournalException e) {
             notes.note(Task.AUDIT, false);
-            throw VerbException.failed(e.getMessage(), e);
+            throw e;
         }
     }
 

@@ -1,20 +1,19 @@
 package io.suanpan.node.cli.books;
 
 import io.suanpan.backoffice.export.Selection;
-import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan export}: writes all postings of one book date. */
 @Command(name = "export",
     description = "Writes the postings of a book date from the journal: two lines each, one for the debit and one for the credit.",
     footer = {"", "The last line is a footer with counts and the SHA-256 of all lines before it. A file without a footer is incomplete."})
-public final class ExportVerb extends Verb {
+public final class ExportVerb extends PostingVerb {
     private static final String NONE = "none";
 
     @Option(names = "--book-date", required = true, paramLabel = "D",
@@ -24,12 +23,9 @@ public final class ExportVerb extends Verb {
     @Option(names = "--account", paramLabel = "N", arity = "1..*", description = "Write only the lines of these accounts.")
     private Set<Long> accounts = Set.of();
 
-    @Mixin
-    private PostingOutput output;
-
     @Override
-    public Integer call() {
-        return output.write(spec, Selection.ofBookDate(epochDay(bookDate)), accounts);
+    public Integer call() throws IOException {
+        return write(Selection.ofBookDate(epochDay(bookDate)), accounts);
     }
 
     /** The book date of an option as an epoch day; 0 before the first day-cut. */

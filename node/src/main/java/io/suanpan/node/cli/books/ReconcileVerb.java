@@ -1,7 +1,5 @@
 package io.suanpan.node.cli.books;
 
-import io.suanpan.backoffice.export.BadSelectionException;
-import io.suanpan.backoffice.export.ExportFailedException;
 import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
@@ -11,12 +9,10 @@ import io.suanpan.backoffice.reconcile.Reconciliation;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.SummaryReport;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
-import io.suanpan.backoffice.reconcile.bill.BadInputException;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.OutputFormat;
-import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
@@ -65,7 +61,7 @@ public final class ReconcileVerb extends Verb {
     private OutputFormat output;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if ((corrections == null) != (suspense == null)) {
             throw VerbException.badInput("--corrections needs --suspense, and --suspense needs --corrections");
         }
@@ -74,21 +70,17 @@ public final class ReconcileVerb extends Verb {
             final Summary summary = reconcile(context, ours == null ? export(directory.path().resolve("ours.csv")) : ours);
             final SummaryReport report = new SummaryReport(context, summary);
             switch (output) {
-                case TEXT -> report.print(spec.commandLine().getOut());
-                case JSON -> spec.commandLine().getOut().println(report.json());
+                case TEXT -> report.print(out());
+                case JSON -> out().println(report.json());
             }
             return summary.isEqual() ? ExitCode.OK : ExitCode.FAILED;
-        } catch (final BadInputException | BadSelectionException e) {
-            throw VerbException.badInput(e.getMessage());
-        } catch (final ExportFailedException | IOException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
     }
 
     private Path export(final Path file) throws IOException {
         final JournalFiles files = journal.files();
         final Selection selection = Selection.ofBookDate(matching.epochDay());
-        try (ProgressReport progress = ProgressReport.onStandardError("reading the journal", isInteractive());
+        try (ProgressReport progress = progress("reading the journal");
             OutputStream out = Files.newOutputStream(file)) {
             new PostingExport(selection, Set.of(matching.account()), progress).run(files, LineFormat.CSV, out);
         }
@@ -119,9 +111,5 @@ public final class ReconcileVerb extends Verb {
             }
             return summary;
         }
-    }
-
-    private boolean isInteractive() {
-        return Terminal.of(spec).errInteractive();
     }
 }

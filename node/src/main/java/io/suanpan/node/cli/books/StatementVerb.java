@@ -2,17 +2,16 @@ package io.suanpan.node.cli.books;
 
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.node.cli.TimeText;
-import io.suanpan.node.cli.Verb;
+import java.io.IOException;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan statement}: writes all postings of one account, of any age. */
 @Command(name = "statement", description = "Writes the postings of an account from the journal, one line each.",
     footer = {"", "T is an instant such as 2026-11-11T00:00:00Z, or nanoseconds since 1970.",
         "The last line is a footer with counts and the SHA-256 of all lines before it. A file without a footer is incomplete."})
-public final class StatementVerb extends Verb {
+public final class StatementVerb extends PostingVerb {
     @Option(names = "--account", required = true, paramLabel = "N", description = "Account of the statement.")
     private long account;
 
@@ -22,13 +21,10 @@ public final class StatementVerb extends Verb {
     @Option(names = "--to", paramLabel = "T", description = "Last time of the statement, inclusive (default: the end).")
     private String to;
 
-    @Mixin
-    private PostingOutput output;
-
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         final long fromNs = from == null ? 0 : TimeText.nanoseconds("--from", from);
         final long toNs = to == null ? Long.MAX_VALUE : TimeText.nanoseconds("--to", to);
-        return output.write(spec, Selection.ofTime(fromNs, toNs), Set.of(account));
+        return write(Selection.ofTime(fromNs, toNs), Set.of(account));
     }
 }

@@ -1,14 +1,11 @@
 package io.suanpan.node.cli.cluster;
 
-import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.backup.BackupRun;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
-import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.WaitOption;
 import io.suanpan.replication.backup.BackupContext;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,12 +39,7 @@ public final class ClusterBackupVerb extends Verb {
     @Override
     public Integer call() throws InterruptedException {
         final BackupContext context = source.backup().directory(to);
-        try {
-            return new BackupRun(context, nodes.uris(), out(), choice.format() == OutputFormat.JSON,
-                once ? () -> wait.start(spec) : null).run()
-                    ? ExitCode.OK : ExitCode.FAILED;
-        } catch (final DirectoryInUseException | UncheckedIOException e) {
-            throw VerbException.failed(e.getMessage(), e);
-        }
+        return new BackupRun(context, nodes.uris(), out(), choice.isJson(), once ? () -> wait.start(spec) : null).run()
+            ? ExitCode.OK : ExitCode.FAILED;
     }
 }

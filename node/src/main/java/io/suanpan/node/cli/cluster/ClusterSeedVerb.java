@@ -1,12 +1,9 @@
 package io.suanpan.node.cli.cluster;
 
-import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
-import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.replication.seed.MemberSeed;
-import io.suanpan.replication.seed.SeedException;
 import io.suanpan.replication.seed.SeedReport;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -34,13 +31,8 @@ public final class ClusterSeedVerb extends Verb {
 
     @Override
     public Integer call() {
-        try {
-            final NodeSettings settings = NodeSettings.of(config);
-            print(MemberSeed.seed(from, to, settings.journal()));
-            return ExitCode.OK;
-        } catch (final SeedException | DirectoryInUseException e) {
-            throw VerbException.failed(e.getMessage(), e);
-        }
+        print(MemberSeed.seed(from, to, NodeSettings.of(config).journal()));
+        return ExitCode.OK;
     }
 
     private void print(final SeedReport report) {

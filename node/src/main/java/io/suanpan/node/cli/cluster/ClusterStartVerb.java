@@ -3,14 +3,15 @@ package io.suanpan.node.cli.cluster;
 import io.suanpan.http.HttpContext;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
-import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.TimeoutsName;
+import io.suanpan.node.local.LocalMembers;
 import io.suanpan.node.local.MemberProcesses;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -42,17 +43,13 @@ public final class ClusterStartVerb extends Verb {
     private Path config;
 
     @Override
-    public Integer call() throws InterruptedException {
-        try {
-            final NodeSettings settings = NodeSettings.of(config);
-            final HttpContext http = settings.http();
-            requirePorts(http.port());
-            final MemberProcesses cluster = new MemberProcesses(count, data == null ? settings.data() : data, out(), err());
-            return cluster.config(config).basePort(basePort).timeouts(timeouts).http(http.host(), http.port()).run()
-                ? ExitCode.OK : ExitCode.FAILED;
-        } catch (final IOException e) {
-            throw VerbException.failed(e.getMessage(), e);
-        }
+    public Integer call() throws IOException, InterruptedException {
+        final NodeSettings settings = NodeSettings.of(config);
+        final HttpContext http = settings.http();
+        requirePorts(http.port());
+        final LocalMembers members = new LocalMembers(
+            count, data == null ? settings.data() : data, config, basePort, timeouts, http.host(), http.port(), List.of());
+        return new MemberProcesses(members, out(), err()).run() ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private void requirePorts(final int httpPort) {

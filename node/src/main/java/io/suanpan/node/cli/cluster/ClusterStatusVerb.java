@@ -25,7 +25,7 @@ public final class ClusterStatusVerb extends Verb {
     @Override
     public Integer call() throws InterruptedException {
         final ClusterReport report = nodes.nodes().ask(wait.start(spec));
-        out().print(choice.format() == OutputFormat.JSON ? report.json() : report.text());
+        out().print(choice.isJson() ? report.json() : report.text());
         return report.fault() == null ? ExitCode.OK : ExitCode.FAILED;
     }
 }

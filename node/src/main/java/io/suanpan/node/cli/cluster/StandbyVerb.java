@@ -1,16 +1,11 @@
 package io.suanpan.node.cli.cluster;
 
 import io.suanpan.http.HttpContext;
-import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.backup.StandbyHistory;
-import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExitCode;
-import io.suanpan.node.cli.HttpAddress;
+import io.suanpan.node.cli.PortOptions;
 import io.suanpan.node.cli.Verb;
-import io.suanpan.node.cli.VerbException;
-import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
 import io.suanpan.node.serve.NodeRole;
 import io.suanpan.node.serve.Protection;
 import io.suanpan.node.serve.Server;
@@ -19,7 +14,6 @@ import io.suanpan.node.serve.StandbyRole;
 import io.suanpan.node.serve.TcpPort;
 import io.suanpan.replication.member.MemberParts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,30 +37,19 @@ public final class StandbyVerb extends Verb {
     @Option(names = "--data", paramLabel = "DIR", description = "Directory for log, snapshots and journal (default: ./data).")
     private Path data;
 
-    @Option(names = "--http", paramLabel = "[HOST:]PORT", description = "Address and port of the HTTP server (default: 127.0.0.1:8711).")
-    private String address;
-
-    @Option(names = "--insecure", order = Verb.RARE,
-        description = "Start although other machines can reach the standby without TLS or without a key.")
-    private boolean isInsecure;
+    @Mixin
+    private PortOptions ports;
 
     @Override
-    public Integer call() throws InterruptedException {
-        try {
-            final NodeSettings settings = source.settings();
-            final Path directory = data == null ? settings.data() : data;
-            final Protection protection = new Protection(settings, directory, isInsecure);
-            final HttpContext http = protection.apply(settings.http().version(BuildInfo.load().text()));
-            HttpAddress.listenAt(http, address, spec);
-            protection.requireSafePorts(http.host(), null);
-            final NodeRole role = new StandbyRole(source.backup().directory(directory),
-                new StandbyHistory(nodes.uris(), directory.resolve(MemberParts.HISTORY)));
-            return new Server(settings, directory, spec.commandLine().getOut(), new ShutdownSignal())
-                .run(() -> http, TcpPort.ifPossible(settings, http.port(), protection), () -> role) ? ExitCode.OK : ExitCode.FAILED;
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
-        } catch (final OpeningException | DirectoryInUseException | IOException | UncheckedIOException e) {
-            throw VerbException.failed(e.getMessage(), e);
-        }
+    public Integer call() throws IOException, InterruptedException {
+        final NodeSettings settings = source.settings();
+        final Path directory = data == null ? settings.data() : data;
+        final Protection protection = ports.protection(settings, directory);
+        final HttpContext http = ports.http(settings, protection, spec);
+        protection.requireSafePorts(http.host(), null);
+        final NodeRole role = new StandbyRole(source.backup().directory(directory),
+            new StandbyHistory(nodes.uris(), directory.resolve(MemberParts.HISTORY)));
+        return new Server(settings, directory, out(), new ShutdownSignal())
+            .run(() -> http, TcpPort.ifPossible(settings, http.port(), protection), () -> role) ? ExitCode.OK : ExitCode.FAILED;
     }
 }

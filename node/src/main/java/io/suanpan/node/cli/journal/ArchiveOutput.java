@@ -2,7 +2,6 @@ package io.suanpan.node.cli.journal;
 
 import io.suanpan.journal.archive.ArchiveManifest;
 import io.suanpan.journal.archive.ArchiveOutcome;
-import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.text.JsonBytes;
 import java.util.List;
 import java.util.Locale;
@@ -15,14 +14,7 @@ final class ArchiveOutput {
     private ArchiveOutput() {}
 
     /** Results for all files, and the sequence up to which snapshots allow their deletion. */
-    static String of(final List<ArchiveOutcome> outcomes, final long floor, final OutputFormat format) {
-        return switch (format) {
-            case TEXT -> text(outcomes, floor);
-            case JSON -> json(outcomes, floor);
-        };
-    }
-
-    private static String text(final List<ArchiveOutcome> outcomes, final long floor) {
+    static String text(final List<ArchiveOutcome> outcomes, final long floor) {
         final StringBuilder text = new StringBuilder();
         for (final ArchiveOutcome outcome : outcomes) {
             final ArchiveManifest manifest = outcome.manifest();
@@ -38,7 +30,7 @@ final class ArchiveOutput {
             .toString();
     }
 
-    private static String json(final List<ArchiveOutcome> outcomes, final long floor) {
+    static String json(final List<ArchiveOutcome> outcomes, final long floor) {
         final JsonBytes json = new JsonBytes(FIRST_BYTES);
         json.startObject().name("floor").plain(floor).name("files").startArray();
         for (final ArchiveOutcome outcome : outcomes) {
@@ -48,7 +40,6 @@ final class ArchiveOutput {
                 .name("raw_bytes").plain(manifest.rawBytes()).name("archive_bytes").plain(manifest.archiveBytes())
                 .name("written").bool(outcome.written()).name("removed").bool(outcome.removed()).endObject();
         }
-        json.endArray().endObject();
-        return json.toString();
+        return json.endArray().endObject().toString();
     }
 }

@@ -1,27 +1,25 @@
 package io.suanpan.node.cli.journal;
 
 import io.suanpan.journal.JournalContext;
-import io.suanpan.journal.JournaledParameters;
-import io.suanpan.journal.archive.ArchiveContext;
 import io.suanpan.journal.archive.ArchiveOutcome;
+import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.JournalArchiver;
-import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.archive.ManifestKeys;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
-import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.PrivateKey;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,33 +61,26 @@ final class ArchiveVerb extends Verb {
 
     @Override
     public Integer call() {
-        if (!JournaledParameters.hasJournal(data)) {
-            throw VerbException.badInput(data + ": has no journal");
-        }
-        final ArchiveContext context = new ArchiveContext().queueDirectory(data.resolve(JournalContext.QUEUE_DIRECTORY)).target(target)
-            .signingKey(KeyFiles.privateKey("--sign-with", signWith));
+        requireJournal(data);
+        final PrivateKey key = KeyFiles.read("--sign-with", signWith, ManifestKeys::privateKey);
         try {
-            archive(context);
+            archive(key);
             return ExitCode.OK;
         } catch (final DirectoryInUseException e) {
             throw VerbException.failed(e.getMessage() + (keep ? "" : ". Stop that process first, or use --keep"), e);
-        } catch (final DamagedJournalException e) {
-            throw VerbException.failed(e.getMessage(), e);
         } catch (final IllegalArgumentException e) {
             throw VerbException.badInput("--to: " + e.getMessage());
-        } catch (final UncheckedIOException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
     }
 
     /** Archives files. If originals may be deleted, it holds the directory's lock, so that no node opens it meanwhile. */
-    private void archive(final ArchiveContext context) {
+    private void archive(final PrivateKey key) {
         final DirectoryLock lock = keep ? null : DirectoryLock.take(data);
         boolean isArchived = false;
         try {
             final long floor = SnapshotRange.oldest(data);
-            final List<ArchiveOutcome> outcomes = run(context.floor(keep ? 0 : floor).upTo(upTo(floor)));
-            spec.commandLine().getOut().println(ArchiveOutput.of(outcomes, floor, choice.format()));
+            final List<ArchiveOutcome> outcomes = run(floor, key);
+            out().println(choice.isJson() ? ArchiveOutput.json(outcomes, floor) : ArchiveOutput.text(outcomes, floor));
             isArchived = true;
         } finally {
             new TaskNotes(data).note(Task.ARCHIVE, isArchived);
@@ -106,19 +97,13 @@ final class ArchiveVerb extends Verb {
         return range.upTo == null ? floor : range.upTo;
     }
 
-    private List<ArchiveOutcome> run(final ArchiveContext context) {
-        try (ProgressReport report = ProgressReport.ofBytes("archiving", Terminal.of(spec).errInteractive())) {
-            final long total = PASSES * JournalFile.list(context.queueDirectory()).stream().mapToLong(JournalFile::bytes).sum();
-            final LongConsumer progress = new LongConsumer() {
-                private long done;
-
-                @Override
-                public void accept(final long bytes) {
-                    done += bytes;
-                    report.onProgress(0, 0, done, total);
-                }
-            };
-            return new JournalArchiver(context.progress(progress)).run();
+    private List<ArchiveOutcome> run(final long floor, final PrivateKey key) {
+        final Path queue = data.resolve(JournalContext.QUEUE_DIRECTORY);
+        try (ProgressReport report = ProgressReport.ofBytes("archiving", isInteractive())) {
+            final long total = PASSES * JournalFile.list(queue).stream().mapToLong(JournalFile::bytes).sum();
+            final AtomicLong done = new AtomicLong();
+            return new JournalArchiver(new ArchiveSettings(queue, target, upTo(floor), keep ? 0 : floor, key,
+                bytes -> report.onProgress(0, 0, done.addAndGet(bytes), total), step -> {})).run();
         }
     }
 }

@@ -2,7 +2,6 @@ package io.suanpan.node.cli.journal;
 
 import io.suanpan.backoffice.audit.JournalDump;
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.Verb;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code suanpan journal}: commands for the journal of a stopped node. */
 @Command(name = "journal", description = "Checks, prints, archives or deletes journal files.",
@@ -48,12 +46,10 @@ public final class JournalVerb extends Verb {
                     throw VerbException.failed("the journal is damaged: " + fault, null);
                 }
                 if (dump.missing() > 0) {
-                    spec.commandLine().getErr().println("The commit ring has more commands, up to sequence " + dump.missing()
+                    err().println("The commit ring has more commands, up to sequence " + dump.missing()
                         + ". The next start writes them into the journal.");
                 }
                 return ExitCode.OK;
-            } catch (final DamagedJournalException e) {
-                throw VerbException.failed(e.getMessage(), e);
             } catch (final IOException e) {
                 throw VerbException.failed("cannot write the lines: " + e.getMessage(), e);
             }
@@ -61,10 +57,10 @@ public final class JournalVerb extends Verb {
 
         private void requireRange() {
             if (from < 1) {
-                throw new ParameterException(spec.commandLine(), "--from: must be at least 1, is " + from);
+                throw usage("--from: must be at least 1, is " + from);
             }
             if (to < from) {
-                throw new ParameterException(spec.commandLine(), "--to: must not be below --from " + from + ", is " + to);
+                throw usage("--to: must not be below --from " + from + ", is " + to);
             }
         }
 

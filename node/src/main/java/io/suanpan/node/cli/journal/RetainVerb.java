@@ -1,10 +1,6 @@
 package io.suanpan.node.cli.journal;
 
 import io.suanpan.journal.JournalContext;
-import io.suanpan.journal.JournaledParameters;
-import io.suanpan.journal.archive.ArchiveCheck;
-import io.suanpan.journal.archive.ArchivedFile;
-import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.retention.JournalRetention;
@@ -15,9 +11,6 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.config.SettingsException;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,9 +46,7 @@ final class RetainVerb extends Verb {
 
     @Override
     public Integer call() {
-        if (!JournaledParameters.hasJournal(data)) {
-            throw VerbException.badInput(data + ": has no journal");
-        }
+        requireJournal(data);
         try {
             final JournalRetention retention = retention();
             if (dryRun) {
@@ -64,30 +55,19 @@ final class RetainVerb extends Verb {
                 delete(retention);
             }
             return ExitCode.OK;
-        } catch (final SettingsException e) {
-            throw VerbException.badInput(e.getMessage());
         } catch (final DirectoryInUseException e) {
             throw VerbException.failed(e.getMessage() + ". Stop that process first, or use --dry-run", e);
-        } catch (final DamagedJournalException | UncheckedIOException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
     }
 
     private JournalRetention retention() {
-        final NodeSettings settings = config == null ? NodeSettings.defaults() : NodeSettings.read(config);
+        final NodeSettings settings = NodeSettings.of(config);
         if (archives.isEmpty() && settings.archiveTo() != null) {
             archives.add(settings.archiveTo());
         }
-        final JournalRetention retention = new JournalRetention(data.resolve(JournalContext.QUEUE_DIRECTORY), settings.retention());
-        if (!archives.isEmpty()) {
-            retention.archive(this::isArchived);
-        }
+        final JournalRetention retention = new JournalRetention(data.resolve(JournalContext.QUEUE_DIRECTORY), settings.retention())
+            .archives(archives);
         return force ? retention.force() : retention;
-    }
-
-    private boolean isArchived(final Path file) {
-        final ArchiveCheck check = new ArchiveCheck(null);
-        return archives.stream().anyMatch(archive -> check.holds(new ArchivedFile(file.getFileName().toString(), archive), file));
     }
 
     private RetentionPlan plan(final JournalRetention retention) {
@@ -107,12 +87,11 @@ final class RetainVerb extends Verb {
     }
 
     private void print(final RetentionPlan plan) {
-        final PrintWriter out = spec.commandLine().getOut();
         for (final Judged file : plan.files()) {
-            out.printf(Locale.ROOT, "%s  from sequence %d, %,.1f MiB: %s%n", file.file().getFileName(), file.firstSequence(),
+            out().printf(Locale.ROOT, "%s  from sequence %d, %,.1f MiB: %s%n", file.file().getFileName(), file.firstSequence(),
                 file.bytes() / MIB, file.verdict().text());
         }
-        out.printf(Locale.ROOT, "%d of %d files, %,.1f MiB, %s%n", plan.deleted().size(), plan.files().size(), plan.deletedBytes() / MIB,
+        out().printf(Locale.ROOT, "%d of %d files, %,.1f MiB, %s%n", plan.deleted().size(), plan.files().size(), plan.deletedBytes() / MIB,
             dryRun ? "would be deleted" : "deleted");
     }
 }

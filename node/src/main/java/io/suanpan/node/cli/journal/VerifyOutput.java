@@ -1,7 +1,6 @@
 package io.suanpan.node.cli.journal;
 
 import io.suanpan.journal.VerifyReport;
-import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.text.JsonBytes;
 import java.util.Locale;
 
@@ -14,14 +13,7 @@ final class VerifyOutput {
     private VerifyOutput() {}
 
     /** Result of the verification, and its duration in nanoseconds. */
-    static String of(final VerifyReport report, final long elapsedNs, final OutputFormat format) {
-        return switch (format) {
-            case TEXT -> text(report, elapsedNs);
-            case JSON -> json(report, elapsedNs);
-        };
-    }
-
-    private static String text(final VerifyReport report, final long elapsedNs) {
+    static String text(final VerifyReport report, final long elapsedNs) {
         final StringBuilder text = new StringBuilder();
         line(text, "entries   %,d, %,.1f MiB, in %d files and %d archives", report.documents(), report.bytes() / MIB, report.files(),
             report.archives());
@@ -47,7 +39,7 @@ final class VerifyOutput {
         text.append(String.format(Locale.ROOT, format, values)).append(System.lineSeparator());
     }
 
-    private static String json(final VerifyReport report, final long elapsedNs) {
+    static String json(final VerifyReport report, final long elapsedNs) {
         final JsonBytes json = new JsonBytes(FIRST_BYTES);
         json.startObject()
             .name("valid").bool(report.valid())
@@ -73,7 +65,6 @@ final class VerifyOutput {
                 .name("offset").plain(report.place().offset())
                 .name("sequence").plain(report.place().sequence()).endObject();
         }
-        json.endObject();
-        return json.toString();
+        return json.endObject().toString();
     }
 }

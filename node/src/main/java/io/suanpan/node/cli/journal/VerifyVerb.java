@@ -4,13 +4,12 @@ import io.suanpan.backoffice.audit.JournalCheck;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.StructureVerifier;
 import io.suanpan.journal.VerifyReport;
-import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.archive.ManifestKeys;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.OutputFormat;
-import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
@@ -41,7 +40,7 @@ final class VerifyVerb extends Verb {
     @Override
     public Integer call() {
         final JournalFiles files = journal.files().coveredTo(SnapshotRange.newest(journal.data()));
-        final PublicKey key = KeyFiles.publicKey("--public-key", publicKey);
+        final PublicKey key = KeyFiles.read("--public-key", publicKey, ManifestKeys::publicKey);
         try {
             DirectoryLock.requireFree(files.directory());
         } catch (final DirectoryInUseException e) {
@@ -49,17 +48,14 @@ final class VerifyVerb extends Verb {
         }
         final long startNs = System.nanoTime();
         final VerifyReport report = verify(files, key);
-        spec.commandLine().getOut().println(VerifyOutput.of(report, System.nanoTime() - startNs, choice.format()));
+        final long elapsedNs = System.nanoTime() - startNs;
+        out().println(choice.isJson() ? VerifyOutput.json(report, elapsedNs) : VerifyOutput.text(report, elapsedNs));
         return report.valid() ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private VerifyReport verify(final JournalFiles files, final PublicKey key) {
-        final boolean interactive = Terminal.of(spec).errInteractive();
-        try (ProgressReport progress = fast ? ProgressReport.ofBytes("verifying", interactive)
-            : ProgressReport.onStandardError("verifying", interactive)) {
+        try (ProgressReport progress = fast ? ProgressReport.ofBytes("verifying", isInteractive()) : progress("verifying")) {
             return fast ? new StructureVerifier(files, key, progress).verify() : JournalCheck.run(files, key, progress);
-        } catch (final DamagedJournalException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
     }
 }

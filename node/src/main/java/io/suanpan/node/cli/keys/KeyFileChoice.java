@@ -24,15 +24,13 @@ final class KeyFileChoice {
         T apply(KeyFile keys) throws IOException;
     }
 
-    /** Does the work, and turns its exceptions into messages for the user. */
-    <T> T change(final Change<T> change) {
+    /** Does the work, and turns a refused name or rate into a message for the user. */
+    <T> T change(final Change<T> change) throws IOException {
         try {
             final NodeSettings settings = NodeSettings.of(config);
             return change.apply(settings.keys(data == null ? settings.data() : data));
         } catch (final IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
-        } catch (final IOException e) {
-            throw VerbException.failed(e.getMessage(), e);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.text.JsonBytes;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,7 +47,7 @@ public final class KeysVerb extends Verb {
         private KeyFileChoice file;
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             if (certificate != null) {
                 file.change(keys -> {
                     keys.create(name, role, rate, PemFile.certificates(certificate)[0]);
@@ -71,7 +72,7 @@ public final class KeysVerb extends Verb {
         private KeyFileChoice file;
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             final KeyRow key = file.change(keys -> keys.revoke(name));
             out().println("revoked: key " + key.number() + ", " + name);
             return ExitCode.OK;
@@ -90,7 +91,7 @@ public final class KeysVerb extends Verb {
         private OutputFormat.Choice choice;
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             final List<KeyRow> keys = file.change(all -> all.read());
             final PrintWriter out = out();
             switch (choice.format()) {

@@ -8,7 +8,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
-import io.suanpan.journal.archive.ArchiveContext;
+import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
@@ -122,7 +122,8 @@ class ForgedStateTest {
     void shouldBeginFromASnapshotInTheArchive() throws IOException {
         Files.createDirectory(archive);
         final Path archived = Files.move(first, archive.resolve(first.getFileName()));
-        new JournalArchiver(new ArchiveContext().queueDirectory(data.resolve("journal")).target(archive).floor(1_202)).run();
+        new JournalArchiver(new ArchiveSettings(data.resolve("journal"), archive, Long.MAX_VALUE, 1_202, null, bytes -> {}, step -> {}))
+            .run();
         assertEquals(0, audit("--archive", archive.toString(), "--from", archived.toString()), () -> out + err.toString());
         assertSays("from " + archived + " (sequence 602) to sequence 1202: 600 postings");
         assertEquals(1, audit("--from", archived.toString()));

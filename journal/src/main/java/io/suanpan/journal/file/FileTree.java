@@ -1,0 +1,27 @@
+package io.suanpan.journal.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** Directory with everything in it. */
+public final class FileTree {
+    private FileTree() {}
+
+    /** Deletes a file, or a directory with everything in it. Follows no links. */
+    public static void delete(final Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            for (final Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(each);
+            }
+        }
+    }
+
+    /** Absolute path without links, of a file that need not exist yet. */
+    public static Path realPath(final Path file) throws IOException {
+        final Path path = file.toAbsolutePath().normalize();
+        return Files.exists(path) ? path.toRealPath() : realPath(path.getParent()).resolve(path.getFileName());
+    }
+}
