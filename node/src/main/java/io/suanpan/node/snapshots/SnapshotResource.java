@@ -49,7 +49,8 @@ public final class SnapshotResource implements HttpResource {
     @Override
     public void act(final String query, final Consumer<HttpAnswer> whenDone) {
         final var unused = snapshotter.request().thenApply(SnapshotResource::answer)
-            .completeOnTimeout(HttpAnswer.ofOutcome(UNDER_WAY, "under_way", null, json -> {}), LONGEST_WAIT_MS, TimeUnit.MILLISECONDS).thenAccept(whenDone);
+            .completeOnTimeout(HttpAnswer.ofOutcome(UNDER_WAY, "under_way", null, json -> {}), LONGEST_WAIT_MS, TimeUnit.MILLISECONDS)
+            .thenAccept(whenDone);
     }
 
     private static HttpAnswer answer(final SnapshotOutcome outcome) {

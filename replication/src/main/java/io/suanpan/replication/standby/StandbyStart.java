@@ -129,6 +129,7 @@ final class StandbyStart {
         final HistoryExpiry expiry = history == null || context.ledger().keepForS() == 0 ? null
             : new HistoryExpiry(history, ledger, position);
         feed.start(ledger.sequence(), ledger.digest());
-        return new Begun(new LogReader(new CommandApplier(ledger, feed, host.progress(), host.results()), principals), feed, expiry, position);
+        return new Begun(new LogReader(new CommandApplier(ledger, feed, host.progress(), host.results()), principals), feed, expiry,
+            position);
     }
 }
