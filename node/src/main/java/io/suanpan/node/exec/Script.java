@@ -116,7 +116,6 @@ public final class Script {
             setClock(line.atNs());
         }
         check.accept(batch);
-<<<<<<< HEAD
         final String refusal = refusals.apply(batch);
         if (refusal != null) {
             throw new TextFault(-1, "", refusal);
@@ -124,10 +123,7 @@ public final class Script {
         if ((batch.operations() & 1 << Operation.SET_NAME.number()) != 0 && namesCode()) {
             answers.drain(); // the answers before it show the names of their own time
         }
-        final LineAnswer answer = new LineAnswer(line, lineNumber, batch.count(), batch.mostRows(), answers.thread());
-=======
         final LineAnswer answer = new LineAnswer(line, lineNumber, batch.count(), batch.mostRows());
->>>>>>> main
         answers.reserve(answer);
         if (batch.count() > 0) {
             submit(answer);

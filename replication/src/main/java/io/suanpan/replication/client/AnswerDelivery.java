@@ -74,26 +74,14 @@ final class AnswerDelivery {
             return false;
         }
         frames.wrap(buffer, message.framesOffset(), count * ResultFrame.BYTES);
-<<<<<<< HEAD
         results.frames().wrap(frames, count);
         final int rows = results.rowCount();
         if (!collector.isComplete(message.firstSequence(), rows)) {
-            return Verdict.GAP;
+            return false;
         }
         if (rows > 0 && collector.isOverrun()) {
             giveUp(new DeadlineException("unknown: the answer has more rows than this client has memory for", true, null));
-            return Verdict.TAKEN;
-=======
-        if (inFlight.is(correlationId, InFlight.PAGES)) {
-            results.frames().wrap(frames, count);
-            if (!collector.isComplete(message.firstSequence(), results.rowCount())) {
-                return false;
-            }
-            if (collector.isOverrun()) {
-                giveUp(new DeadlineException("unknown: the answer has more rows than this client has memory for", true, null));
-                return true;
-            }
->>>>>>> main
+            return true;
         }
         if (inFlight.is(correlationId, InFlight.CONTROL) && inFlight.is(correlationId, InFlight.RESENT) && isAmbiguous(count)) {
             giveUp(new DeadlineException(
