@@ -55,7 +55,7 @@ async function askFiveQuestionsAtTheFirstScreen() {
   const before = await fact('CNY, each side').textContent();
   await until('figures that move', async () => await fact('CNY, each side').textContent() !== before);
   await see('Yes, debits equal credits');
-  await see(`${MERCHANT} Tea House商户 2001`, panel('Hot accounts').locator('tbody tr').first());
+  await see(`${MERCHANT} Tea House商户 CNY`, panel('Hot accounts').locator('tbody tr').first());
   await see(/p99[\d.,]+ ms/, panel('Time to write to disk'));
   await see(/Not enough money.*Payer is frozen/, panel('Declines a second'));
   await photograph('overview', ['desktop-light', 'desktop-dark', 'phone-light']);
@@ -112,7 +112,7 @@ async function readTheBooks(page) {
   await page.getByLabel('New book date').fill('2026-11-12');
   await confirm('from 2026-11-11 to 2026-11-12');
   await see('2026-11-12', fact('Book date'));
-  await click(String(MERCHANT), 'link');
+  await click(`${MERCHANT} Tea House`, 'link');
   const { transfers } = await call(node, `/v1/accounts/${MERCHANT}/transfers?reversed=true&limit=26`);
   await click('Next page');
   await see(transfers[25].id, panel('Statement').locator('tbody tr').first());

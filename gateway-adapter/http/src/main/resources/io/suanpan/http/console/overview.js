@@ -2,10 +2,9 @@
 import { use } from './api.js';
 import { chart, seriesName } from './chart.js';
 import { h } from './dom.js';
+import { nameOf } from './names.js';
 import { LIVE_MS, perSecond, sum, useTrends } from './node.js';
-import {
-  accountLink, bar, button, codeName, empty, facts, go, marked, needsAudit, note, panel, table, when,
-} from './parts.js';
+import { accountLink, bar, button, empty, facts, go, marked, needsAudit, note, panel, table, when } from './parts.js';
 import { term } from './terms.js';
 import { NONE, bytes, count, currency, decimal, duration, percent, t } from './text.js';
 import { balanceAnswer, diskRoom, lossAnswer, speedAnswer, tableRoom, timeLeft } from './verdicts.js';
@@ -71,7 +70,8 @@ function hot(sample) {
   return [
     table(t('Hot accounts'), sample.accounts.slice(0, HOT_ROWS), [
       [t('Account'), account => accountLink(account.id)],
-      [t('Code'), account => [codeName('account_codes', account.code), h('small', ' ', currency(account.ledger))]],
+      [t('Code'), account => [h('bdi.short', nameOf('account_codes', account.code) ?? account.code),
+        h('small', ' ', currency(account.ledger))]],
       [t('Share'), account => h('div.share', bar(share(account) / share(sample.accounts[0]), t('Share')),
         `${decimal(100 * share(account))}%`)],
       [t('Postings/s'), account => decimal(perSecond(account.debits + account.credits, sample)), 'number']]),

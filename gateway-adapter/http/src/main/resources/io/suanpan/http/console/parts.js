@@ -82,6 +82,6 @@ export function accountName(id) {
   return (name ?? owner) && [' ', h('bdi', name ?? owner)];
 }
 
-export const accountLink = id => [h('a', { href: href({ page: 'account', id }) }, id), accountName(id)];
+export const accountLink = id => h('a.account', { href: href({ page: 'account', id }) }, id, accountName(id));
 export const paymentLink = ({ id, reference }) =>
   h('a.reference', { href: href({ page: 'search', q: id }) }, h('bdi', reference ?? id));
