@@ -64,6 +64,10 @@
             <artifactId>suanpan-text</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.aeron</groupId>
+            <artifactId>aeron-cluster</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>

@@ -3,6 +3,7 @@ package io.suanpan.benchmarks;
 import io.suanpan.benchmarks.load.Arrival;
 import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.load.LoadShape;
+import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.run.RunSettings;
@@ -17,7 +18,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** Options of a run: the load and the engine. For {@code @Mixin}. */
 final class BenchOptions {
@@ -27,10 +31,19 @@ final class BenchOptions {
     private static final double PATIENCE_SECONDS = 60;
     private static final int MOST_FLIGHTS = 1 << 20;
     private static final int MOST_THREADS = 4_096;
+    private static final int RETAINED = 10_000_000;
+    private static final double WARMUP_SECONDS = 40;
+    /** Defaults of the scenario {@code orders}. The node remembers as many records as by default, and filling them warms it too. */
+    private static final int ORDERS_IN_FLIGHT = 8;
+    private static final int ORDERS_RETAINED = 4_000_000;
+    private static final double ORDERS_WARMUP_SECONDS = 20;
+    private static final int MOST_ORDERS = 1_024;
+    private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
+        "--cluster", "--together", "--ipc", "--timeouts", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
+        "--reconcile", "--micro");
 
-    @Option(names = "--scenario", paramLabel = "transfer|hold-capture|double11", defaultValue = "transfer", hidden = true,
-        description = "Commands to send: transfer (default); hold-capture: each payment is a hold and its capture; double11: "
-            + "payments with fees, holds, refunds, declines and repeats, as on the day of the great sale.")
+    @Option(names = "--scenario", paramLabel = "SCENARIO", defaultValue = "transfer",
+        description = "Commands to send: transfer (default), orders (to a real node), hold-capture or double11.")
     private Scenario scenario;
 
     @Option(names = "--accounts", paramLabel = "N", defaultValue = "1000000",
@@ -41,8 +54,8 @@ final class BenchOptions {
         description = "Share of the transfers that credit the same account, 0 to 1 (default ${DEFAULT-VALUE}).")
     private double hotShare;
 
-    @Option(names = "--ids", paramLabel = "uuidv7|random|sequential", defaultValue = "uuidv7", hidden = true,
-        description = "Kind of transfer ids: uuidv7 (default), random or sequential.")
+    @Option(names = "--ids", paramLabel = "uuidv7|random|sequential|numbers", hidden = true,
+        description = "Kind of transfer ids: uuidv7 (default), random or sequential. Orders have order numbers instead (default), or ids.")
     private IdKind ids;
 
     @Option(names = "--durability", paramLabel = "memory|process|disk", defaultValue = "disk",
@@ -60,7 +73,7 @@ final class BenchOptions {
     private int sessions;
 
     @Option(names = "--in-flight", paramLabel = "N", hidden = true,
-        description = "Batches that a client may send before it waits for an answer (default 32; 4096 with --rate).")
+        description = "Batches that a client may send before it waits for an answer (default 32; 8 for orders; 4096 with --rate).")
     private Integer inFlight;
 
     @Option(names = "--drivers", paramLabel = "N", defaultValue = "1", hidden = true,
@@ -75,8 +88,8 @@ final class BenchOptions {
     @Option(names = "--payments", paramLabel = "N", description = "The same as --rate, in payments a second.")
     private double payments;
 
-    @Option(names = "--legs", paramLabel = "N", defaultValue = "1", description = "Transfers in each payment (default ${DEFAULT-VALUE}).")
-    private int legs;
+    @Option(names = "--legs", paramLabel = "N", description = "Transfers in a payment (default 1; orders: 3).")
+    private Integer legs;
 
     @Option(names = "--arrival", paramLabel = "constant|poisson|bursty|day", defaultValue = "constant", hidden = true,
         description = "Arrival of payments; the rate is their mean. constant (default); poisson: at random; bursty: half of each "
@@ -99,8 +112,8 @@ final class BenchOptions {
         description = "Idle strategy of the ring's threads (default ${DEFAULT-VALUE}).")
     private IdleStrategyName idle;
 
-    @Option(names = "--driver-idle", paramLabel = "busy-spin|yield|backoff", defaultValue = "yield", hidden = true,
-        description = "Idle strategy of the threads that send (default ${DEFAULT-VALUE}).")
+    @Option(names = "--driver-idle", paramLabel = "busy-spin|yield|backoff", hidden = true,
+        description = "Idle strategy of the threads that send (default yield; backoff for orders).")
     private IdleStrategyName driverIdle;
 
     @Option(names = "--ring", paramLabel = "N", defaultValue = "32768", hidden = true,
@@ -111,13 +124,15 @@ final class BenchOptions {
         description = "Most commands in one journal entry (default ${DEFAULT-VALUE}).")
     private int entry;
 
-    @Option(names = "--retained", paramLabel = "N", defaultValue = "10000000", hidden = true,
-        description = "Transfers that the ledger remembers. The run creates as many before the warm-up (default ${DEFAULT-VALUE}).")
-    private int retained;
+    @Option(names = "--retained", paramLabel = "N", hidden = true,
+        description = "Transfers that the ledger remembers. The run creates as many before the warm-up (default 10000000; "
+            + "4000000 for orders).")
+    private Integer retained;
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", defaultValue = "40", hidden = true,
-        description = "Longest warm-up; without --via it ends when the throughput is steady; 0 = none (default ${DEFAULT-VALUE}).")
-    private double warmup;
+    @Option(names = "--warmup", paramLabel = "SECONDS", hidden = true,
+        description = "Longest warm-up; without --via it ends when the throughput is steady; 0 = none (default 40; 20 for "
+            + "orders).")
+    private Double warmup;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "10",
         description = "Duration of the measurement (default ${DEFAULT-VALUE}).")
@@ -154,6 +169,9 @@ final class BenchOptions {
             + "each session is a thread that waits for its answers. Without a port: runs all benchmarks of the ports, as --suite does.")
     private String via;
 
+    @Mixin
+    private OrderOptions orders;
+
     SearchGoal search;
 
     /** Engine to measure. */
@@ -168,9 +186,42 @@ final class BenchOptions {
         POSTGRESQL
     }
 
+    boolean hasOrders() {
+        return scenario == Scenario.ORDERS;
+    }
+
+    /** Refuses the options that the scenario would ignore. */
+    void checkScenario(final ParseResult line) {
+        if (hasOrders()) {
+            NOT_FOR_ORDERS.forEach(option -> require(!line.hasMatchedOption(option), option,
+                "is not possible with --scenario orders; put settings of its nodes into --config"));
+        } else {
+            orders.checkUnused();
+        }
+    }
+
+    /** Gives the options that the user left out the defaults of the scenario. */
+    private void complete() {
+        ids = Objects.requireNonNullElse(ids, hasOrders() ? IdKind.NUMBERS : IdKind.UUIDV7);
+        legs = Objects.requireNonNullElse(legs, hasOrders() ? Order.LEGS : 1);
+        driverIdle = Objects.requireNonNullElse(driverIdle, hasOrders() ? IdleStrategyName.BACKOFF : IdleStrategyName.YIELD);
+        retained = Objects.requireNonNullElse(retained, hasOrders() ? ORDERS_RETAINED : RETAINED);
+        warmup = Objects.requireNonNullElse(warmup, hasOrders() ? ORDERS_WARMUP_SECONDS : WARMUP_SECONDS);
+    }
+
+    /** Commands of each payment. */
+    private int commands() {
+        return hasOrders() ? 1 : legs;
+    }
+
+    private boolean isRival() {
+        return engine == Engine.REDIS || engine == Engine.POSTGRESQL;
+    }
+
     /** Whether an option is set that suites, drills and measurements of parts do not support. */
     boolean needsPlainRun() {
-        return search != null || legs > 1 || payments > 0 || arrival != Arrival.CONSTANT || forceDelaySeconds > 0;
+        complete();
+        return search != null || commands() > 1 || payments > 0 || arrival != Arrival.CONSTANT || forceDelaySeconds > 0;
     }
 
     boolean isNetworkSuite() {
@@ -179,6 +230,7 @@ final class BenchOptions {
 
     /** Options that a suite passes on to all of its runs. */
     List<String> shared() {
+        complete();
         final List<String> shared = new ArrayList<>(List.of(
             "--ids", ids.text(), "--drivers", Integer.toString(drivers), "--threading", threading.name(), "--idle", idle.toString(),
             "--driver-idle", driverIdle.toString(), "--ring", Integer.toString(ring), "--entry", Integer.toString(entry),
@@ -195,32 +247,55 @@ final class BenchOptions {
 
     /** Checks the options, and returns the settings of a run on a number of members; 0 = no cluster. */
     RunSettings settings(final Path directory, final int members) {
+        complete();
         checkRanges();
         checkTraffic(members);
-        require(engine != Engine.HASHMAP || (durability == Durability.MEMORY && scenario == Scenario.TRANSFER && drivers == 1),
-            "--engine", "hashmap supports only --scenario transfer, --durability memory and --drivers 1");
-        require(!history || (durability != Durability.MEMORY && members == 0), "--history",
-            "needs --durability process or disk, and no cluster");
-        final Via port = port();
-        final boolean isRival = engine == Engine.REDIS || engine == Engine.POSTGRESQL;
-        require(port == null || (engine == Engine.SUANPAN && durability != Durability.MEMORY && scenario == Scenario.TRANSFER
-            && members == 0), "--via", "needs --scenario transfer, --durability process or disk, and no cluster");
-        require(!isRival || (durability == Durability.DISK && scenario == Scenario.TRANSFER && members == 0 && !history), "--engine",
-            "redis and postgresql support only --scenario transfer and --durability disk");
-        final double offered = payments > 0 ? payments * legs : rate;
-        final boolean mustWait = port == Via.HTTP || isRival;
-        final int flights = inFlight != null ? inFlight : mustWait ? 1 : offered == 0 && search == null ? CLOSED_IN_FLIGHT : OPEN_IN_FLIGHT;
+        if (hasOrders()) {
+            checkOrders(members);
+        } else {
+            checkEngine(members);
+        }
+        final Via port = hasOrders() && !isRival() ? Via.TCP : port();
+        final double offered = payments > 0 ? payments * commands() : rate;
+        final boolean mustWait = port == Via.HTTP || isRival();
+        final int closed = hasOrders() ? ORDERS_IN_FLIGHT : CLOSED_IN_FLIGHT;
+        final int flights = inFlight != null ? inFlight : mustWait ? 1 : offered == 0 && search == null ? closed : OPEN_IN_FLIGHT;
         require(!mustWait || flights == 1, "--in-flight", "must be 1 here, because a connection has one request at a time");
-        final boolean haveThreads = flights == 1 && (port != null || isRival);
+        final boolean haveThreads = flights == 1 && (port != null || isRival());
         require(!haveThreads || sessions <= MOST_THREADS, "--sessions", "must be at most " + MOST_THREADS + " if each is a thread");
         require(flights >= 1 && (long) flights * sessions <= MOST_FLIGHTS, "--in-flight",
             "must be 1 or more, and at most " + MOST_FLIGHTS + " for all sessions together");
         final int holds = (int) Math.min(60_000_000L, Math.max(1_000_000L, 4L * flights * sessions * batch));
         return new RunSettings(engine.name().toLowerCase(Locale.ROOT), scenario, new Population(accounts, hotShare, CREDIT_LIMIT), ids,
             new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, offered, driverIdle.strategy(), PATIENCE_SECONDS,
-                new Traffic(legs, arrival, seconds, seed)),
-            members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, retained, holds, warmup, seconds, seed,
-            yardsticks, members, history, port, Math.round(forceDelaySeconds * 1e9), Math.round(intervalSeconds * 1e9), search);
+                new Traffic(commands(), arrival, seconds, seed)),
+            members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, hasOrders() && isRival() ? 1 : retained,
+            holds, warmup, seconds, seed, yardsticks, members, hasOrders() ? !isRival() : history, port,
+            Math.round(forceDelaySeconds * 1e9), Math.round(intervalSeconds * 1e9), search,
+            hasOrders() ? orders.settings(legs, members) : null);
+    }
+
+    private void checkEngine(final int members) {
+        require(ids != IdKind.NUMBERS, "--ids", "numbers needs --scenario orders");
+        require(engine != Engine.HASHMAP || (durability == Durability.MEMORY && scenario == Scenario.TRANSFER && drivers == 1),
+            "--engine", "hashmap supports only --scenario transfer, --durability memory and --drivers 1");
+        require(!history || (durability != Durability.MEMORY && members == 0), "--history",
+            "needs --durability process or disk, and no cluster");
+        require(port() == null || (engine == Engine.SUANPAN && durability != Durability.MEMORY && scenario == Scenario.TRANSFER
+            && members == 0), "--via", "needs --scenario transfer, --durability process or disk, and no cluster");
+        require(!isRival() || (durability == Durability.DISK && scenario == Scenario.TRANSFER && members == 0 && !history), "--engine",
+            "redis and postgresql support only --scenario transfer or orders, and --durability disk");
+    }
+
+    private void checkOrders(final int members) {
+        require(accounts >= 10 && batch <= MOST_ORDERS, "--scenario", "orders needs at least 10 accounts, and batches of at most 1024");
+        require(engine != Engine.HASHMAP && durability != Durability.MEMORY && (via == null || "tcp".equals(via)), "--scenario",
+            "orders needs a node with a journal, through its TCP port, or another database");
+        require(members == 0 || durability == Durability.DISK, "--durability", "is for a standalone node; use --cluster-durability");
+        require(!isRival() || (durability == Durability.DISK && members == 0 && ids == IdKind.NUMBERS && legs == Order.LEGS), "--engine",
+            "redis and postgresql take only orders with numbers and 3 legs, with --durability disk and no cluster");
+        require(!orders.settings(legs, members).echo() || (rate == 0 && payments == 0 && search == null), "--echo",
+            "needs the highest rate; remove --rate, --payments and search");
     }
 
     private void checkRanges() {
@@ -243,11 +318,12 @@ final class BenchOptions {
     }
 
     private void checkTraffic(final int members) {
-        require(legs >= 1 && legs <= Math.min(batch, Traffic.MOST_LEGS), "--legs", "must be 1 to 254, and at most --batch");
-        require(legs == 1 || (scenario == Scenario.TRANSFER && engine == Engine.SUANPAN), "--legs",
+        require(commands() >= 1 && commands() <= Math.min(batch, Traffic.MOST_LEGS), "--legs", "must be 1 to 254, and at most --batch");
+        require(commands() == 1 || (scenario == Scenario.TRANSFER && engine == Engine.SUANPAN), "--legs",
             "needs --scenario transfer and --engine suanpan");
         require(payments == 0 || (payments >= 1 && payments * legs <= 1e9), "--payments", "must be 1 to 1000000000 / --legs");
-        require(payments == 0 || (rate == 0 && scenario == Scenario.TRANSFER), "--payments", "needs --scenario transfer, and no --rate");
+        require(payments == 0 || (rate == 0 && (scenario == Scenario.TRANSFER || hasOrders())), "--payments",
+            "needs --scenario transfer or orders, and no --rate");
         require(arrival == Arrival.CONSTANT || rate > 0 || payments > 0 || search != null, "--arrival", "needs --rate or --payments");
         require(intervalSeconds == 0 || (intervalSeconds <= 0.01 && engine == Engine.SUANPAN && members == 0), "--entry-interval",
             "must be at most 10ms, and needs --engine suanpan without a cluster");

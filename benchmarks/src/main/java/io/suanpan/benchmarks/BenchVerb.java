@@ -2,21 +2,28 @@ package io.suanpan.benchmarks;
 
 import io.suanpan.benchmarks.baseline.PlainTarget;
 import io.suanpan.benchmarks.cluster.ClusterTarget;
+import io.suanpan.benchmarks.cluster.EchoCluster;
 import io.suanpan.benchmarks.cluster.FailoverDrill;
 import io.suanpan.benchmarks.cluster.LocalTarget;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
 import io.suanpan.benchmarks.remote.NodeTarget;
+import io.suanpan.benchmarks.remote.OrderNodes;
 import io.suanpan.benchmarks.remote.Postgres;
 import io.suanpan.benchmarks.remote.Redis;
+import io.suanpan.benchmarks.report.Comparison;
 import io.suanpan.benchmarks.report.Json;
+import io.suanpan.benchmarks.report.OrderSummary;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportFolder;
 import io.suanpan.benchmarks.report.ReportText;
 import io.suanpan.benchmarks.run.BenchRun;
 import io.suanpan.benchmarks.run.EngineTarget;
+import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.LogSource;
+import io.suanpan.benchmarks.run.OrderRun;
+import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.PastRun;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.benchmarks.run.RunSettings;
@@ -37,11 +44,14 @@ import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,11 +61,11 @@ import picocli.CommandLine.Spec;
  * {@code suanpan bench}: measures the throughput and latency of this machine, and checks that all results were right.
  */
 @Command(name = "bench", sortOptions = false, usageHelpAutoWidth = true,
-    subcommands = {SearchVerb.class, CompareVerb.class, RenderVerb.class, HelpVerb.class},
+    subcommands = {SearchVerb.class, CompareVerb.class, RenderVerb.class, HelpVerb.class, EchoMemberVerb.class},
     customSynopsis = {"suanpan bench [@SCENARIO-FILE] [OPTIONS]", "       suanpan bench COMMAND"},
     descriptionHeading = "%n", description = {"Measures how many transfers this machine can process, and checks every result.", ""},
     commandListHeading = "%nCommands:%n",
-    footer = {"", "More options: suanpan bench help run|cluster|snapshots|parts|reports",
+    footer = {"", "More options: suanpan bench help run|cluster|orders|snapshots|parts|reports",
         "Exit codes: 0 measured, 1 a check failed or the rate was missed, 2 usage."})
 public final class BenchVerb extends Verb {
     @Mixin
@@ -90,6 +100,7 @@ public final class BenchVerb extends Verb {
 
     @Override
     public Integer call() throws InterruptedException {
+        options.checkScenario(spec.commandLine().getParseResult());
         final Suite suite = suite();
         final boolean isPlain = suite == null && !cluster.drill && !cluster.snapshot && !snapshots.snapshots && !parts.isAny();
         BenchOptions.require(isPlain || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
@@ -97,14 +108,16 @@ public final class BenchVerb extends Verb {
         if (parts.micro != null) {
             return MicroBenchmarks.run(parts.micro, err());
         }
-        parts.check(options.settings(null, 0));
+        parts.check(options.settings(null, options.hasOrders() ? cluster.members : 0));
+        BenchOptions.require(report.against == null || (suite == null && options.search == null), "--against",
+            "compares single runs, not suites or searches");
         report.check();
         cluster.check();
         if (cluster.isElsewhere() || options.keep) {
             report.once("each run needs an empty ledger; remove --keep and --cluster HOST");
         }
         try {
-            return suite == null ? runOnce() : runSuite(suite);
+            return report.against != null ? compare() : suite == null ? runOnce() : runSuite(suite);
         } catch (final IOException e) {
             throw VerbException.failed(e instanceof FileSystemException ? e.toString() : e.getMessage(), e);
         }
@@ -112,6 +125,9 @@ public final class BenchVerb extends Verb {
 
     /** The suite that the options ask for; null = none. */
     private Suite suite() {
+        if (options.hasOrders()) {
+            return report.rivals ? Suite.ORDERS_AND_RIVALS : report.suite ? Suite.ORDERS : null;
+        }
         if (cluster.isSuite()) {
             return Suite.CLUSTER;
         }
@@ -121,10 +137,35 @@ public final class BenchVerb extends Verb {
         return !report.suite ? null : options.history ? Suite.HISTORY : Suite.SUITE;
     }
 
+    /** Lets two builds make the same run in turns. Orders need only the nodes of the other build, which may not know the scenario. */
+    private int compare() throws IOException, InterruptedException {
+        final String other = ReportOptions.launcher("--against", report.against).toString();
+        final List<String> turn = ReportOptions.argumentsWithout(spec, "--against");
+        final Map<String, List<String>> builds = options.hasOrders()
+            ? ChildRuns.commands(JavaCommand.shipped(),
+                Map.of("before", Stream.concat(turn.stream(), Stream.of("--program", other)).toList()))
+            : ChildRuns.commands(List.of(other), Map.of("before", turn));
+        builds.putAll(ChildRuns.commands(JavaCommand.shipped(), Map.of("after", turn)));
+        final List<Report> reports = ChildRuns.repeat(builds, report.repeat(), err());
+        report.keep(reports, "against", spec);
+        print(reports);
+        final Comparison comparison = Comparison.of(reports.get(0), reports.get(1));
+        final PrintWriter words = choice.format() == OutputFormat.JSON ? err() : out();
+        comparison.lines().forEach(words::println);
+        words.println(comparison.verdict());
+        return comparison.isWorse() ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    /** Makes runs in JVMs of their own. Those of orders get no further option, which their nodes would inherit. */
+    private List<Report> repeat(final Map<String, List<String>> runs) throws IOException, InterruptedException {
+        return ChildRuns.repeat(ChildRuns.commands(options.hasOrders() ? JavaCommand.shipped() : JavaCommand.of(), runs), report.repeat(),
+            err());
+    }
+
     private int runOnce() throws IOException, InterruptedException {
         final ProgressLine progress = new ProgressLine(err(), Terminal.of(spec).errInteractive());
         final Report result = report.repeat() == 1 ? run(progress).put("version", BuildInfo.load().version())
-            : ChildRuns.repeat(Map.of("run", ReportOptions.arguments(spec)), report.repeat(), err()).get(0);
+            : repeat(Map.of("run", ReportOptions.arguments(spec))).get(0);
         progress.clear();
 
         final String durability = result.text("durability");
@@ -158,6 +199,11 @@ public final class BenchVerb extends Verb {
         if (parts.rows != null) {
             return new ReconcileRun(parts.rows, directory, task -> progress.onProgress(task, 0, "")).run();
         }
+        if (options.hasOrders()) {
+            final RunSettings run = options.settings(directory, cluster.members);
+            return new OrderRun(run, progress).run(run.isRival() ? openRival(directory) : OrderNodes.start(run),
+                (same, logs) -> new EchoCluster(same));
+        }
         if (cluster.isLocal()) {
             return runCluster(directory, progress);
         }
@@ -173,9 +219,12 @@ public final class BenchVerb extends Verb {
         return switch (options.engine) {
             case SUANPAN -> settings.via() == null ? new EngineTarget(settings, logs) : new NodeTarget(settings);
             case HASHMAP -> new PlainTarget(options.accounts, settings.retained());
-            case REDIS -> new Redis(settings.directory(), options.accounts);
-            case POSTGRESQL -> new Postgres(settings.directory());
+            case REDIS, POSTGRESQL -> openRival(settings.directory());
         };
+    }
+
+    private OrderTarget openRival(final Path directory) throws IOException {
+        return options.engine == BenchOptions.Engine.REDIS ? new Redis(directory, options.accounts) : new Postgres(directory);
     }
 
     private Report runCluster(final Path directory, final Progress progress) throws IOException, InterruptedException {
@@ -192,12 +241,24 @@ public final class BenchVerb extends Verb {
     }
 
     private int runSuite(final Suite suite) throws IOException, InterruptedException {
-        final Map<String, List<String>> runs = suite.runs(options.accounts, options.shared());
+        final Map<String, List<String>> runs = suite.runs(options.accounts,
+            options.hasOrders() ? ReportOptions.argumentsWithout(spec, "--suite", "--rivals") : options.shared());
         report.only.forEach(name -> BenchOptions.require(runs.containsKey(name), "--only",
             "no run is called " + name + ": " + String.join(", ", runs.keySet())));
         runs.keySet().removeIf(name -> !report.only.isEmpty() && !report.only.contains(name));
-        final List<Report> reports = ChildRuns.repeat(runs, report.repeat(), err());
-        report.keep(reports, suite.name().toLowerCase(Locale.ROOT), spec);
+        if (options.hasOrders()) {
+            report.onceByDefault();
+        }
+        final List<Report> reports = new ArrayList<>(repeat(runs));
+        if (options.hasOrders()) {
+            reports.add(0, OrderSummary.of(reports));
+        }
+        report.keep(reports, options.hasOrders() ? "orders" : suite.name().toLowerCase(Locale.ROOT), spec);
+        print(reports);
+        return reports.stream().allMatch(Report::isGood) ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private void print(final List<Report> reports) throws IOException {
 
         if (choice.format() == OutputFormat.JSON) {
             final Map<String, Object> results = ReportFolder.results(reports);
@@ -205,8 +266,7 @@ public final class BenchVerb extends Verb {
             results.put("version", BuildInfo.load().version());
             out().println(Json.write(results));
         } else {
-            reports.forEach(run -> out().printf("%-36s%s%n", run.name(), run.headline()));
+            reports.forEach(run -> out().print(run.isSummary() ? ReportText.of(run) : "%-36s%s%n".formatted(run.name(), run.headline())));
         }
-        return reports.stream().allMatch(Report::isGood) ? ExitCode.OK : ExitCode.FAILED;
     }
 }

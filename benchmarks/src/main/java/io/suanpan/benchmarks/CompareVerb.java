@@ -29,7 +29,7 @@ final class CompareVerb extends Verb {
             throw VerbException.badInput(e.getMessage());
         }
         comparison.lines().forEach(out()::println);
-        out().println(comparison.isWorse() ? "Worse than before." : "Nothing is worse than before.");
+        out().println(comparison.verdict());
         return comparison.isWorse() ? ExitCode.FAILED : ExitCode.OK;
     }
 }

@@ -13,6 +13,7 @@ import io.suanpan.benchmarks.report.ReportFolder;
 import io.suanpan.benchmarks.report.ReportText;
 import io.suanpan.benchmarks.report.Results;
 import io.suanpan.benchmarks.report.Unit;
+import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.suite.ChildRuns;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
 /** {@code suanpan plan}: calculates the machines for a load. */
 @Command(name = "plan", sortOptions = false, usageHelpAutoWidth = true, customSynopsis = "suanpan plan --payments=N [OPTIONS]",
     descriptionHeading = "%n", description = {"Calculates which machines a load needs.",
-        "It first measures this machine and the disk of the working directory, for about two minutes.", ""},
+        "It first measures this machine and the disk of the working directory, for about four minutes.", ""},
     footer = {"", "Exit codes: 0 yes or probably, 1 any other answer, 2 usage."})
 public final class PlanVerb extends Verb {
     private static final double DAY_SECONDS = 86_400;
@@ -122,8 +123,8 @@ public final class PlanVerb extends Verb {
     }
 
     private Calibration calibrate(final Wish wish) throws IOException, InterruptedException {
-        err().println("Measuring this machine: first the engine alone, then a node through its TCP port.");
-        final List<Report> runs = ChildRuns.repeat(Calibration.runs(wish, seconds), 1, err());
+        err().println("Measuring this machine: orders in batches, and then one at a time, through the TCP port.");
+        final List<Report> runs = ChildRuns.repeat(ChildRuns.commands(JavaCommand.shipped(), Calibration.runs(wish, seconds)), 1, err());
         try {
             return Calibration.of(new Results("the calibration", "", Environment.of(Path.of("")), runs));
         } catch (final IllegalArgumentException e) {

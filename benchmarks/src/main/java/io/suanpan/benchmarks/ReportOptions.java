@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,8 +29,12 @@ final class ReportOptions {
 
     @Option(names = "--rivals", hidden = true,
         description = "Runs all benchmarks of the network ports, as --via does, and gives Redis and PostgreSQL the same work. Both must be "
-            + "installed.")
+            + "installed. With --scenario orders: the suite of orders, and the same orders for both; about 15 minutes.")
     boolean rivals;
+
+    @Option(names = "--against", paramLabel = "LAUNCHER", hidden = true,
+        description = "Compares this build with another, such as ../old/suanpan. They make the same run in turns, five times each.")
+    Path against;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",", hidden = true,
         description = "With --suite or --cluster: runs only these benchmarks.")
@@ -52,7 +57,12 @@ final class ReportOptions {
 
     /** Number of runs that this JVM must start or make. A repetition has the options of its parent, and makes one. */
     int repeat() {
-        return raw != null ? 1 : repeat != null ? repeat : report != null ? REPETITIONS : 1;
+        return raw != null ? 1 : repeat != null ? repeat : report != null || against != null ? REPETITIONS : 1;
+    }
+
+    /** Makes one repetition the default, for a suite that takes long. */
+    void onceByDefault() {
+        repeat = repeat == null ? Integer.valueOf(1) : repeat;
     }
 
     /** Allows only one run. */
@@ -85,6 +95,27 @@ final class ReportOptions {
     static List<String> arguments(final CommandSpec verb) {
         final List<String> all = verb.root().commandLine().getParseResult().expandedArgs();
         return all.subList(all.indexOf(verb.name()) + 1, all.size());
+    }
+
+    /** Arguments after the verb, without some options and their values. */
+    static List<String> argumentsWithout(final CommandSpec verb, final String... options) {
+        final List<String> kept = new ArrayList<>();
+        for (final Iterator<String> words = arguments(verb).iterator(); words.hasNext();) {
+            final String word = words.next();
+            if (!List.of(options).contains(word.split("=", 2)[0])) {
+                kept.add(word);
+            } else if (!word.contains("=") && verb.findOption(word).arity().min() > 0) {
+                words.next();
+            }
+        }
+        return kept;
+    }
+
+    /** Checks the launcher of another build, and returns its absolute path. */
+    static Path launcher(final String option, final Path file) {
+        require(Files.isRegularFile(file) && Files.isExecutable(file), option,
+            file + " is no program; name the file suanpan of a clone or a package");
+        return file.toAbsolutePath();
     }
 
     /** Command line that repeats a verb. */

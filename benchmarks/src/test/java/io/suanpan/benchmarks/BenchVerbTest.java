@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.report.Results;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,14 @@ class BenchVerbTest {
         "bench --payments 5 --rate 5                       | --payments: needs",
         "bench --arrival poisson                           | --arrival: needs --rate",
         "bench --force-delay 1ms --via tcp                 | --force-delay: needs",
+        "bench --ids numbers                               | --ids: numbers needs --scenario orders",
+        "bench --preload 5                                 | need --scenario orders",
+        "bench --scenario orders --ring 65536              | --ring: is not possible with --scenario orders",
+        "bench --scenario orders --legs 17                 | --legs: must be 1 to 16",
+        "bench --scenario orders --echo                    | need --members",
+        "bench --scenario orders --engine redis --legs 2   | --engine: redis and postgresql take only",
+        "bench --against nowhere                           | --against: nowhere is no program",
+        "bench --suite --against nowhere                   | --against: compares single runs",
         "bench --repeat 0                                  | --repeat: must be 1 to 100",
         "bench search --p99 10                             | must be a number above 0 with a unit",
         "bench search --p99 10ms --suite                   | not possible with suites",
@@ -249,6 +259,22 @@ class BenchVerbTest {
         final Path file = Files.writeString(directory.resolve("own.args"), "# legs\n--legs 2 --durability memory\n");
         assertEquals(0, run(SHORT + "@" + file + " --legs 3 --repeat 2"), err::toString);
         assertTrue(out.toString().contains("payments/s of 3 legs") && out.toString().contains("Medians of 2 runs"), out::toString);
+    }
+
+    @Test
+    void shouldSummariseTheSuiteOfOrders() throws IOException {
+        assertEquals(0, run(SHORT + "--scenario orders --suite --only standalone,standalone-uuidv7,cluster --format json --report "
+            + directory + " --data " + directory.resolve("data")), () -> out + "\n" + err);
+        try (Stream<Path> folders = Files.list(directory)) {
+            final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
+            final List<Report> runs = Results.read(folder).runs();
+            assertEquals(Set.of("numbers", "cluster", "p99_at_half_rate"), runs.get(0).numbers("ratios").keySet());
+            assertTrue(Files.readString(folder.resolve("orders.svg")).contains("standalone"));
+            for (final Report run : runs.subList(1, runs.size())) {
+                assertTrue(run.number("history_bytes_per_order") > 0 && run.number("server_most_bytes") > 0, run::name);
+                assertEquals(Set.of("ok", "exists", "exceeds_credits"), run.numbers("answers").keySet());
+            }
+        }
     }
 
     /** The verdict depends on the speed of the machine; the checks of the runs and the arithmetic do not. */

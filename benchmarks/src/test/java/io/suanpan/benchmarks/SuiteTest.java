@@ -12,11 +12,15 @@ class SuiteTest {
     @ParameterizedTest
     @EnumSource
     void shouldHaveOnlyRunsThatBenchAccepts(final Suite suite) {
-        suite.runs(1_000, List.of("--retained", "2000")).forEach((name, arguments) -> assertDoesNotThrow(() -> {
+        final String scenario = suite.name().startsWith("ORDERS") ? "orders" : "transfer";
+        suite.runs(1_000, List.of("--retained", "2000", "--scenario", scenario)).forEach((name, arguments) -> assertDoesNotThrow(() -> {
             final CommandLine line = new CommandLine(new BenchVerb()).setCaseInsensitiveEnumValuesAllowed(true);
             line.parseArgs(arguments.toArray(String[]::new));
-            ((BenchOptions) line.getMixins().get("options")).settings(null, 0);
-            ((ClusterOptions) line.getMixins().get("cluster")).check();
+            final BenchOptions options = (BenchOptions) line.getMixins().get("options");
+            final ClusterOptions cluster = (ClusterOptions) line.getMixins().get("cluster");
+            options.checkScenario(line.getParseResult());
+            options.settings(null, cluster.members);
+            cluster.check();
         }, name));
     }
 }

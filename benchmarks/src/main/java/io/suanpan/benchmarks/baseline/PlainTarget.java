@@ -47,7 +47,7 @@ public final class PlainTarget implements Target {
         if (found == null) {
             answers.add(ResultCode.NOT_FOUND, 0);
         } else {
-            answers.addAccount(found.debits, found.credits).version(found.version);
+            answers.addAccount(0, found.debits, found.credits).version(found.version);
         }
     }
 

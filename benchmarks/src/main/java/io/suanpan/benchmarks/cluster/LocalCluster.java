@@ -79,9 +79,14 @@ final class LocalCluster implements AutoCloseable {
         sessions = new AeronSessions(ipc
             ? new AeronSessionContext().ingressChannel(SHARED_MEMORY).egressChannel(SHARED_MEMORY)
                 .aeronDirectory(addresses.get(0).driverDirectory())
-            : new AeronSessionContext().ingressEndpoints(MemberAddress.ingressEndpoints(addresses))
-                .udp("localhost", TERM_BYTES, MemberAddress.mtuBytes(addresses)).windowBytes(WINDOW_BYTES));
+            : overUdp(addresses));
         return new ClusterClient(new ClusterClientContext(), sessions);
+    }
+
+    /** Settings of a client of members on this machine. */
+    static AeronSessionContext overUdp(final List<MemberAddress> addresses) {
+        return new AeronSessionContext().ingressEndpoints(MemberAddress.ingressEndpoints(addresses))
+            .udp("localhost", TERM_BYTES, MemberAddress.mtuBytes(addresses)).windowBytes(WINDOW_BYTES);
     }
 
     /** Members that run in this process. */

@@ -19,6 +19,7 @@ public final class Flight implements ResultHandler {
     private final byte[] expected;
     private final Schedule schedule;
     private int held;
+    private int orders;
     private long firstIntendedNs;
     private long startNs;
     private long heldLo;
@@ -79,6 +80,15 @@ public final class Flight implements ResultHandler {
      */
     public int expected(final int index) {
         return expected.length == 0 ? OK : expected[index] & 0xFF;
+    }
+
+    /** New orders of the batch that must be paid; 0 in other scenarios. */
+    public int orders() {
+        return orders;
+    }
+
+    void orders(final int count) {
+        orders = count;
     }
 
     void expect(final int index, final ResultCode code) {

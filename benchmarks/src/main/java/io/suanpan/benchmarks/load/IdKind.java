@@ -9,7 +9,10 @@ public enum IdKind {
     /** Random ids of 128 bits, like UUID version 4 without its six fixed bits. */
     RANDOM,
     /** A counter. */
-    SEQUENTIAL;
+    SEQUENTIAL,
+
+    /** No id: an {@link Order#number order number}, which follows from the time and a counter. */
+    NUMBERS;
 
     /** The name in options and reports, for example {@code uuidv7}. */
     public String text() {

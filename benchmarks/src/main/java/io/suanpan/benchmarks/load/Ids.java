@@ -1,10 +1,17 @@
 package io.suanpan.benchmarks.load;
 
-/** Makes unique 128-bit ids. Owned by one driver thread; allocates nothing. */
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** Makes unique 128-bit ids. Owned by one driver thread; allocates only to read the date for order numbers. */
 final class Ids {
     private static final long VERSION_7 = 0x7000L;
     private static final long VARIANT = 0x8000_0000_0000_0000L;
     private static final int COUNTER_MASK = 0xFFF;
+    private static final int DRIVER_BITS = 13;
+    private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("yyMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final IdKind kind;
     private final SplitMix random;
@@ -22,7 +29,11 @@ final class Ids {
 
     /** Reads the clock once for all ids of a batch. */
     void startBatch() {
-        millis = System.currentTimeMillis();
+        final long now = System.currentTimeMillis();
+        if (kind == IdKind.NUMBERS && now / 1_000 != millis / 1_000) {
+            hi = Long.parseLong(SECOND.format(Instant.ofEpochMilli(now)));
+        }
+        millis = now;
     }
 
     /** Creates the next id; {@link #hi()} and {@link #lo()} are its halves. */
@@ -41,6 +52,7 @@ final class Ids {
                 hi = driver;
                 lo = counter;
             }
+            case NUMBERS -> lo = counter << DRIVER_BITS | driver;
         }
     }
 

@@ -2,6 +2,7 @@ package io.suanpan.benchmarks.measure;
 
 import io.suanpan.benchmarks.load.AnswerListener;
 import io.suanpan.benchmarks.load.Flight;
+import io.suanpan.benchmarks.load.OrderFlow;
 import io.suanpan.engine.command.BalanceSums;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
@@ -19,6 +20,7 @@ public final class BookSums implements AnswerListener {
     private long answered;
     private long accounts;
     private long versions;
+    private long fingerprint;
     private Throwable unknownCause;
 
     @Override
@@ -30,6 +32,7 @@ public final class BookSums implements AnswerListener {
                 ledgers.computeIfAbsent(account.ledger(), number -> new BalanceSums())
                     .add(account.debitsPending(), account.debitsPosted(), account.creditsPending(), account.creditsPosted());
                 versions += account.version();
+                fingerprint += OrderFlow.fingerprint(account.accountId(), account.debitsPosted(), account.creditsPosted());
                 accounts++;
             }
         }
@@ -63,6 +66,11 @@ public final class BookSums implements AnswerListener {
     /** Sum of the versions of all accounts, which count their postings; negative = the accounts have none. */
     public long versions() {
         return versions;
+    }
+
+    /** Sum of {@link OrderFlow#fingerprint(long, long, long)} over all accounts. */
+    public long fingerprint() {
+        return fingerprint;
     }
 
     /** Reason why a read has an unknown outcome; null = none has. */

@@ -30,6 +30,7 @@ public final class Tally implements AnswerListener {
     private final AtomicLong accepted = new AtomicLong();
     private final long[] codes = new long[CODES];
     private final AtomicLong postings = new AtomicLong();
+    private final AtomicLong orders = new AtomicLong();
     /** Equals {@link #answered}, except while an answer is counted. */
     private volatile long arrived;
     private long amount;
@@ -54,6 +55,7 @@ public final class Tally implements AnswerListener {
         arrived = answered.getPlain() + count;
         final int ok = count(flight, results, count);
         time(flight, now, count);
+        orders.lazySet(orders.getPlain() + flight.orders());
         accepted.lazySet(accepted.getPlain() + ok);
         answered.lazySet(answered.getPlain() + count);
     }
@@ -117,13 +119,13 @@ public final class Tally implements AnswerListener {
         return answered.get();
     }
 
-    /** Answered commands, those of them that were ok, and those that touched two accounts. */
-    public record Counts(long answered, long accepted, long postings) {}
+    /** Answered commands, those of them that were ok, those that touched two accounts, and the new orders. */
+    public record Counts(long answered, long accepted, long postings, long orders) {}
 
     /** Counts of one moment between two answers. */
     public Counts counts() {
         while (true) {
-            final Counts counts = new Counts(answered.get(), accepted.get(), postings.get());
+            final Counts counts = new Counts(answered.get(), accepted.get(), postings.get(), orders.get());
             if (counts.answered == arrived) {
                 return counts;
             }

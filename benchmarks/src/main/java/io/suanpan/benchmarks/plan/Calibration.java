@@ -1,11 +1,14 @@
 package io.suanpan.benchmarks.plan;
 
+import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Results;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Measurements on which a plan rests, and the model that carries them over to another machine.
@@ -13,11 +16,13 @@ import java.util.TreeMap;
  * <p>The engine works in rounds: it forces a journal entry to disk, and then applies it. A slower disk adds its extra time
  * to each round. Fewer cores limit the rate by the CPU time of a command. A faster disk and more cores count for nothing.
  *
- * @param source report that contains the runs
- * @param engine run of the engine alone at full speed
- * @param port   run through a network port; null = none
+ * @param source  report that contains the runs
+ * @param engine  run in batches at full speed: of orders on a standalone node, or of transfers on the engine alone
+ * @param port    run of single payments through a network port; null = none
+ * @param cluster run of the same orders in batches on a cluster; null = none
  */
-public record Calibration(Results source, Report engine, Report port) {
+public record Calibration(Results source, Report engine, Report port, Report cluster) {
+    private static final int LEAST_ACCOUNTS = 100;
     private static final int MOST_ACCOUNTS = 1_000_000;
     private static final double MOST_RETAINED = 1_000_000;
     private static final double RETAINED_A_SECOND = 200_000;
@@ -36,13 +41,21 @@ public record Calibration(Results source, Report engine, Report port) {
      * @return arguments of {@code bench} by the name of the run
      */
     public static Map<String, List<String>> runs(final Wish wish, final double seconds) {
-        final String both = "--history --driver-idle backoff --legs " + wish.legs() + " --seconds " + seconds + " --warmup " + 2 * seconds
-            + " --accounts " + Math.min(wish.accounts(), MOST_ACCOUNTS)
+        final String all = "--scenario orders --legs " + Math.min(wish.legs(), Order.MOST_LEGS) + " --seconds " + seconds
+            + " --warmup " + 2 * seconds + " --accounts " + Math.max(LEAST_ACCOUNTS, Math.min(wish.accounts(), MOST_ACCOUNTS))
             + " --retained " + Math.round(Math.min(MOST_RETAINED, seconds * RETAINED_A_SECOND));
-        final String search = "search --times 1 --via tcp --arrival poisson --p99 " + Math.round(wish.p99Us()) + "us --batch " + wish.legs()
-            + " --payments " + Math.max(LEAST_PAYMENTS, wish.payments()) + " " + both + " --warmup " + 5 * seconds
+        final String search = "search --times 1 --arrival poisson --p99 " + Math.round(wish.p99Us()) + "us --batch 1 --payments "
+            + Math.max(LEAST_PAYMENTS, wish.payments()) + " " + all + " --warmup " + 5 * seconds
             + (wish.p99Us() >= ROOMY_P99_US ? " --entry-interval 1ms" : "");
-        return new TreeMap<>(Map.of("engine", List.of(both.split(" ", -1)), "port", List.of(search.split(" ", -1))));
+        final Map<String, List<String>> runs = new TreeMap<>(Map.of("engine", words(all), "port", words(search)));
+        if (wish.isCluster()) {
+            runs.put("cluster", words(all + " --cluster-durability cluster+disk --members " + wish.members() + " --warmup " + 5 * seconds));
+        }
+        return runs;
+    }
+
+    private static List<String> words(final String line) {
+        return List.of(line.split(" ", -1));
     }
 
     /**
@@ -56,18 +69,32 @@ public record Calibration(Results source, Report engine, Report port) {
                 throw new IllegalArgumentException("the run " + run.name() + " is " + run.headline());
             }
         }
-        final List<Report> durable = source.runs().stream().filter(run -> "suanpan".equals(run.text("engine")) && ceiling(run) > 0
-            && "transfer".equals(run.text("scenario")) && "disk".equals(run.text("durability"))).toList();
-        final Report engine = durable.stream().filter(run -> run.text("via").isEmpty() && run.number("offered") == 0 && !isSingle(run))
-            .max(Comparator.comparing((final Report run) -> run.isTrue("history")).thenComparingDouble(Calibration::ceiling))
+        final boolean hasOrders = source.runs().stream().anyMatch(Report::hasOrders);
+        final List<Report> alike = source.runs().stream().filter(run -> "suanpan".equals(run.text("engine")) && ceiling(run) > 0
+            && (hasOrders ? "numbers".equals(run.text("ids")) : "transfer".equals(run.text("scenario")))).toList();
+        final List<Report> durable = alike.stream().filter(run -> "disk".equals(run.text("durability"))).toList();
+        final Report engine = durable.stream().filter(run -> (hasOrders || run.text("via").isEmpty()) && isBulk(run))
+            .max(Comparator.comparing((final Report run) -> run.isTrue("history")).thenComparingDouble(run -> -run.number("accounts"))
+                .thenComparingDouble(Calibration::ceiling))
             .orElseThrow(() -> new IllegalArgumentException(source.title()
-                + " has no run of transfers in batches, at full speed, with durability disk; use a report of plan or bench"));
+                + " has no run of orders or transfers in batches, at full speed, with durability disk; use a report of plan or bench"));
         return new Calibration(source, engine, durable.stream().filter(run -> !run.text("via").isEmpty() && isSingle(run))
-            .max(Comparator.comparing(Report::isSearch).thenComparingDouble(Calibration::ceiling)).orElse(null));
+            .max(Comparator.comparing(Report::isSearch).thenComparingDouble(Calibration::ceiling)).orElse(null),
+            alike.stream().filter(run -> hasOrders && run.number("members") > 1 && isBulk(run))
+                .max(Comparator.comparing(run -> "cluster+disk".equals(run.text("durability")))).orElse(null));
+    }
+
+    private static boolean isBulk(final Report run) {
+        return run.number("offered") == 0 && !isSingle(run);
     }
 
     private static boolean isSingle(final Report run) {
-        return run.number("batch") == legs(run);
+        return run.number("batch") * transfersACommand(run) == legs(run);
+    }
+
+    /** An order is one command for all its legs. */
+    static double transfersACommand(final Report run) {
+        return run.hasOrders() ? legs(run) : 1;
     }
 
     static double legs(final Report run) {
@@ -76,12 +103,12 @@ public record Calibration(Results source, Report engine, Report port) {
 
     /** Highest throughput of a run, in transfers a second. */
     public static double ceiling(final Report run) {
-        return run.number(run.isSearch() ? "ceiling_per_s" : "tps");
+        return run.number(run.isSearch() ? "ceiling_per_s" : "tps") * transfersACommand(run);
     }
 
     /** The selected runs. */
     public List<Report> reports() {
-        return port == null ? List.of(engine) : List.of(engine, port);
+        return Stream.of(engine, port, cluster).filter(Objects::nonNull).toList();
     }
 
     /** Number of cores of the measured machine. */
@@ -100,12 +127,13 @@ public record Calibration(Results source, Report engine, Report port) {
     }
 
     double entryCommands() {
-        return engine.number("entry_commands") > 0 ? engine.number("entry_commands") : USUAL_ENTRY_COMMANDS;
+        return engine.number("entry_commands") > 0 ? engine.number("entry_commands") * transfersACommand(engine) : USUAL_ENTRY_COMMANDS;
     }
 
     /** Predicts the highest throughput of the engine with another disk and number of cores, in transfers a second. */
     public double predict(final double otherForceUs, final int otherCores) {
         final double roundSeconds = entryCommands() / ceiling(engine) + Math.max(0, otherForceUs - forceUs()) / 1e6;
-        return Math.min(entryCommands() / roundSeconds, ceiling(engine) * otherCores / engine.number("cpu_cores"));
+        return Math.min(entryCommands() / roundSeconds,
+            ceiling(engine) * otherCores / (engine.number("cpu_cores") + engine.number("server_cores")));
     }
 }

@@ -22,7 +22,7 @@ final class Capacity {
 
     /** Throughput with ten times the accounts: the runs memory-10x-accounts and memory in perf-reports/2026-12-18-suite. */
     private static final double TENFOLD_ACCOUNTS = 0.78;
-    /** A leader takes 690 ns a command, a standalone node 364 ns: perf-reports/2026-11-24-cluster-with-checksums. */
+    /** Assumed share of the rate that a cluster keeps, for reports without a run on one. */
     private static final double REPLICATED = 0.5;
     /** Assumption: one transfer in ten goes to another leader, and then takes three commands. */
     private static final double SPLIT = 1.2;
@@ -58,13 +58,18 @@ final class Capacity {
         return Math.pow(TENFOLD_ACCOUNTS, Math.max(0, Math.log10(ratio)));
     }
 
+    private double replicationFactor() {
+        return !wish.isCluster() ? 1 : calibration.cluster() == null ? REPLICATED
+            : Math.min(1, Calibration.ceiling(calibration.cluster()) / Calibration.ceiling(calibration.engine()));
+    }
+
     private double usable() {
         return Math.min(USABLE, 1 - 2 * forceUs() / wish.p99Us());
     }
 
     /** Transfers a second that the engine of one leader carries. */
     double leaderRate() {
-        return engineRate() * accountsFactor() * (wish.isCluster() ? REPLICATED : 1) * usable();
+        return engineRate() * accountsFactor() * replicationFactor() * usable();
     }
 
     long leaders() {
@@ -78,8 +83,11 @@ final class Capacity {
         return leaders() == 1 ? wish.transfers() : SPLIT * wish.transfers() / leaders();
     }
 
+    /** Periods of the run through a port, with their rates in transfers a second. */
     List<Step> steps() {
-        return calibration.port() == null ? List.of() : Step.all(calibration.port());
+        final Report port = calibration.port();
+        return port == null ? List.of() : Step.all(port).stream().map(step -> new Step(step.rate() * Calibration.transfersACommand(port),
+            step.isMissed(), step.p50Us(), step.p99Us(), step.seconds(), step.isFull())).toList();
     }
 
     /** Lowest full period that missed the limit. */
@@ -114,7 +122,8 @@ final class Capacity {
         final Section section = new Section("Throughput")
             .add("load", rate(wish.transfers()), CALCULATED, number(wish.payments()) + " payments/s × " + wish.legs() + " legs")
             .add("engine at full speed", rate(Calibration.ceiling(engine)), MEASURED, "Run " + engine.name() + ": in batches, forced to "
-                + "disk, " + number(engine.number("accounts")) + " accounts, no network"
+                + "disk, " + number(engine.number("accounts")) + " accounts, "
+                + (engine.hasOrders() ? "orders with numbers through the TCP port" : "no network")
                 + (engine.isTrue("history") ? "" : ". It had no history, which costs a node about a tenth"))
             .add("forced write", time(calibration.forceUs()), isDiskKnown ? MEASURED : ASSUMED,
                 isDiskKnown ? "Median for 4 KiB on the measured disk" : "The report does not contain this time");
@@ -122,9 +131,16 @@ final class Capacity {
             section.add("engine on your disk", rate(engineRate()), EXTRAPOLATED, "Each journal entry of "
                 + number(calibration.entryCommands()) + " transfers takes " + time(forceUs() - calibration.forceUs()) + " longer");
         }
+        if (wish.isCluster() && calibration.cluster() != null) {
+            final Report cluster = calibration.cluster();
+            section.add("cluster at full speed", rate(Calibration.ceiling(cluster)), MEASURED, "Run " + cluster.name() + ": the same on "
+                + number(cluster.number("members")) + " members with durability " + cluster.text("durability")
+                + ". They shared the machine and its disk; separate machines can reach more");
+        }
         section.add("one leader", rate(leaderRate()), EXTRAPOLATED, number(engineRate()) + " × " + number(accountsFactor())
-            + " for the number of accounts" + (wish.isCluster() ? " × " + REPLICATED + " for replication" : "") + " × " + number(usable())
-            + " to keep queues short. The factors were not measured on this machine");
+            + " for the number of accounts" + (wish.isCluster() ? " × " + number(replicationFactor()) + " for replication ("
+                + (calibration.cluster() == null ? "assumed" : "cluster / engine") + ")" : "")
+            + " × " + number(usable()) + " to keep queues short");
         if (calibration.port() != null) {
             explainPort(section);
         }

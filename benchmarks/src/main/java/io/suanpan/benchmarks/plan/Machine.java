@@ -90,8 +90,13 @@ final class Machine {
         return dailyTransfers * (JOURNAL_BYTES + ENTRY_BYTES / entryTransfers());
     }
 
+    private double historyBytesATransfer() {
+        final double order = calibration.engine().number("history_bytes_per_order");
+        return order > 0 ? order / Calibration.legs(calibration.engine()) : HISTORY_BYTES;
+    }
+
     double historyBytes() {
-        return dailyTransfers * HISTORY_BYTES * wish.rememberDays();
+        return dailyTransfers * historyBytesATransfer() * wish.rememberDays();
     }
 
     private double logBytes() {
@@ -114,7 +119,7 @@ final class Machine {
 
     Section explainMachine() {
         final double forces = Math.min(capacity.load() / wish.legs(), 1e6 / capacity.forceUs());
-        final int written = JOURNAL_BYTES + HISTORY_BYTES + (wish.isCluster() ? CommandFrame.BYTES : JOURNAL_BYTES);
+        final long written = JOURNAL_BYTES + Math.round(historyBytesATransfer()) + (wish.isCluster() ? CommandFrame.BYTES : JOURNAL_BYTES);
         return new Section("Each machine")
             .add("cores", Long.toString(cores()), EXTRAPOLATED, calibration.cores() + " measured cores × " + number(capacity.load()) + " / "
                 + rate(ceiling()) + " at full speed / " + Capacity.USABLE + " + " + otherCores() + " for "
@@ -137,8 +142,9 @@ final class Machine {
                 wish.daily() > 0 ? "From --daily" : "A tenth of the peak rate, all day; set your own number with --daily")
             .add("journal a day", bytes(dailyJournalBytes()), CALCULATED, number(dailyTransfers) + " transfers × (" + JOURNAL_BYTES
                 + " bytes + " + ENTRY_BYTES + " bytes / " + number(entryTransfers()) + " transfers in a journal entry)")
-            .add("history a day", bytes(dailyTransfers * HISTORY_BYTES), CALCULATED,
-                number(dailyTransfers) + " transfers × " + HISTORY_BYTES + " bytes, with UUIDv7 ids and without references")
+            .add("history a day", bytes(dailyTransfers * historyBytesATransfer()), CALCULATED,
+                number(dailyTransfers) + " transfers × " + number(historyBytesATransfer()) + " bytes, "
+                    + (calibration.engine().hasOrders() ? "as measured with order numbers" : "with UUIDv7 ids and without references"))
             .add("history", bytes(historyBytes()), EXTRAPOLATED, "History a day × " + Math.round(wish.rememberDays())
                 + " days (--remember). After that time, a repeated payment is paid again")
             .add("disk of a machine", bytes(diskBytes()), EXTRAPOLATED, "(History + " + LOCAL_JOURNAL_DAYS + " days of journal + "

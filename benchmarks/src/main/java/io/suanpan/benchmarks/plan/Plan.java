@@ -124,10 +124,12 @@ public final class Plan {
 
     private String notMeasured(final Machine machine) {
         final double accounts = calibration.engine().number("accounts");
-        return "Not measured: " + (wish.isCluster() ? "a cluster with durability cluster+disk, " : "")
+        return "Not measured: "
+            + (wish.isCluster() ? (calibration.cluster() == null ? "a cluster, " : "the latency of a cluster, ") : "")
             + (wish.accounts() > accounts ? "more than " + number(accounts) + " accounts, " : "")
             + (wish.forceUs() > 0 ? "your disk, " : "") + "a history of " + bytes(machine.historyBytes())
-            + ", snapshots under load, ids that are not ordered by time, a real network, TLS, and hours of load. "
+            + (calibration.engine().hasOrders() ? "" : ", order numbers")
+            + ", snapshots under load, a real network, TLS, and hours of load. "
             + "Test the real machines before you promise the limit.";
     }
 

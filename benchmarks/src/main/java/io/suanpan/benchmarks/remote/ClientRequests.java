@@ -18,16 +18,14 @@ import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Converts the commands of the load into requests of the Java client, and its outcomes into results. Stateless. */
-final class ClientRequests {
-    private ClientRequests() {}
-
+class ClientRequests {
     /** The reading of an account. */
     static Request<Account> read(final CommandBatch batch, final int index) {
         return Account.read(CommandFrame.idLo(batch.buffer(), index << CommandFrame.SHIFT));
     }
 
     /** All commands of a batch. A chain becomes a payment with legs. */
-    static Batch batch(final CommandBatch batch) {
+    Batch batch(final CommandBatch batch) {
         final Batch request = new Batch();
         final int legs = legs(batch);
         for (int i = 0; i < batch.count(); i += legs) {
@@ -52,7 +50,7 @@ final class ClientRequests {
     }
 
     /** A transfer, or the opening of an account. */
-    static Command command(final CommandBatch batch, final int index) {
+    Request<Outcome> command(final CommandBatch batch, final int index) {
         final UnsafeBuffer frames = batch.buffer();
         final int offset = index << CommandFrame.SHIFT;
         if (CommandFrame.operation(frames, offset) != Operation.OPEN_ACCOUNT.number()) {

@@ -52,6 +52,10 @@ final class DatabaseProcess implements AutoCloseable {
         }
     }
 
+    ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     boolean isRunning() {
         return process.isAlive();
     }

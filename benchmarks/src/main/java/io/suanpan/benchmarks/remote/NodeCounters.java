@@ -28,7 +28,7 @@ record NodeCounters(long atNs, Map<String, Long> cpuNs, Map<String, Double> forc
     /** Reads the counters; null = the node has ended, which the checks of the run report. */
     static NodeCounters read(final NodeProcess node) {
         final Map<String, Long> cpuNs = new TreeMap<>();
-        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(node.pid()), "task"))) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(node.handle().pid()), "task"))) {
             threads.forEach(thread -> add(thread, cpuNs));
             return new NodeCounters(System.nanoTime(), cpuNs, forces(node.get("/metrics")));
         } catch (final IOException e) {

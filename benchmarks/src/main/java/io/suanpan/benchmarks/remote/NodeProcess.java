@@ -16,14 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
- * Standalone node in a process of its own, with the engine that a run in this process would have. It ends when this
- * process ends in any way.
+ * Node in a process of its own. It ends when this process ends in any way.
  */
 final class NodeProcess implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("(?:tcp port +|ready at https?://)([0-9.]+):([0-9]+)");
@@ -33,23 +34,30 @@ final class NodeProcess implements AutoCloseable {
 
     private final RunCertificate tls; // null = the ports are not encrypted
     private final Process process;
-    private final InetSocketAddress tcp;
-    private final InetSocketAddress http;
+    private InetSocketAddress tcp;
+    private InetSocketAddress http;
 
-    /**
-     * Starts a node, and waits until it is ready.
-     *
-     * @param settings settings of the run; the node keeps its data in their directory
-     * @throws IOException if the node does not start
-     */
-    NodeProcess(final RunSettings settings) throws IOException {
-        tls = settings.via() == Via.TLS ? RunCertificate.create(settings.directory()) : null;
-        final Path config = Files.writeString(settings.directory().resolve("node.conf"),
-            config(settings) + (tls == null ? "" : tls.setting()));
-        process = new ProcessBuilder(JavaCommand.of("serve", "--until-input-ends", "--config", config.toString())).start();
+    /** Starts a node with a launcher or a command line of Java. Call {@link #awaitReady()} next. */
+    NodeProcess(final List<String> program, final Path config, final RunCertificate tls) throws IOException {
+        this.tls = tls;
+        process = new ProcessBuilder(
+            Stream.concat(program.stream(), Stream.of("serve", "--until-input-ends", "--config", config.toString())).toList()).start();
         final Thread log = new Thread(() -> passOnLog(process), "bench-node-log");
         log.setDaemon(true);
         log.start();
+    }
+
+    /** Starts a standalone node with the engine that a run in this process would have, and waits until it is ready. */
+    static NodeProcess start(final RunSettings settings) throws IOException {
+        final RunCertificate tls = settings.via() == Via.TLS ? RunCertificate.create(settings.directory()) : null;
+        final NodeProcess node = new NodeProcess(JavaCommand.of(),
+            Files.writeString(settings.directory().resolve("node.conf"), config(settings) + (tls == null ? "" : tls.setting())), tls);
+        node.awaitReady();
+        return node;
+    }
+
+    /** Waits until the ports are open, and a member has a leader. */
+    void awaitReady() throws IOException {
         final BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
         tcp = awaitAddress(lines);
         http = awaitAddress(lines);
@@ -103,8 +111,8 @@ final class NodeProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    long pid() {
-        return process.pid();
+    ProcessHandle handle() {
+        return process.toHandle();
     }
 
     /** CPU time since the start. */

@@ -27,23 +27,30 @@ import org.agrona.CloseHelper;
  * Node in another process. The run opens its accounts, fills its tables and reads its books through the Java client,
  * without waiting for each answer. The measured clients use the port and the way that the run is about.
  */
-public final class NodeTarget implements Target {
+public class NodeTarget implements Target {
     /** Longer than any pause of an overloaded machine, so that every command has a known outcome. */
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
+    final SuanpanClient client;
+
     private final NodeProcess node;
     private final int accounts;
-    private final SuanpanClient client;
+    private final ClientRequests requests;
     private final Callers callers;
     private final Answers answers = new Answers();
 
     /** Starts a node for a run with {@link RunSettings#via()}, and connects to it. */
     public NodeTarget(final RunSettings settings) throws IOException {
-        this.node = new NodeProcess(settings);
+        this(settings, NodeProcess.start(settings), new ClientRequests());
+    }
+
+    NodeTarget(final RunSettings settings, final NodeProcess node, final ClientRequests requests) {
+        this.node = node;
+        this.requests = requests;
         this.accounts = settings.population().accounts();
         this.client = node.connect().within(DEADLINE);
         this.callers = settings.via() == Via.HTTP ? new Callers(() -> new HttpCaller(node.http()))
-            : settings.shape().isWaiting() ? new Callers(() -> new ClientCaller(client)) : null;
+            : settings.shape().isWaiting() ? new Callers(() -> new ClientCaller(client, requests)) : null;
     }
 
     @Override
@@ -68,7 +75,7 @@ public final class NodeTarget implements Target {
                 }));
         } else {
             final CompletableFuture<List<Outcome>> outcomes = count == 1
-                ? client.submit(ClientRequests.command(batch, 0)).thenApply(List::of) : client.submit(ClientRequests.batch(batch));
+                ? client.submit(requests.command(batch, 0)).thenApply(List::of) : client.submit(requests.batch(batch));
             outcomes.whenComplete((all, failure) -> answer(handler, failure,
                 () -> ClientRequests.write(all, answers.begin(operation, count))));
         }

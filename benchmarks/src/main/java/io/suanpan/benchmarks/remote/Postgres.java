@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.load.Order;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,5 +80,10 @@ public final class Postgres extends RivalTarget {
     @Override
     public State state() throws IOException {
         return new State(0, own.transfers(), 0);
+    }
+
+    @Override
+    public boolean finds(final Order order) throws IOException {
+        return own.finds(order);
     }
 }

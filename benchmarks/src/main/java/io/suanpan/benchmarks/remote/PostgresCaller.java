@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -13,20 +14,28 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Connection to PostgreSQL. Each batch is one call of a prepared statement, and one transaction. */
 final class PostgresCaller implements Caller {
     static final String USER = "suanpan";
 
+    /** Types of number, original, customer, merchant and amount. */
+    private static final List<String> ORDER_TYPES = List.of("text", "text", "int8", "int8", "int8");
+
     private final Answers answers = new Answers();
     private final Connection connection;
     private PreparedStatement one;
     private PreparedStatement many;
+    private PreparedStatement oneOrder;
+    private PreparedStatement manyOrders;
 
     PostgresCaller(final int port) throws IOException {
         try {
@@ -39,6 +48,7 @@ final class PostgresCaller implements Caller {
     void createTables() throws IOException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(RivalTarget.text("postgresql.sql"));
+            statement.execute(RivalTarget.text("postgresql-orders.sql"));
         } catch (final SQLException e) {
             throw new IOException(e);
         }
@@ -52,6 +62,7 @@ final class PostgresCaller implements Caller {
             switch (operation) {
                 case OPEN_ACCOUNT -> open(batch);
                 case LOOKUP_ACCOUNT -> look(batch);
+                case PAY, REFUND -> order(IntStream.range(0, batch.count()).mapToObj(i -> Order.of(batch, i)).toList());
                 default -> pay(batch);
             }
         } catch (final SQLException e) {
@@ -76,11 +87,11 @@ final class PostgresCaller implements Caller {
     /** Reads accounts whose ids rise from one command to the next. */
     private void look(final CommandBatch batch) throws SQLException {
         try (PreparedStatement select = connection
-            .prepareStatement("SELECT debits, credits FROM accounts WHERE id = ANY(?::bigint[]) ORDER BY id")) {
+            .prepareStatement("SELECT id, debits, credits FROM balances WHERE id = ANY(?::bigint[]) ORDER BY id")) {
             select.setArray(1, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.idLo(batch.buffer(), offset))));
             try (ResultSet accounts = select.executeQuery()) {
                 while (accounts.next()) {
-                    answers.addAccount(accounts.getLong(1), accounts.getLong(2));
+                    answers.addAccount(accounts.getLong(1), accounts.getLong(2), accounts.getLong(3));
                 }
             }
         }
@@ -124,6 +135,66 @@ final class PostgresCaller implements Caller {
         return made;
     }
 
+    private void order(final List<Order> orders) throws SQLException {
+        final Object[][] columns = new Object[ORDER_TYPES.size()][orders.size()];
+        for (int i = 0; i < orders.size(); i++) {
+            final Order order = orders.get(i);
+            columns[0][i] = Order.number(order.id());
+            if (order.original() == null) {
+                columns[2][i] = order.customer();
+                columns[3][i] = order.merchant();
+                columns[4][i] = order.amount();
+            } else {
+                columns[1][i] = Order.number(order.original());
+            }
+        }
+        if (orders.size() == 1) {
+            orderOne(columns);
+        } else {
+            orderAll(columns);
+        }
+    }
+
+    private void orderOne(final Object[][] columns) throws SQLException {
+        oneOrder = oneOrder != null ? oneOrder : connection.prepareStatement("SELECT pay_order(?, ?, ?, ?, ?)");
+        for (int i = 0; i < columns.length; i++) {
+            oneOrder.setObject(i + 1, columns[i][0], "text".equals(ORDER_TYPES.get(i)) ? Types.VARCHAR : Types.BIGINT);
+        }
+        try (ResultSet result = oneOrder.executeQuery()) {
+            result.next();
+            answers.add(ResultCode.valueOf(result.getString(1)), 0);
+        }
+    }
+
+    private void orderAll(final Object[][] columns) throws SQLException {
+        manyOrders = manyOrders != null ? manyOrders : connection.prepareStatement("SELECT * FROM pay_orders(?, ?, ?, ?, ?)");
+        for (int i = 0; i < columns.length; i++) {
+            manyOrders.setArray(i + 1, connection.createArrayOf(ORDER_TYPES.get(i), columns[i]));
+        }
+        try (ResultSet result = manyOrders.executeQuery()) {
+            result.next();
+            final Set<Object> fresh = Set.of((Object[]) result.getArray(1).getArray());
+            final Set<Object> declined = Set.of((Object[]) result.getArray(2).getArray());
+            for (final Object number : columns[0]) {
+                answers.add(declined.contains(number) ? ResultCode.EXCEEDS_CREDITS : fresh.contains(number) ? ResultCode.OK
+                    : ResultCode.EXISTS, 0);
+            }
+        }
+    }
+
+    boolean finds(final Order order) throws IOException {
+        try (PreparedStatement select = connection
+            .prepareStatement("SELECT customer, merchant, amount FROM orders WHERE number = ? AND NOT declined")) {
+            select.setString(1, Order.number(order.id()));
+            try (ResultSet row = select.executeQuery()) {
+                return row.next() && row.getLong(1) == order.customer() && row.getLong(2) == order.merchant()
+                    && row.getLong(3) == order.amount();
+            }
+        } catch (final SQLException e) {
+            throw new IOException(e);
+        }
+    }
+
     private static UUID id(final UnsafeBuffer frames, final int offset) {
         return new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset));
     }
@@ -139,7 +210,7 @@ final class PostgresCaller implements Caller {
 
     long transfers() throws IOException {
         try (Statement statement = connection.createStatement();
-            ResultSet count = statement.executeQuery("SELECT count(*) FROM transfers")) {
+            ResultSet count = statement.executeQuery("SELECT (SELECT count(*) FROM transfers) + (SELECT count(*) FROM orders)")) {
             count.next();
             return count.getLong(1);
         } catch (final SQLException e) {

@@ -1,10 +1,11 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.load.Order;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Redis, which forces each command to disk before it answers. {@code redis.lua} makes the payments. */
+/** Redis, which forces each command to disk before it answers. Scripts make the payments and orders. */
 public final class Redis extends RivalTarget {
     private final int accounts;
     private final RedisCaller own;
@@ -31,5 +32,10 @@ public final class Redis extends RivalTarget {
     @Override
     public State state() throws IOException {
         return new State(0, Math.max(0, own.keys() - accounts), 0);
+    }
+
+    @Override
+    public boolean finds(final Order order) throws IOException {
+        return own.finds(order);
     }
 }

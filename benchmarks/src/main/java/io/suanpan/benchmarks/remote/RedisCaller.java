@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -23,6 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class RedisCaller implements Caller {
     private static final String SCRIPT = RivalTarget.text("redis.lua");
+    private static final String ORDER_SCRIPT = RivalTarget.text("redis-orders.lua");
     private static final int ARGUMENTS = 4;
 
     private final Socket socket;
@@ -30,14 +32,17 @@ final class RedisCaller implements Caller {
     private final StringBuilder request = new StringBuilder();
     private final Answers answers = new Answers();
     private final String script;
+    private final String orderScript;
 
     RedisCaller(final int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         in = new BufferedInputStream(socket.getInputStream());
         command("SCRIPT", "LOAD", SCRIPT);
+        command("SCRIPT", "LOAD", ORDER_SCRIPT);
         send();
         script = (String) read();
+        orderScript = (String) read();
     }
 
     @Override
@@ -47,6 +52,7 @@ final class RedisCaller implements Caller {
         switch (operation) {
             case OPEN_ACCOUNT -> open(batch);
             case LOOKUP_ACCOUNT -> look(batch);
+            case PAY, REFUND -> order(batch);
             default -> pay(batch);
         }
         return answers.results();
@@ -72,7 +78,8 @@ final class RedisCaller implements Caller {
         send();
         for (int i = 0; i < batch.count(); i++) {
             final List<?> balances = (List<?>) read();
-            answers.addAccount(Long.parseLong((String) balances.get(0)), Long.parseLong((String) balances.get(1)));
+            answers.addAccount(CommandFrame.idLo(batch.buffer(), i << CommandFrame.SHIFT), Long.parseLong((String) balances.get(0)),
+                Long.parseLong((String) balances.get(1)));
         }
     }
 
@@ -86,10 +93,29 @@ final class RedisCaller implements Caller {
                 Long.toString(CommandFrame.debitAccountId(frames, offset)), Long.toString(CommandFrame.creditAccountId(frames, offset)),
                 Long.toString(CommandFrame.amount(frames, offset)));
         }
+        exchange(batch);
+    }
+
+    private void order(final CommandBatch batch) throws IOException {
+        request.append('*').append(3 + ARGUMENTS * batch.count()).append("\r\n");
+        arguments("EVALSHA", orderScript, "0");
+        for (int i = 0; i < batch.count(); i++) {
+            final Order order = Order.of(batch, i);
+            if (order.original() == null) {
+                arguments(Order.number(order.id()), Long.toString(order.customer()), Long.toString(order.merchant()),
+                    Long.toString(order.amount()));
+            } else {
+                arguments(Order.number(order.id()), Order.number(order.original()), "", "");
+            }
+        }
+        exchange(batch);
+    }
+
+    private void exchange(final CommandBatch batch) throws IOException {
         send();
         final List<?> results = (List<?>) read();
         for (int i = 0; i < batch.count(); i++) {
-            answers.add(ResultCode.valueOf((String) results.get(i)), CommandFrame.amount(frames, i << CommandFrame.SHIFT));
+            answers.add(ResultCode.valueOf((String) results.get(i)), CommandFrame.amount(batch.buffer(), i << CommandFrame.SHIFT));
         }
     }
 
@@ -101,6 +127,12 @@ final class RedisCaller implements Caller {
             bytes[Long.BYTES + i] = (char) (lo >>> (i * Byte.SIZE) & 0xFF);
         }
         return new String(bytes);
+    }
+
+    boolean finds(final Order order) throws IOException {
+        command("GETRANGE", "o" + Order.number(order.id()), "0", "-1"); // empty for an unknown key
+        send();
+        return ((String) read()).matches("(paid|refunded) " + order.customer() + ' ' + order.merchant() + ' ' + order.amount() + " .*");
     }
 
     /** Number of accounts and payments. */

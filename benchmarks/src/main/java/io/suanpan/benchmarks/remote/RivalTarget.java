@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.run.Target;
+import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -10,10 +10,11 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.agrona.CloseHelper;
 
 /** Another database in the place of a node, started for one run, with the same clients, payments and checks. */
-abstract class RivalTarget implements Target {
+abstract class RivalTarget implements OrderTarget {
     final int port;
     private final Callers callers = new Callers(this::connect);
     private DatabaseProcess process;
@@ -47,6 +48,11 @@ abstract class RivalTarget implements Target {
     @Override
     public final Submission submit(final CommandBatch batch, final ResultHandler handler) {
         return callers.submit(batch, handler);
+    }
+
+    @Override
+    public final List<ProcessHandle> servers() {
+        return List.of(process.handle());
     }
 
     @Override

@@ -20,7 +20,7 @@ public final class Comparison {
     private static final double LEAST_NOISE = 0.02;
     /** Figures of the machine, single extreme values, and traces of allocation. */
     private static final String IGNORED = "(force|hiccup|empty_pipeline|gc|client_cpu)_.*|.*_allocated_.*|p9999_us|max_us"
-        + "|due_per_s|commands_per_s|heap_bytes|bytes";
+        + "|(half_per|due_per)_s|server_.*_bytes|echo_.*|commands_per_s|heap_bytes|bytes";
 
     private final List<String> lines = new ArrayList<>();
     private boolean isWorse;
@@ -54,6 +54,20 @@ public final class Comparison {
         return comparison;
     }
 
+    /**
+     * Compares the repeated runs of two builds.
+     *
+     * @throws IOException if they cannot be compared
+     */
+    public static Comparison of(final Report before, final Report after) throws IOException {
+        final Comparison comparison = new Comparison();
+        comparison.compare(after.text("scenario"), List.of(before), List.of(after));
+        if (comparison.compared == 0) {
+            throw new IOException(comparison.lines.get(0));
+        }
+        return comparison;
+    }
+
     /** Reads all repetitions of each run. */
     private static Map<String, List<Report>> read(final Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
@@ -68,7 +82,7 @@ public final class Comparison {
         }
         final Map<String, List<Report>> runs = new TreeMap<>();
         for (final Path file : files) {
-            Results.read(file.getParent()).runs().stream().filter(run -> !run.isPlan())
+            Results.read(file.getParent()).runs().stream().filter(run -> !run.isSummary())
                 .forEach(run -> runs.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run));
         }
         return runs;
@@ -141,6 +155,11 @@ public final class Comparison {
      */
     public List<String> lines() {
         return lines;
+    }
+
+    /** States the result in a sentence. */
+    public String verdict() {
+        return isWorse ? "Worse than before." : "Nothing is worse than before.";
     }
 
     /** Tells whether anything became worse; true = a regression. */

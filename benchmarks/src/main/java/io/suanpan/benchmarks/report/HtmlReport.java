@@ -31,7 +31,8 @@ final class HtmlReport {
                 page.add(run.isGood() ? "h2" : "h2 class='bad'", "Run " + run.name() + ": " + run.headline());
             }
             run.remarks().forEach(remark -> page.add("p", remark));
-            if (run.isPlan()) {
+            if (run.isSummary()) {
+                page.plots(List.of(Plots.orders(run)));
                 run.parts("sections").forEach(this::writeSection);
             } else {
                 writeRun(run);
@@ -75,7 +76,7 @@ final class HtmlReport {
             }
         });
         page.raw("</div>");
-        if (!run.text("via").isEmpty() || run.number("members") > 0) {
+        if (!run.hasOrders() && (!run.text("via").isEmpty() || run.number("members") > 0)) {
             page.add("p class='note'", "Nodes in processes of their own count as other programs.");
         }
         page.plots(Plots.of(run).values());

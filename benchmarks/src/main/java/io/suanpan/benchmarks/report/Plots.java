@@ -19,6 +19,9 @@ final class Plots {
     /** Logs of a run that its plot of percentiles shows, with their titles. */
     static final Map<String, String> LOGS = logs();
 
+    /** File with the plot of {@link #orders}. */
+    static final String ORDERS = "orders.svg";
+
     private static final List<String> NINES = List.of("0", "90", "99", "99.9", "99.99", "99.999");
     private static final int POINTS_A_NINE = 16;
     private static final int MOST_INTERVALS = 300;
@@ -44,6 +47,9 @@ final class Plots {
             plots.put("load", run.isSearch() ? load(run) : "");
             plots.put("percentiles", percentiles(run));
             plots.put("time", overTime(intervals(run, "latency")));
+            plots.put("memory", new Chart("Memory of the server").add("heap and native memory", run.parts(Report.MEMORY_LOG).stream()
+                .map(point -> new Chart.Point(point.number("orders"), point.number("bytes") / 1e6)))
+                .lines("orders", Plots::count, megabytes -> plain(megabytes / 1e3) + " GB"));
             plots.put("stages", new Chart("Use of each stage").bars(run.numbers("stage_share"), 1,
                 share -> Math.round(100 * share) + " % of the time"));
             plots.put("threads", new Chart("CPU of the engine's threads").bars(run.numbers("thread_cores").keySet().stream()
@@ -51,6 +57,12 @@ final class Plots {
         }
         plots.values().removeIf(String::isEmpty);
         return plots;
+    }
+
+    /** Plots the rates of an {@link OrderSummary}; empty for other reports. */
+    static String orders(final Report summary) {
+        final Map<String, Double> rates = summary.numbers(OrderSummary.RATES);
+        return rates.isEmpty() ? "" : new Chart("Orders a second").bars(rates, Collections.max(rates.values()), Unit.NONE::text);
     }
 
     /** Compares the throughput of several runs. */

@@ -16,11 +16,14 @@ import org.HdrHistogram.Histogram;
  * of its JSON object. New versions may add names, but never change them. A figure's name contains its {@link Unit}.
  */
 public final class Report {
+    /** Member that lists the memory of a server over time. */
+    public static final String MEMORY_LOG = "memory_log";
+
     /** Names of what the user chose; everything else was measured. */
     static final Set<String> CONDITIONS = Set.of("engine", "scenario", "durability", "members", "threading", "idle", "accounts",
         "hot_share", "legs", "arrival", "force_delay_us", "entry_interval_us", "limit_us", "times", "history",
         "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "rows",
-        "short_postings", "seed", "via", "version");
+        "short_postings", "seed", "via", "version", "fees", "preload");
 
     /** Share of the offered commands that must be answered in the measured period. */
     private static final double REACHED = 0.99;
@@ -195,9 +198,14 @@ public final class Report {
         return members.containsKey("found_per_s");
     }
 
-    /** Tells whether this is a capacity plan. A plan is calculated from other runs. */
-    boolean isPlan() {
-        return "plan".equals(text("scenario"));
+    /** Tells whether this is calculated from other runs: a capacity plan, or the summary of a suite. */
+    public boolean isSummary() {
+        return "plan".equals(text("scenario")) || OrderSummary.SCENARIO.equals(text("scenario"));
+    }
+
+    /** Tells whether the run had the scenario {@code orders}, in which a command has all legs of its payment. */
+    public boolean hasOrders() {
+        return "orders".equals(text("scenario"));
     }
 
     /** Tells whether all checks passed; false = the figures do not count. */
@@ -236,7 +244,7 @@ public final class Report {
         }
         if (isRateMissed()) {
             return Unit.RATE.text(number("offered")) + " offered, " + Unit.RATE.text(reached()) + " reached"
-                + (number("legs") > 1 ? " (legs of payments)" : "");
+                + (number("legs") > 1 && !hasOrders() ? " (legs of payments)" : "");
         }
         return switch (text("scenario")) {
             case "reconcile" -> Unit.NONE.text(number("tps")) + " rows/s reconciled";
@@ -244,12 +252,16 @@ public final class Report {
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
-            case "plan" -> text("answer");
+            case "plan", OrderSummary.SCENARIO -> text("answer");
+            case "orders" -> throughput(number("orders_per_s")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
             default -> throughput(number("tps")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
         };
     }
 
     private String throughput(final double commands) {
+        if (hasOrders()) {
+            return Unit.NONE.text(commands) + " orders/s";
+        }
         final long legs = (long) number("legs");
         return legs > 1 ? Unit.NONE.text(commands / legs) + " payments/s of " + legs + " legs" : Unit.NONE.text(commands) + " commands/s";
     }

@@ -40,6 +40,9 @@ public record ReportFolder(Path root, LocalDate date, String name, String comman
             for (final Map.Entry<String, String> hlog : report.hlogs().entrySet()) {
                 Files.writeString(folder.resolve(report.name() + "-" + hlog.getKey() + ".hlog"), hlog.getValue());
             }
+            if (!Plots.orders(report).isEmpty()) {
+                Files.writeString(folder.resolve(Plots.ORDERS), Plots.orders(report));
+            }
         }
         Files.writeString(folder.resolve(REPORT),
             ReportPage.of(folder.getFileName().toString(), command, environment, reports));

@@ -16,12 +16,15 @@ final class ReportPage {
 
     private static Map<String, String> columns() {
         final Map<String, String> columns = new LinkedHashMap<>();
+        columns.put("orders_per_s", "new orders");
         columns.put("tps", "ok a second");
         columns.put("postings_per_s", "postings");
         columns.put("p50_us", "p50");
         columns.put("p99_us", "p99");
         columns.put("p999_us", "p99.9");
         columns.put("max_us", "max");
+        columns.put("history_bytes_per_order", "history an order");
+        columns.put("server_most_bytes", "server's memory");
         columns.put("recovery_ms", "recovery");
         columns.put("longest_ms", "longest pause");
         columns.put("leader_cpu_ns_per_command", "leader's CPU a command");
@@ -39,7 +42,9 @@ final class ReportPage {
         reports.stream().filter(report -> reports.size() == 1 || !report.isGood())
             .forEach(report -> page.line("**" + report.name() + ": " + report.headline() + "**\n"));
         page.line("```\n" + command + "\n```\n");
-        page.writeTable(reports.stream().filter(report -> !report.isPlan()).toList());
+        reports.stream().filter(report -> !Plots.orders(report).isEmpty())
+            .forEach(report -> page.line("![" + report.headline() + "](" + Plots.ORDERS + ")\n"));
+        page.writeTable(reports.stream().filter(report -> !report.isSummary()).toList());
         reports.forEach(report -> page.line("## " + report.name() + "\n\n```\n" + ReportText.of(report) + "```\n"));
         page.line("## Environment\n");
         environment.forEach((name, value) -> page.line("- " + name + ": " + value));

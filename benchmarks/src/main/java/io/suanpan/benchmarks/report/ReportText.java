@@ -9,7 +9,7 @@ import java.util.Set;
 /** Text of a report for people: the headline, one line for each group of conditions and figures, and the checks. */
 public final class ReportText {
     private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks", "remarks", "gave_way", Step.STEPS,
-        Repetitions.VALUES);
+        Repetitions.VALUES, Report.MEMORY_LOG);
     private static final String PERCENTILE = "(p\\d+|max)_us";
     private static final Map<String, String> GROUPS = Map.of(PERCENTILE, "latency", "tps|accepted|declined|.*_per_s", "rate",
         ".*_cores", "cpu", "seconds|warmup_seconds|steady", "duration");
@@ -33,7 +33,7 @@ public final class ReportText {
             page.wrap("", remark);
             page.text.append('\n');
         }
-        if (report.isPlan()) {
+        if (report.isSummary()) {
             report.parts("sections").forEach(page::section);
             return page.text.toString();
         }

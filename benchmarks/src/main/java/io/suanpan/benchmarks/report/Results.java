@@ -54,7 +54,7 @@ public record Results(String title, String command, Map<String, String> environm
 
     /** Whether the first run gives the answer; false = a suite of equal runs. */
     boolean hasLead() {
-        return runs.size() == 1 || runs.get(0).isPlan();
+        return runs.size() == 1 || runs.get(0).isSummary();
     }
 
     /** States the main result. A failed check or a missed rate of any run takes its place. */

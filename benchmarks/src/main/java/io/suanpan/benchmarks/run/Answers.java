@@ -54,8 +54,8 @@ public final class Answers {
     }
 
     /** Adds the account that the next command reads, from a database without versions and holds. */
-    public AccountResultEncoder addAccount(final long debits, final long credits) {
-        return addAccount().version(-1).ledger(Population.LEDGER).debitsPending(0).debitsPosted(debits).creditsPending(0)
+    public AccountResultEncoder addAccount(final long id, final long debits, final long credits) {
+        return addAccount().accountId(id).version(-1).ledger(Population.LEDGER).debitsPending(0).debitsPosted(debits).creditsPending(0)
             .creditsPosted(credits);
     }
 

@@ -21,6 +21,8 @@ final class Audit {
     private long opened;
     private long amount;
     private long postings;
+    /** Rows of another database, if they are not its postings. */
+    private Long rows;
     private long unexpected;
     private long digest;
 
@@ -50,6 +52,13 @@ final class Audit {
         tally.codes().forEach((code, count) -> codes.merge(code, count, Long::sum));
     }
 
+    /** Takes the totals from a load that keeps its own books, instead of from the answers. */
+    void expect(final long allAmounts, final long allPostings, final long allRows) {
+        amount = allAmounts;
+        postings = allPostings;
+        rows = allRows;
+    }
+
     private void addPhase(final String phase, final Load load, final Throwable unknownCause) {
         if (load.missing() > 0) {
             losses.add(phase + ": " + load.missing() + " batches were never answered");
@@ -76,7 +85,8 @@ final class Audit {
         report.check("debits posted = amounts acknowledged", books.debitsPosted() == amount, books.debitsPosted() + " = " + amount);
         report.check("every command answered as expected", unexpected == 0, unexpected + " otherwise, of " + codes);
         if (books.versions() < 0) { // another database, which has neither versions nor sequences
-            report.check("payments stored = payments acknowledged", status.transfers() == postings, status.transfers() + " = " + postings);
+            final long payments = rows == null ? postings : rows;
+            report.check("payments stored = payments acknowledged", status.transfers() == payments, status.transfers() + " = " + payments);
             return;
         }
         report.check("versions = 2 × postings acknowledged", books.versions() == 2 * postings,

@@ -43,6 +43,12 @@ final class Phases {
      */
     record Period(Report figures, Histogram latencies) {}
 
+    /** Completed share of a phase. */
+    @FunctionalInterface
+    private interface Share {
+        double of(Tally tally) throws IOException;
+    }
+
     Phases(final RunSettings settings, final Target target, final Audit audit, final Progress progress) {
         this.settings = settings;
         this.target = target;
@@ -51,6 +57,10 @@ final class Phases {
         this.workloads = IntStream.range(0, settings.shape().drivers())
             .mapToObj(driver -> settings.scenario().workload(settings, settings.seed(), driver))
             .toList();
+    }
+
+    List<Workload> workloads() {
+        return workloads;
     }
 
     void openAccounts() throws InterruptedException {
@@ -79,15 +89,26 @@ final class Phases {
 
     /** Fills the table of transfers. From then on, each new transfer replaces an old one, as in production. */
     void fillTables() throws IOException, InterruptedException {
-        final Tally tally = new Tally("filling");
+        fill("filling the tables", tally -> (double) target.state().transfers() / settings.retained());
+    }
+
+    /** Pays at least a number of orders in large batches. */
+    void order(final long orders) throws IOException, InterruptedException {
+        if (orders > 0) {
+            fill("paying orders", tally -> (double) tally.counts().orders() / orders);
+        }
+    }
+
+    private void fill(final String phase, final Share done) throws IOException, InterruptedException {
+        final Tally tally = new Tally(phase);
         final Load load = new Load(settings.shape().bulk(), target, workloads::get, tally);
         load.start();
-        while (load.isWorking() && target.isRunning() && target.state().transfers() < settings.retained()) {
-            progress.onProgress("filling the tables", (double) target.state().transfers() / settings.retained(), "");
+        while (isGoing(load) && tally.unknownCause() == null && done.of(tally) < 1) {
+            progress.onProgress(phase, done.of(tally), "");
             Thread.sleep(TICK_MS);
         }
         load.stop();
-        audit.addLoad("filling the tables", load, tally);
+        audit.addLoad(phase, load, tally);
         System.gc();
     }
 
@@ -138,7 +159,7 @@ final class Phases {
         return measure("measuring", settings.shape(), settings.seconds());
     }
 
-    private Period measure(final String phase, final LoadShape shape, final double duration) throws InterruptedException {
+    Period measure(final String phase, final LoadShape shape, final double duration) throws InterruptedException {
         final Tally tally = new Tally(settings.scenario() + ", " + settings.promise());
         final Load load = new Load(shape, target.clients(), workloads::get, tally);
         final EffortMeter meter = new EffortMeter();
@@ -146,6 +167,7 @@ final class Phases {
         final Supplier<StageMeter.Use> stages = target.meterStages();
         load.start();
         final Supplier<Map<String, Double>> processes = target.meterProcesses();
+        final long serverNs = serverCpuNs();
         meter.start();
         final Stopwatch watch = new Stopwatch();
         for (int second = 1; isGoing(load) && watch.seconds() < duration; second++) {
@@ -159,6 +181,7 @@ final class Phases {
         final double seconds = watch.seconds();
         final Tally.Counts counts = tally.counts();
         final Map<String, Object> effort = meter.stop(counts.answered());
+        final double serverCores = (serverCpuNs() - serverNs) / seconds / 1e9;
         final Map<String, Double> processNs = processes.get();
         final LongSummaryStatistics pauses = GcPauses.take();
         load.stop();
@@ -179,7 +202,15 @@ final class Phases {
         }
         addStages(period, use.withThreads(period.numbers("thread_cores")), tally.answered());
         addProcesses(period, processNs, Math.max(1, counts.answered()));
+        if (settings.orders() != null) {
+            period.put("orders_per_s", counts.orders() / seconds).put("postings_per_s", period.number("tps") * settings.orders().legs())
+                .put("server_cores", serverCores).put("other_cores", Math.max(0, period.number("other_cores") - serverCores));
+        }
         return new Period(period, latencies);
+    }
+
+    private long serverCpuNs() {
+        return target instanceof OrderTarget servers ? servers.serverCpuNs() : 0;
     }
 
     private static void addStages(final Report period, final StageMeter.Use stages, final long commands) {
@@ -197,10 +228,11 @@ final class Phases {
         }
     }
 
-    void readBooks() throws IOException, InterruptedException {
+    BookSums readBooks() throws IOException, InterruptedException {
         final BookSums books = new BookSums();
         final Load load = sendAll("reading all accounts", new AccountReads(settings.population()), books, () -> 0);
         audit.checkBooks(load, books, target.state());
+        return books;
     }
 
     private boolean isGoing(final Load load) {

@@ -40,6 +40,7 @@ import java.util.Locale;
  * @param forceDelayNs  time that is added to each forced write, to imitate a slower disk
  * @param intervalNs    shortest time between two journal entries
  * @param search        goal of a search for the highest rate; null = one measurement
+ * @param orders        settings of the scenario {@code orders}; null = another scenario
  */
 public record RunSettings(
     String engine,
@@ -64,7 +65,8 @@ public record RunSettings(
     Via via,
     long forceDelayNs,
     long intervalNs,
-    SearchGoal search) {
+    SearchGoal search,
+    OrderSettings orders) {
     /** Whether another database is measured. */
     public boolean isRival() {
         return engine.equals("redis") || engine.equals("postgresql");
@@ -76,7 +78,7 @@ public record RunSettings(
      * @return durability of the engine, or that of a cluster
      */
     public String promise() {
-        return members > 0 ? "cluster" : durability.text();
+        return members == 0 ? durability.text() : orders == null ? "cluster" : orders.clusterDurability();
     }
 
     /** Starts a report with these conditions. */
@@ -111,8 +113,13 @@ public record RunSettings(
             .idleStrategy(idle.strategy());
     }
 
-    /** Directory of the history. */
+    /** Data directory of a node of the scenario {@code orders}, by its number from 0. */
+    public Path nodeDirectory(final int id) {
+        return directory.resolve("node-" + id);
+    }
+
+    /** Directory of the history; of a cluster, that of its first member. */
     Path historyDirectory() {
-        return directory.resolve("history");
+        return (orders == null ? directory : nodeDirectory(0)).resolve("history");
     }
 }

@@ -3,6 +3,7 @@ package io.suanpan.benchmarks.run;
 import io.suanpan.benchmarks.load.Double11;
 import io.suanpan.benchmarks.load.HoldsAndCaptures;
 import io.suanpan.benchmarks.load.Openings;
+import io.suanpan.benchmarks.load.OrderFlow;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Transfers;
 import io.suanpan.benchmarks.load.Workload;
@@ -29,6 +30,19 @@ public enum Scenario {
         Workload workload(final RunSettings settings, final long seed, final int driver) {
             final int fresh = settings.retained() / (RETAINED_A_PAYMENT * settings.shape().drivers());
             return new Double11(settings.population(), settings.ids(), seed, driver, Math.max(1, Math.min(MOST_PAYMENTS, fresh)));
+        }
+
+        @Override
+        Workload openings(final Population population) {
+            return Double11.openings(population);
+        }
+    },
+
+    /** Orders with fees and order numbers, as a gateway sends them. */
+    ORDERS("orders") {
+        @Override
+        Workload workload(final RunSettings settings, final long seed, final int driver) {
+            return new OrderFlow(settings.population(), settings.ids(), seed, driver, settings.shape().drivers(), settings.orders().legs());
         }
 
         @Override

@@ -20,9 +20,20 @@ public final class ChildRuns {
     private ChildRuns() {}
 
     /**
+     * Makes command lines from the arguments of {@code bench}, by the name of the run.
+     *
+     * @param program a launcher, or a {@link JavaCommand} without arguments
+     */
+    public static Map<String, List<String>> commands(final List<String> program, final Map<String, List<String>> runs) {
+        final Map<String, List<String>> commands = new LinkedHashMap<>();
+        runs.forEach((name, options) -> commands.put(name, Stream.of(program, List.of("bench"), options).flatMap(List::stream).toList()));
+        return commands;
+    }
+
+    /**
      * Makes all runs several times. They take turns, so that a slow hour of the machine affects all of them.
      *
-     * @param runs arguments of {@code bench}, by the name of the run
+     * @param runs command lines from {@link #commands}, by the name of the run
      * @param log  receives a line when a run starts, and when it ends
      * @return one report for each name
      */
@@ -42,9 +53,8 @@ public final class ChildRuns {
         return reports.values().stream().map(Repetitions::combine).toList();
     }
 
-    private static Report run(final String name, final List<String> options, final Path raw) throws IOException, InterruptedException {
-        final List<String> command = JavaCommand.of("bench");
-        command.addAll(options);
+    private static Report run(final String name, final List<String> words, final Path raw) throws IOException, InterruptedException {
+        final List<String> command = new ArrayList<>(words);
         command.addAll(List.of("--format", "json", "--raw", raw.toString()));
         final Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         final Thread onExit = new Thread(process::destroy);

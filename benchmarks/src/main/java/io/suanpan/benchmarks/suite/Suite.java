@@ -55,6 +55,25 @@ public enum Suite {
         postgresql                 --retained 1 --engine postgresql --sessions 8
         postgresql-64-connections  --retained 1 --engine postgresql --batch 1 --sessions 64
         """),
+    /** Orders on a node and on a cluster. */
+    ORDERS("""
+        standalone
+        standalone-uuidv7        --ids uuidv7
+        standalone-64-threads    --in-flight 1 --batch 1 --sessions 64
+        standalone-10x-accounts  --accounts TENFOLD
+        cluster                  --members 3 --echo
+        cluster-uuidv7           --members 3 --ids uuidv7
+        cluster-disk             --members 3 --cluster-durability cluster+disk
+        """),
+
+    /** The same, and other databases. They come first, so that one that is not installed shows at once. */
+    ORDERS_AND_RIVALS("""
+        redis                  --engine redis --sessions 8
+        postgresql             --engine postgresql --sessions 8
+        redis-64-threads       --engine redis --batch 1 --sessions 64
+        postgresql-64-threads  --engine postgresql --batch 1 --sessions 64
+        """ + ORDERS.table),
+
     /** Clusters on this machine, and the same load on an engine alone. */
     CLUSTER("""
         process                             --durability process

@@ -35,7 +35,7 @@ class ClusterTargetTest {
     void shouldCarryARunWithAllItsChecks() throws Exception {
         final Report result = BenchRun.run(new RunSettings("cluster", Scenario.TRANSFER, new Population(100, 0, 1L << 40),
             IdKind.UUIDV7, new LoadShape(1, 1, 8, 64, 0, () -> YieldingIdleStrategy.INSTANCE, 10), Durability.MEMORY, null,
-            ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 16_384, 4_096, 1_000, 100, 0, 0.2, 1, false, 3, false, null, 0, 0, null),
+            ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 16_384, 4_096, 1_000, 100, 0, 0.2, 1, false, 3, false, null, 0, 0, null, null),
             (run, logs) -> open(), LogSource::journal, (phase, done, detail) -> {});
         assertTrue(result.isValid(), result::headline);
         assertTrue(result.number("accepted") > 0);

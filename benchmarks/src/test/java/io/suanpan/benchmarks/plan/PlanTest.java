@@ -78,6 +78,23 @@ class PlanTest {
     }
 
     @Test
+    void shouldTakeLegsClusterAndHistoryFromRunsOfOrders() {
+        final Report node = orders("node").put("tps", 100_000).put("history_bytes_per_order", 150).put("force_p50_us", 200);
+        final Report cluster = orders("cluster").put("tps", 30_000).put("members", 3).put("durability", "cluster+disk");
+        final Report faster = orders("faster").put("tps", 45_000).put("members", 3).put("durability", "cluster");
+        final Report ids = orders("ids").put("tps", 200_000).put("ids", "uuidv7");
+        final Report plan = new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0), of(engine, ids, node, faster, cluster))
+            .report();
+        assertEquals(1.5, plan.number("head_room"), 1e-9); // half of 30,000 orders, for 10,000
+        assertTrue(ReportText.of(plan).contains("3,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
+
+        final Report single = orders("single").put("batch", 1).put("tps", 1).put("found_per_s", 12_000).put("ceiling_per_s", 20_000)
+            .put(Step.STEPS, List.of(step(12_000, 2_000)));
+        assertEquals(1.2, new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0), of(node, single)).report()
+            .number("head_room"), 1e-9);
+    }
+
+    @Test
     void shouldRefuseRunsThatProveNothing() {
         port.check("digest", false, "1 = 2");
         assertThrows(IllegalArgumentException.class, () -> of(engine, port));
@@ -96,6 +113,10 @@ class PlanTest {
     private static Report run(final String name) {
         return Report.of(name, Map.of("valid", true, "scenario", "transfer", "engine", "suanpan", "durability", "disk", "legs", 3,
             "accounts", 1_000_000, "history", true));
+    }
+
+    private static Report orders(final String name) {
+        return run(name).put("scenario", "orders").put("ids", "numbers").put("via", "tcp").put("batch", 256).put("server_cores", 1.5);
     }
 
     private static Map<String, Object> step(final double rate, final double p99Us) {

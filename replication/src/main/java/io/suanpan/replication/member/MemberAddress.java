@@ -119,7 +119,7 @@ public record MemberAddress(String host, int basePort) {
     }
 
     /** List of members in the format of Aeron Cluster. */
-    static String clusterMembers(final List<MemberAddress> members) {
+    public static String clusterMembers(final List<MemberAddress> members) {
         final StringBuilder text = new StringBuilder();
         for (int id = 0; id < members.size(); id++) {
             final MemberAddress member = members.get(id);

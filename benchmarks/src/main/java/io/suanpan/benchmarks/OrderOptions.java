@@ -1,0 +1,58 @@
+package io.suanpan.benchmarks;
+
+import static io.suanpan.benchmarks.BenchOptions.require;
+
+import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.run.OrderSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** Options that only the scenario {@code orders} has, for {@code @Mixin}. */
+final class OrderOptions {
+    @Option(names = "--fees", paramLabel = "rule|legs", hidden = true,
+        description = "Who calculates the fees: rule (default): the ledger; legs: the client, which sends each leg. Builds without fee "
+            + "rules need legs.")
+    private String fees;
+
+    @Option(names = "--preload", paramLabel = "N", defaultValue = "0", hidden = true,
+        description = "Pays N orders before the warm-up (default: as many as fill the memory).")
+    private long preload;
+
+    @Option(names = "--cluster-durability", paramLabel = "cluster|cluster+disk", hidden = true,
+        description = "With --members: what an answered order survives, as cluster.durability (default cluster).")
+    private String durability;
+
+    @Option(names = "--echo", hidden = true,
+        description = "With --members: also measures the latency at half of the highest rate, and that of an Aeron Cluster that only "
+            + "echoes as many bytes.")
+    private boolean echo;
+
+    @Option(names = "--config", paramLabel = "FILE", hidden = true, description = "More settings of the nodes, to try a tuning.")
+    private Path config;
+
+    @Option(names = "--program", paramLabel = "LAUNCHER", hidden = true,
+        description = "Starts the nodes with the launcher of another build, such as ../old/suanpan. The load is that of this build.")
+    private Path program;
+
+    void checkUnused() {
+        require(preload == 0 && !echo && Stream.of(fees, durability, config, program).allMatch(Objects::isNull),
+            "--fees, --preload, --cluster-durability, --echo, --config and --program", "need --scenario orders");
+    }
+
+    /** Checks the options of a run on a number of members; 0 = no cluster. */
+    OrderSettings settings(final int legs, final int members) {
+        require(fees == null || fees.matches("rule|legs"), "--fees", "must be rule or legs");
+        final boolean byRule = !"legs".equals(fees);
+        require(legs >= 1 && legs <= (byRule ? Order.MOST_LEGS : Order.LEGS), "--legs",
+            "must be 1 to " + Order.MOST_LEGS + " for orders, and at most " + Order.LEGS + " with --fees legs");
+        require(preload >= 0, "--preload", "must be 0 or more");
+        require(durability == null || durability.matches("cluster(\\+disk)?"), "--cluster-durability", "must be cluster or cluster+disk");
+        require(members > 0 || (durability == null && !echo), "--cluster-durability and --echo", "need --members");
+        require(config == null || Files.isRegularFile(config), "--config", config + " is no file");
+        return new OrderSettings(legs, byRule, preload, durability == null ? "cluster" : durability, echo,
+            program == null ? null : ReportOptions.launcher("--program", program), config);
+    }
+}

@@ -1,0 +1,76 @@
+package io.suanpan.benchmarks.load;
+
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Operation;
+import java.util.UUID;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Order of the scenario {@code orders}, or the refund of a whole order. The customer pays the amount to the merchant, and
+ * the merchant pays each fee to {@link #FEE_ACCOUNT}.
+ *
+ * @param id       its UUIDv7 id, or the source of its {@link #number}
+ * @param original id of the order that it refunds; null = it is an order
+ * @param customer account that pays the order
+ * @param merchant account that receives the order
+ * @param amount   in minor units
+ */
+public record Order(UUID id, UUID original, long customer, long merchant, long amount) {
+    /** Account that receives all fees. */
+    public static final int FEE_ACCOUNT = Market.PLATFORM;
+    /** Legs of an order, unless the user chooses. */
+    public static final int LEGS = 3;
+    /** Most legs that a fee rule makes. */
+    public static final int MOST_LEGS = 16;
+    /** Part of each fee that does not depend on the amount, in minor units. */
+    public static final int FIXED_FEE = 1;
+
+    private static final int FIRST_RATE_PPM = 6_000;
+    private static final int MILLION = 1_000_000;
+    private static final int TIME_CHARS = 12;
+    private static final int SHORTEST = 20;
+    private static final int LENGTHS = 11;
+    private static final String DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    /** 36^8 serial numbers. Multiplying by a prime shuffles them, and keeps them distinct. */
+    private static final long SERIALS = 2_821_109_907_456L;
+    private static final long PRIME = 1_000_003;
+
+    /** Reads a command that {@link OrderFlow} wrote. */
+    public static Order of(final CommandBatch batch, final int index) {
+        final UnsafeBuffer frames = batch.buffer();
+        final int offset = index << CommandFrame.SHIFT;
+        final boolean isRefund = CommandFrame.operation(frames, offset) == Operation.REFUND.number();
+        return new Order(new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset)),
+            isRefund ? new UUID(CommandFrame.referenceHi(frames, offset), CommandFrame.referenceLo(frames, offset)) : null,
+            CommandFrame.debitAccountId(frames, offset), CommandFrame.creditAccountId(frames, offset), CommandFrame.amount(frames, offset));
+    }
+
+    /** Rate of a fee in millionths, by its number from 1. */
+    public static int ratePpm(final int fee) {
+        return FIRST_RATE_PPM / fee;
+    }
+
+    /** Amount of a fee, by its number from 1, rounded half up. It shares no code with the ledger, whose books it checks. */
+    public static long fee(final int fee, final long amount) {
+        return FIXED_FEE + (amount * ratePpm(fee) + MILLION / 2) / MILLION;
+    }
+
+    /** Order number of an id of {@link IdKind#NUMBERS}: 12 digits of the time, 8 shuffled characters, and 0 to 10 random digits. */
+    public static String number(final UUID id) {
+        final long random = SplitMix.mix(id.getLeastSignificantBits()) >>> 1;
+        final char[] text = new char[SHORTEST + (int) (random % LENGTHS)];
+        write(text, 0, TIME_CHARS, id.getMostSignificantBits(), 10);
+        write(text, TIME_CHARS, SHORTEST, id.getLeastSignificantBits() % SERIALS * PRIME, DIGITS.length());
+        write(text, SHORTEST, text.length, random / LENGTHS, 10);
+        return new String(text);
+    }
+
+    private static void write(final char[] text, final int from, final int to, final long value, final int radix) {
+        long rest = value;
+        for (int i = to - 1; i >= from; i--) {
+            text[i] = DIGITS.charAt((int) (rest % radix));
+            rest /= radix;
+        }
+    }
+}

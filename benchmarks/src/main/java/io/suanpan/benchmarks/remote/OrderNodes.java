@@ -1,0 +1,182 @@
+package io.suanpan.benchmarks.remote;
+
+import io.suanpan.benchmarks.cluster.MemberSettings;
+import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.run.JavaCommand;
+import io.suanpan.benchmarks.run.OrderSettings;
+import io.suanpan.benchmarks.run.OrderTarget;
+import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
+import io.suanpan.node.cluster.ClusterNodes;
+import io.suanpan.node.cluster.MemberReport;
+import io.suanpan.replication.member.MemberAddress;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Standalone node or cluster for the scenario {@code orders}, with the settings and JVM options of a user's node. The Java
+ * client talks to the leader.
+ */
+public final class OrderNodes extends NodeTarget implements OrderTarget {
+    private static final int DEFAULT_HOLDS = 1_000_000;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final long BETWEEN_LOOKS_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final RunSettings settings;
+    private final OrderRequests requests;
+    /** The leader is the first. */
+    private final List<NodeProcess> nodes;
+
+    private OrderNodes(final RunSettings settings, final List<NodeProcess> nodes, final OrderRequests requests) {
+        super(settings, nodes.get(0), requests);
+        this.settings = settings;
+        this.requests = requests;
+        this.nodes = nodes;
+    }
+
+    /** Starts the nodes of a run, and waits until they take commands. */
+    public static OrderNodes start(final RunSettings settings) throws IOException {
+        final List<NodeProcess> nodes = new ArrayList<>();
+        try {
+            final Path program = settings.orders().program();
+            for (int id = 0; id < Math.max(1, settings.members()); id++) {
+                final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"), config(settings, id));
+                nodes.add(new NodeProcess(program == null ? JavaCommand.shipped() : List.of(program.toString()), file, null));
+            }
+            for (final NodeProcess node : nodes) {
+                node.awaitReady();
+            }
+            if (settings.members() > 0) {
+                Collections.swap(nodes, 0, await(nodes, all -> all.stream().anyMatch(MemberReport::leads)).stream()
+                    .filter(MemberReport::leads).findFirst().orElseThrow(() -> new IOException("the cluster has no leader")).member());
+            }
+            return new OrderNodes(settings, nodes, new OrderRequests(settings.orders(), settings.ids()));
+        } catch (final IOException | RuntimeException e) {
+            stop(nodes);
+            throw e;
+        }
+    }
+
+    private static String config(final RunSettings settings, final int id) {
+        final OrderSettings orders = settings.orders();
+        final List<String> lines = new ArrayList<>();
+        if (orders.config() != null) {
+            lines.add("include required(file(" + quoted(orders.config().toAbsolutePath()) + "))");
+        }
+        lines.addAll(List.of("node.data = " + quoted(settings.nodeDirectory(id).toAbsolutePath()), "http.port = 0", "tcp.port = 0",
+            "ledger.accounts = " + settings.population().accounts(), "ledger.transfers = " + settings.retained()));
+        if (settings.retained() < DEFAULT_HOLDS) { // a small run needs little memory
+            lines.add("ledger.holds = " + settings.retained());
+        }
+        if (settings.intervalNs() > 0) {
+            lines.add("node.entry-interval = " + settings.intervalNs() + " ns");
+        }
+        if (settings.members() == 0) {
+            lines.add("node.durability = " + settings.promise());
+        } else {
+            lines.addAll(List.of("cluster.durability = " + quoted(settings.promise()), "cluster.member-id = " + id,
+                MemberAddress.local(settings.members(), MemberSettings.anyBasePort()).stream().map(member -> quoted(member.ingress()))
+                    .collect(Collectors.joining(", ", "cluster.members = [", "]"))));
+        }
+        return String.join("\n", lines) + '\n';
+    }
+
+    private static String quoted(final Object value) {
+        return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    /** Asks the members until their reports meet a condition, for a limited time. Returns the last reports. */
+    private static List<MemberReport> await(final List<NodeProcess> nodes, final Predicate<List<MemberReport>> condition) {
+        final ClusterNodes cluster = new ClusterNodes(
+            nodes.stream().map(node -> URI.create("http://" + node.http().getHostString() + ':' + node.http().getPort())).toList());
+        final long deadline = System.nanoTime() + PATIENCE_NS;
+        List<MemberReport> reports = cluster.ask().nodes();
+        while (!condition.test(reports) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(BETWEEN_LOOKS_NS);
+            reports = cluster.ask().nodes();
+        }
+        return reports;
+    }
+
+    @Override
+    public void setFees() throws IOException {
+        try {
+            final Outcome outcome = settings.orders().byRule() ? client.execute(requests.rule()) : null;
+            if (outcome != null && outcome.status() != Outcome.Status.SUCCEEDED) {
+                throw new IOException("the node did not take the fee rule: " + outcome);
+            }
+        } catch (final IllegalArgumentException e) {
+            throw new IOException("the node has no fee rules (" + e.getMessage() + "); use --fees legs", e);
+        }
+    }
+
+    /** A node of another build may have no search in its TCP port, so it is asked for the id that follows from the number. */
+    @Override
+    public boolean finds(final Order order) {
+        final boolean isSearch = settings.ids() == IdKind.NUMBERS && settings.orders().program() == null;
+        final List<Transfer> legs = isSearch ? client.execute(Transfer.search(Order.number(order.id())))
+            : List.of(client.execute(Transfer.read(requests.ledgerId(order.id()))));
+        return legs.size() == (isSearch ? settings.orders().legs() : 1) && legs.stream().allMatch(leg -> leg.result() == Reason.OK)
+            && legs.get(0).debitAccountId() == order.customer() && legs.get(0).creditAccountId() == order.merchant()
+            && legs.get(0).amount() == order.amount();
+    }
+
+    @Override
+    public List<ProcessHandle> servers() {
+        return nodes.stream().map(NodeProcess::handle).toList();
+    }
+
+    @Override
+    public Supplier<Map<String, Double>> meterProcesses() {
+        final Supplier<Map<String, Double>> first = super.meterProcesses();
+        return settings.members() == 0 ? first : () -> Map.of("leader", first.get().get("node"));
+    }
+
+    @Override
+    public boolean isRunning() {
+        return nodes.stream().allMatch(NodeProcess::isRunning);
+    }
+
+    @Override
+    public void check(final Report report) {
+        if (settings.members() > 0) {
+            final List<String> states = states(await(nodes, OrderNodes::agree));
+            report.check("all members in one state", states.size() == 1, String.join(", ", states));
+        }
+    }
+
+    private static boolean agree(final List<MemberReport> members) {
+        return states(members).size() == 1;
+    }
+
+    private static List<String> states(final List<MemberReport> members) {
+        return members.stream().map(member -> member.fault() != null ? member.node() + " " + member.fault()
+            : "digest " + member.digest() + " at " + member.sequence()).distinct().toList();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        stop(nodes);
+    }
+
+    private static void stop(final List<NodeProcess> nodes) {
+        nodes.forEach(node -> node.handle().destroy());
+        nodes.forEach(NodeProcess::close);
+    }
+}

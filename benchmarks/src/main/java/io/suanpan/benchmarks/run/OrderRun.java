@@ -1,0 +1,130 @@
+package io.suanpan.benchmarks.run;
+
+import io.suanpan.benchmarks.load.Load;
+import io.suanpan.benchmarks.load.LoadShape;
+import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.OrderFlow;
+import io.suanpan.benchmarks.measure.MemoryLog;
+import io.suanpan.benchmarks.measure.Tally;
+import io.suanpan.benchmarks.report.Report;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/** Run of the scenario {@code orders}. It compares the books with those that its load has kept. For one use, by one thread. */
+public final class OrderRun {
+    /** Batches in flight at a fixed rate: so many that none has to wait for an answer. */
+    private static final int PACED_IN_FLIGHT = 1_024;
+
+    private final RunSettings settings;
+    private final Progress progress;
+    private final Report report;
+    private final Audit audit;
+    private List<OrderFlow> flows = List.of();
+
+    /** Prepares a run whose settings have {@link RunSettings#orders()}. */
+    public OrderRun(final RunSettings settings, final Progress progress) {
+        this.settings = settings;
+        this.progress = progress;
+        this.report = settings.report(settings.scenario().toString()).put("legs", settings.orders().legs())
+            .put("fees", settings.orders().byRule() ? "rule" : "legs").put("preload", settings.orders().preload());
+        this.audit = new Audit(report, settings.population(), true);
+    }
+
+    /**
+     * Measures a target, and closes it.
+     *
+     * @param echo opens the cluster that only echoes, if the settings ask for it
+     * @return the report, valid or not
+     */
+    public Report run(final OrderTarget target, final Target.Factory echo) throws IOException, InterruptedException {
+        try (target) {
+            final Phases phases = new Phases(settings, target, audit, progress);
+            flows = phases.workloads().stream().map(OrderFlow.class::cast).toList();
+            phases.openAccounts();
+            target.setFees();
+            measure(phases, target);
+            final Yardsticks yardsticks = new Yardsticks(settings, progress);
+            yardsticks.measure();
+            yardsticks.addTo(report);
+            check(phases, target);
+        }
+        if (settings.history() && report.isValid()) { // a node that has stopped has written its buffers
+            report.put("history_bytes_per_order", (double) HistoryFiles.bytes(settings.historyDirectory()) / sum(OrderFlow::orders));
+        }
+        if (settings.orders().echo() && report.isValid()) {
+            try (Target bare = echo.open(settings, LogSource::journal)) {
+                measureEcho(bare);
+            }
+        }
+        return report;
+    }
+
+    private void measure(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
+        try (MemoryLog memory = new MemoryLog(target.servers(), () -> sum(OrderFlow::orders))) {
+            phases.order(settings.retained() / settings.orders().legs() + 1L);
+            final long fullBytes = memory.read();
+            phases.order(settings.orders().preload() - sum(OrderFlow::orders));
+            phases.warmUp(report);
+            if (settings.search() == null) {
+                report.putAll(phases.measure().figures());
+            } else {
+                phases.search(report);
+            }
+            if (settings.orders().echo()) {
+                phases.measure("warming up", half(), settings.warmupSeconds() / 4);
+                final Phases.Period period = phases.measure("measuring half of the rate", half(), settings.seconds());
+                report.put("half_per_s", period.figures().number("commands_per_s")).latencies("half", period.latencies());
+            }
+            report.put("orders", sum(OrderFlow::orders));
+            if (!settings.isRival()) { // the memory of a database can be in shared buffers, and in many processes
+                report.put("server_full_bytes", fullBytes).put("server_end_bytes", memory.read())
+                    .put("server_most_bytes", memory.mostBytes()).put(Report.MEMORY_LOG, memory.points());
+            }
+        }
+    }
+
+    private LoadShape half() {
+        final LoadShape shape = settings.shape();
+        return new LoadShape(shape.drivers(), shape.sessions(), PACED_IN_FLIGHT, shape.batch(),
+            Math.max(1, report.number("commands_per_s") / 2), shape.idle(), shape.patience());
+    }
+
+    private void check(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
+        if (!target.isRunning()) {
+            report.check("the servers run", false, "one has ended");
+            return;
+        }
+        final long paid = sum(OrderFlow::orders) + sum(OrderFlow::refunds);
+        audit.expect(sum(OrderFlow::amount), paid * settings.orders().legs(), paid + sum(OrderFlow::declines));
+        final long fingerprint = phases.readBooks().fingerprint();
+        report.check("each account has the debits and credits of its orders", fingerprint == sum(OrderFlow::fingerprint),
+            Long.toHexString(fingerprint) + " = " + Long.toHexString(sum(OrderFlow::fingerprint)));
+        final List<Order> samples = flows.stream().flatMap(flow -> flow.samples().stream()).toList();
+        int found = 0;
+        for (final Order order : samples) {
+            found += target.finds(order) ? 1 : 0;
+        }
+        report.check("sampled orders found", found == samples.size() && found > 0, found + " of " + samples.size());
+        target.check(report);
+    }
+
+    private void measureEcho(final Target echo) throws InterruptedException {
+        progress.onProgress("measuring a cluster that only echoes", 0, "");
+        final Tally tally = new Tally("echo");
+        final Load load = new Load(half(), echo, driver -> settings.scenario().workload(settings, settings.seed(), driver), tally);
+        load.start();
+        TimeUnit.MILLISECONDS.sleep(Math.round(1e3 * settings.warmupSeconds()));
+        tally.log().forget();
+        TimeUnit.MILLISECONDS.sleep(Math.round(1e3 * settings.seconds()));
+        load.stop();
+        report.latencies("echo", tally.latencies());
+        report.check("every batch echoed", load.missing() == 0 && load.backlog() == 0 && load.refusal() == null,
+            load.missing() + " batches missing, " + load.backlog() + " commands never sent");
+    }
+
+    private long sum(final ToLongFunction<OrderFlow> figure) {
+        return flows.stream().mapToLong(figure).sum();
+    }
+}

@@ -1,0 +1,16 @@
+package io.suanpan.benchmarks.run;
+
+import java.nio.file.Path;
+
+/**
+ * Settings that only the scenario {@code orders} has.
+ *
+ * @param legs              legs of each order
+ * @param byRule            whether the ledger calculates the fees; false = the client sends each leg
+ * @param preload           orders before the warm-up, if these are more than fill the memory
+ * @param clusterDurability value of {@code cluster.durability}
+ * @param echo              whether a cluster is compared with one that only echoes, at half of its highest rate
+ * @param program           launcher of the build whose nodes are measured; null = this build
+ * @param config            more settings of the nodes; null = none
+ */
+public record OrderSettings(int legs, boolean byRule, long preload, String clusterDurability, boolean echo, Path program, Path config) {}

@@ -1,0 +1,27 @@
+package io.suanpan.benchmarks.run;
+
+import io.suanpan.benchmarks.load.Order;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Target that takes the scenario {@code orders}, in processes of its own. */
+public interface OrderTarget extends Target {
+    /** Sets the fees of all orders, after the accounts were opened. */
+    default void setFees() throws IOException {
+        // The programs of other databases contain them.
+    }
+
+    /** Searches an order by its number or id. Returns whether it is stored as paid, with the same accounts and amount. */
+    boolean finds(Order order) throws IOException;
+
+    /** Main process of each server. Any thread. */
+    List<ProcessHandle> servers();
+
+    /** CPU time of all servers and of their running children, since their start. */
+    default long serverCpuNs() {
+        return servers().stream().flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
+            .mapToLong(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos()).sum();
+    }
+}
