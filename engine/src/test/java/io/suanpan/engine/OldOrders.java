@@ -13,7 +13,6 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.command.TransferRecord;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 
 /** Life of two orders with fees, in three steps. Between the steps, a test can move them to disk or change the leader. */
 public final class OldOrders {
@@ -33,8 +32,9 @@ public final class OldOrders {
 
     /** Opens accounts 1 to 6, and pays both orders. Then the rule changes. */
     public void pay() {
-        ledger.apply(LongStream.rangeClosed(1, PARTNER)
-            .mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
+        for (long id = 1; id <= PARTNER; id++) {
+            assertEquals(ResultCode.OK, send(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).code());
+        }
         setRule(Fee.to(PLATFORM, 2).withRatePpm(6_000), Fee.to(PARTNER, 3).withRatePpm(200_000).asShareOf(1));
         assertEquals(List.of(10_000L, 60L, 12L), amounts(send(REVERSED)));
         assertEquals(List.of(10_000L, 60L, 12L), amounts(send(REFUNDED)));
