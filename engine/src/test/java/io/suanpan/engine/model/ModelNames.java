@@ -34,7 +34,7 @@ final class ModelNames {
 
     Result judge(final Stamped stamped, final ModelState state) {
         final Names asked = stamped.command().names();
-        final long type = asked.subject().ordinal() + 1;
+        final long type = asked.subject().ordinal() + 1L;
         final ModelAccount account = type == OF_ACCOUNT ? state.account(asked.number()) : null;
         if (type == OF_ACCOUNT && account == null) {
             return stamped.decline(stamped.isRead() ? ResultCode.NOT_FOUND : ResultCode.ACCOUNT_NOT_FOUND);
