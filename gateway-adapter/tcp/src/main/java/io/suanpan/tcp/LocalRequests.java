@@ -98,7 +98,7 @@ final class LocalRequests {
             final ResultBatch none = new ResultBatch();
             none.frames().wrap(new UnsafeBuffer(new byte[0]), 0);
             reply.onResults(none);
-        } else if (!reply.takeMore(admission, ids.size() * (CommandFrame.BYTES + ResultFrame.BYTES + Wire.REFERENCE_BYTES))) {
+        } else if (!reply.takeMore(admission, (long) ids.size() * (CommandFrame.BYTES + ResultFrame.BYTES + Wire.REFERENCE_BYTES))) {
             reply.refuse(Wire.OVERLOADED, "the node has no memory for so many results");
         } else {
             final CommandBatch lookups = CommandBatch.onHeap(ids.size());
