@@ -294,14 +294,21 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
             ring.publish();
             force();
         } finally {
-            writing.lock();
+            stop();
+        }
+    }
+
+    private void stop() {
+        writing.lock();
+        try {
             closing = true;
             packer.close();
+        } finally {
             writing.unlock();
-            if (writer != null) {
-                LockSupport.unpark(writer);
-                ThreadEnd.await(writer);
-            }
+        }
+        if (writer != null) {
+            LockSupport.unpark(writer);
+            ThreadEnd.await(writer);
         }
     }
 }
