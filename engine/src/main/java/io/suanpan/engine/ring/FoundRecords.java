@@ -1,9 +1,11 @@
 package io.suanpan.engine.ring;
 
+import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.rules.NamedRecords;
@@ -20,6 +22,7 @@ import java.util.Set;
 public final class FoundRecords {
     static final int FRAMES_A_RECORD = 2;
 
+    private static final int REFERENCE = Operation.REFERENCE.number();
     private static final ThreadLocal<NamedRecords> NAMED = ThreadLocal.withInitial(NamedRecords::new);
 
     private final RecordHistory history;
@@ -42,10 +45,9 @@ public final class FoundRecords {
         }
         final NamedRecords named = NAMED.get();
         named.begin(RulesVersion.NEWEST, this::find);
-        for (int i = 0; i < commands.count(); i++) {
-            named.visit(commands, i);
-        }
+        visit(named, commands, false);
         areLegsMissing = named.areLegsMissing();
+        findAttempts(named, commands);
         named.begin(RulesVersion.NEWEST, null); // the thread must not keep the records
     }
 
@@ -70,6 +72,32 @@ public final class FoundRecords {
     /** Whether all other ids certainly have no record. */
     boolean isWhole() {
         return isWhole;
+    }
+
+    /** Derives the ids that references lead to before it searches any, so that the processor waits for all their filters at once. */
+    private void findAttempts(final NamedRecords named, final FrameWindow commands) {
+        final long[] ids = new long[2 * AttemptIds.COUNT * commands.count()];
+        final int[] used = {0};
+        named.begin(RulesVersion.NEWEST, (idLo, idHi) -> {
+            ids[used[0]++] = idLo;
+            ids[used[0]++] = idHi;
+            return RecordRows.LAST;
+        });
+        visit(named, commands, true);
+        for (int at = 0; at < used[0]; at += 2) {
+            record[0] += history.touch(ids[at], ids[at + 1]);
+        }
+        for (int at = 0; at < used[0]; at += 2) {
+            find(ids[at], ids[at + 1]);
+        }
+    }
+
+    private static void visit(final NamedRecords named, final FrameWindow commands, final boolean references) {
+        for (int i = 0; i < commands.count(); i++) {
+            if ((CommandFrame.operation(commands.buffer(), commands.offset(i)) == REFERENCE) == references) {
+                named.visit(commands, i);
+            }
+        }
     }
 
     private int find(final long idLo, final long idHi) {
