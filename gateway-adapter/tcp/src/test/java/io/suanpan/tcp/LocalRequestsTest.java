@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Options of requests, on a follower that forwards nothing. */
+@SuppressWarnings("ByteBufferBackingArray") // all are on the heap
 class LocalRequestsTest {
     private static final int LOCAL = 1;
     private static final int SEARCH = 3;

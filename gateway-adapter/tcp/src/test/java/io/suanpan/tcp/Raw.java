@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Client that follows the page and nothing else. */
+@SuppressWarnings("ByteBufferBackingArray") // all are on the heap
 final class Raw implements AutoCloseable {
     final Socket socket;
     private final DataInputStream in;

@@ -13,7 +13,7 @@ class NameMembersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|',
         textBlock = """
-        set_name    | "name":"x" | account_id: is missing; set_name needs it, or ledger, account_code or transfer_code
+            set_name    | "name":"x" | account_id: is missing; set_name needs it, or ledger, account_code or transfer_code
             set_name    | "ledger":1                           | name: is missing; set_name needs it, or an owner
             set_name    | "ledger":0,"name":"x"                | ledger: must not be 0
             set_name    | "ledger":1,"owner":"x"               | owner: only an account has one
