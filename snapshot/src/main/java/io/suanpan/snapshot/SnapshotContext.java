@@ -1,5 +1,6 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.engine.state.ImageMemory;
 import io.suanpan.engine.state.StateTable;
@@ -101,7 +102,8 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     }
 
     /** Creates the memory that all snapshots share, one after the other. */
-    ImageMemory newImageMemory() {
+    @Internal
+    public ImageMemory newImageMemory() {
         final long onTheirWay = copiedBytes / 4;
         return new ImageMemory((int) (onTheirWay / IMAGE_BYTES), (int) ((copiedBytes - onTheirWay) / IMAGE_BYTES));
     }

@@ -36,9 +36,6 @@ final class Machine {
     private static final int LOG_HOURS = 2;
     /** From perf-reports/2026-11-24-snapshot-ledger-thread. */
     private static final double SNAPSHOT_BYTES_A_SECOND = 1e9;
-    /** From perf-reports/2026-11-24-cluster-snapshot. */
-    private static final double PAUSE_US_AN_ACCOUNT = 0.154;
-    private static final double LEAST_PAUSE_US = 300_000;
 
     private final Wish wish;
     private final Calibration calibration;
@@ -112,11 +109,6 @@ final class Machine {
         return dailyJournalBytes() * wish.keepDays() * capacity.leaders();
     }
 
-    /** Time in which a cluster answers nothing, because it takes a snapshot. */
-    double pauseUs() {
-        return Math.max(LEAST_PAUSE_US, PAUSE_US_AN_ACCOUNT * accounts);
-    }
-
     Section explainMachine() {
         final double forces = Math.min(capacity.load() / wish.legs(), 1e6 / capacity.forceUs());
         final long written = JOURNAL_BYTES + Math.round(historyBytesATransfer()) + (wish.isCluster() ? CommandFrame.BYTES : JOURNAL_BYTES);
@@ -158,9 +150,7 @@ final class Machine {
         final double snapshotUs = 1e6 * tableBytes / SNAPSHOT_BYTES_A_SECOND;
         final double replayRate = Math.max(calibration.engine().number("replay_tps"), Calibration.ceiling(calibration.engine()));
         return new Section("Operation")
-            .add("snapshot", time(wish.isCluster() ? pauseUs() : snapshotUs), EXTRAPOLATED, wish.isCluster()
-                ? "1.54 s for 10,000,000 accounts on the project's machine, at least 0.3 s. Payments wait meanwhile"
-                : "Tables / 1 GB/s, as on the project's machine. Payments continue meanwhile")
+            .add("snapshot", time(snapshotUs), EXTRAPOLATED, "Tables / 1 GB/s, as on the project's machine. Payments continue meanwhile")
             .add("restart", time(snapshotUs + 1e6 * capacity.load() * HOUR_SECONDS / replayRate), EXTRAPOLATED,
                 "Tables / 1 GB/s + one hour at the peak rate / " + rate(replayRate) + " of replay")
             .add("second site", bits(CommandFrame.BYTES), CALCULATED, rate(capacity.load()) + " × " + CommandFrame.BYTES

@@ -92,10 +92,6 @@ public final class Plan {
             remarks.add("One leader is not enough. Your gateway must split the accounts over " + capacity.leaders()
                 + (wish.isCluster() ? " clusters" : " nodes") + ", each with " + rate(capacity.load()) + ".");
         }
-        if (wish.isCluster()) {
-            remarks.add("A cluster answers nothing for about " + time(machine.pauseUs()) + " during each snapshot. Take one an hour "
-                + "(cluster.snapshot.every-commands = 0): then fewer than 1 % of that hour's payments wait for it.");
-        }
         remarks.add("The disk is for " + number(machine.dailyPayments()) + " payments a day" + (wish.daily() > 0 ? "" : " (assumed)")
             + ". The journal also needs an archive of " + bytes(machine.archiveBytes()) + ".");
         return remarks;

@@ -127,7 +127,7 @@ public interface RecordHistory extends AutoCloseable {
 
     /**
      * Replaces the copy of this history, from which another node can be made while this one runs. The copy has everything up
-     * to {@link #written()}. The ledger's thread only.
+     * to {@link #written()}. Any thread.
      */
     default void copy() {}
 

@@ -1,5 +1,6 @@
 package io.suanpan.engine.state;
 
+import io.suanpan.engine.api.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
  * ledger only pays for the copy of a cache line that it uses anyway.
  *
  * <p>Images go through a ring of fixed size that the reader empties. If the reader is too slow, the capture fails and
- * the ledger keeps no more images.
+ * the ledger keeps no more images. A capture that must not fail lets the ledger wait for the reader instead.
  *
  * <pre>
  *  reading thread                            ledger's thread, between two entries
@@ -54,6 +55,9 @@ public final class StateCapture {
     private final ImageMemory memory;
     private final long[] images;
     private final int capacity;
+    private final Runnable pause;
+    /** Number of images that the reader has used or dropped. */
+    private volatile long released;
     private long sequence;
     private long timestamp;
     private long digest;
@@ -72,6 +76,18 @@ public final class StateCapture {
      * @param memory memory for images. No other capture may use it until the ledger has ended this one
      */
     public StateCapture(final StateTables tables, final ImageMemory memory) {
+        this(tables, memory, null);
+    }
+
+    /**
+     * Prepares a capture that cannot fail. If the memory is full, the ledger waits for the reader; before its tables grow, it waits
+     * for {@link #finish()}.
+     *
+     * @param pause lets the ledger's thread wait for a moment; null = the capture fails instead
+     */
+    @Internal
+    public StateCapture(final StateTables tables, final ImageMemory memory, final Runnable pause) {
+        this.pause = pause;
         this.tables = tables.list();
         this.memory = memory;
         this.images = memory.ring();
@@ -103,7 +119,7 @@ public final class StateCapture {
     }
 
     /**
-     * Keeps words that are about to change. Allocates nothing, and never waits.
+     * Keeps words that are about to change. Allocates nothing, and waits only if the capture must not fail.
      *
      * @param table table of the words
      * @param index first word, as the ledger counts in its array
@@ -126,6 +142,9 @@ public final class StateCapture {
             return;
         }
         final long next = (long) PUT.get(this);
+        if (pause != null && !awaitRoom(next)) {
+            return;
+        }
         if (next - (long) TAKEN.getAcquire(this) == capacity) {
             STATE.compareAndSet(this, RUNNING, OVERFLOWED);
             return;
@@ -137,8 +156,22 @@ public final class StateCapture {
         VarHandle.storeStoreFence(); // a thread that sees the change also sees the image
     }
 
+    /** Waits until the ring and the reader have room for one more image. Returns false if the reading has ended. */
+    private boolean awaitRoom(final long next) {
+        while (next - (long) TAKEN.getAcquire(this) == capacity || (next - released) * IMAGE >= memory.waiting().length) {
+            if ((int) STATE.getAcquire(this) != RUNNING) {
+                return false;
+            }
+            pause.run();
+        }
+        return true;
+    }
+
     /** Ends the capture: the ledger replaces its tables, so the state at the beginning cannot be read any more. */
     public void lose() {
+        while (pause != null && (int) STATE.getAcquire(this) == RUNNING) {
+            pause.run();
+        }
         STATE.compareAndSet(this, NEW, OVERFLOWED);
         STATE.compareAndSet(this, RUNNING, OVERFLOWED);
     }
@@ -186,6 +219,11 @@ public final class StateCapture {
         }
         TAKEN.setRelease(this, first + count);
         return count;
+    }
+
+    /** Notes how many of the images that were taken still wait for their pages. */
+    void holds(final int waitingImages) {
+        released = (long) TAKEN.get(this) - waitingImages;
     }
 
     /** Ends the reading: the ledger keeps no more images. May be called at any time, and repeatedly. */

@@ -34,6 +34,7 @@ public final class StatePages {
     /** By table and page: the number of the last image that came. */
     private final int[][] newest;
     private int unused;
+    private int held;
     private int freed = NONE;
     private boolean full;
     private int table;
@@ -87,6 +88,7 @@ public final class StatePages {
         count = length;
         drain();
         layOver();
+        capture.holds(held);
         wantedFrom = from + count;
         return true;
     }
@@ -124,6 +126,7 @@ public final class StatePages {
             full = true;
             return;
         }
+        held++;
         final int page = first / pageWords;
         waiting[image * IMAGE] = (long) newest[ofTable][page] << Integer.SIZE | block;
         System.arraycopy(source, at, waiting, image * IMAGE + 1, StateTable.BLOCK);
@@ -152,6 +155,7 @@ public final class StatePages {
             System.arraycopy(waiting, image * IMAGE + 1, words, at, Math.min(StateTable.BLOCK, count - at));
             waiting[image * IMAGE] = (long) freed << Integer.SIZE;
             freed = image;
+            held--;
             image = after;
         }
         newest[table][page] = NONE;

@@ -10,7 +10,7 @@ import java.util.Map;
  */
 public final class ClusterSnapshot {
     private final ClusterNodes cluster;
-    /** Snapshots of each member when it was first seen. */
+    /** Snapshots of each member at the first request, or when it was first seen after that. */
     private final Map<Integer, Long> before = new HashMap<>();
     private long askedTerm = Long.MIN_VALUE;
     private String awaited = "a leader";
@@ -46,7 +46,9 @@ public final class ClusterSnapshot {
             return null;
         }
         awaited = "member " + leader.member() + " to take the snapshot";
-        if (leader.snapshots() > before.get(leader.member())) {
+        if (askedTerm == Long.MIN_VALUE) { // a snapshot that began before the request lacks the newest commands
+            report.nodes().stream().filter(node -> node.fault() == null).forEach(node -> before.put(node.member(), node.snapshots()));
+        } else if (leader.snapshots() > before.get(leader.member())) {
             return leader;
         }
         if (leader.term() != askedTerm && cluster.requestSnapshot(leader)) {

@@ -114,7 +114,8 @@ public final class MemberNode extends WatchedNode {
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
                 .onOutOfReach(onFault::accept).journal(settings.journal().durability(Durability.PROCESS));
-            context.service().ledger(ledger).keys(keys).history(history(settings, ledger, directory));
+            context.service().ledger(ledger).keys(keys).history(history(settings, ledger, directory))
+                .copiedBytes(settings.snapshot().copiedBytes());
             return join(context, settings);
         } catch (final DirectoryInUseException e) {
             throw new OpeningException(e.getMessage(), e);

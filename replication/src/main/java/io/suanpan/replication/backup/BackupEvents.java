@@ -2,27 +2,46 @@ package io.suanpan.replication.backup;
 
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.suanpan.replication.recording.SnapshotEnds;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Events that Aeron reports about a backup. Written by the backup agent's thread, read by any thread. */
 final class BackupEvents implements ClusterBackupEventsListener {
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int MOST_LOOKS = 2_000;
+
     /** Member from which the backup copies. */
     record Source(int memberId, String archiveEndpoint) {}
 
     /** Number of times that the backup had to start again, and the last reason. */
     record Failures(long count, String last) {}
 
+    private final SnapshotEnds ends;
+    private final Queue<Long> discarded = new ConcurrentLinkedQueue<>();
     private volatile Source source;
     private volatile long termPosition = -1;
     private volatile long snapshot = -1;
     private volatile Failures failures = new Failures(0, null);
 
-    /** Reads the initial state from the directory. */
+    BackupEvents(final SnapshotEnds ends) {
+        this.ends = ends;
+    }
+
+    /**
+     * Reads the state from the directory. It discards a snapshot that was copied before its member had finished it. Then Aeron copies
+     * it again after the next query.
+     */
     void onRecordingLog(final RecordingLog recordingLog) {
-        final RecordingLog.Entry newest = recordingLog.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
-        snapshot = newest == null ? -1 : newest.logPosition;
+        ends.discardUnfinished(recordingLog).forEach(entry -> discarded.add(entry.recordingId));
+        final RecordingLog.Entry newest = recordingLog.getLatestSnapshot(SnapshotEnds.LEDGER_SERVICE);
+        if (newest != null && ends.isWhole(newest.recordingId)) {
+            snapshot = newest.logPosition;
+        }
         final RecordingLog.Entry term = recordingLog.findLastTerm();
         termPosition = term == null ? -1 : term.termBaseLogPosition;
     }
@@ -45,6 +64,12 @@ final class BackupEvents implements ClusterBackupEventsListener {
 
     @Override
     public void onUpdatedRecordingLog(final RecordingLog recordingLog, final List<RecordingLog.Snapshot> snapshotsRetrieved) {
+        // The archive has all bytes of a copy a moment before it notes their end.
+        for (final RecordingLog.Snapshot copied : snapshotsRetrieved) {
+            for (int looks = 0; looks < MOST_LOOKS && ends.of(copied.recordingId()) == SnapshotEnds.End.OPEN; looks++) {
+                LockSupport.parkNanos(LOOK_NS);
+            }
+        }
         onRecordingLog(recordingLog);
     }
 
@@ -56,6 +81,11 @@ final class BackupEvents implements ClusterBackupEventsListener {
     /** Member from which the backup copies; null = none found yet. */
     Source source() {
         return source;
+    }
+
+    /** Takes the id of a recording that no valid snapshot names any more; null = there is none. */
+    Long nextDiscarded() {
+        return discarded.poll();
     }
 
     Failures failures() {

@@ -3,6 +3,7 @@ package io.suanpan.replication.backup;
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
@@ -17,6 +18,7 @@ import io.suanpan.replication.member.DamagedRecordingException;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.recording.RecordedLog;
+import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.upkeep.CopyPurge;
 import java.io.File;
 import java.util.List;
@@ -39,7 +41,7 @@ public final class LogBackup implements AutoCloseable {
 
     private final BackupContext context;
     private final MemberParts parts;
-    private final BackupEvents events = new BackupEvents();
+    private final BackupEvents events;
     private DirectoryLock lock;
     private MediaDriver driver;
     private Archive archive;
@@ -59,6 +61,7 @@ public final class LogBackup implements AutoCloseable {
         this.context = context.conclude();
         this.parts = new MemberParts(new ClusterMemberContext().members(List.of(context.address())).directory(context.directory())
             .network(context.network()).upkeep(context.upkeep()).conclude(), ERRORS, this::onDamage);
+        this.events = new BackupEvents(new SnapshotEnds(parts.part(MemberParts.CLUSTER).toFile()));
     }
 
     /** Ends the backup, because readers of a damaged copy would wait forever. */
@@ -140,11 +143,23 @@ public final class LogBackup implements AutoCloseable {
             live = false;
         }
         live |= phase == ClusterBackup.State.BACKING_UP;
+        purgeDiscarded();
         purgeBehindNewSnapshot();
         final BackupEvents.Source source = events.source();
         final long sourcePosition = source == null || !live ? -1 : sourceLog.position(source.archiveEndpoint());
         return new BackupStatus(source == null ? -1 : source.memberId(), live, position(), sourcePosition,
             events.termPosition(), events.snapshot(), failures.count(), failures.last());
+    }
+
+    /** A recording that cannot be deleted now is deleted after the next snapshot. */
+    private void purgeDiscarded() {
+        for (Long id = events.nextDiscarded(); id != null; id = events.nextDiscarded()) {
+            try {
+                localArchive.purgeRecording(id);
+            } catch (final ArchiveException e) {
+                ERRORS.onError(e);
+            }
+        }
     }
 
     private void purgeBehindNewSnapshot() {

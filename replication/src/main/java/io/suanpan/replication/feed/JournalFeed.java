@@ -3,10 +3,15 @@ package io.suanpan.replication.feed;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalContext;
+import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.JournalPoint;
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.JournalFile;
 import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.service.AppliedHandler;
 import io.suanpan.replication.service.Feed;
+import java.nio.file.Files;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -41,10 +46,56 @@ public final class JournalFeed implements Feed {
     private ChronicleCommandLog log;
     private long journaled;
     private JournalPoint forced; // published by forceWanted
+    private long forceAfter; // published by forceWanted
     private volatile boolean forceWanted;
+    private volatile JournalMark mark;
+    private volatile long markForced;
     private volatile long appended;
     private volatile boolean closing;
     private volatile Throwable failure;
+
+    private final class JournalMark implements Mark {
+        private final long sequence;
+        private final long timestamp;
+        private volatile JournalPoint point;
+
+        JournalMark(final long sequence, final long timestamp) {
+            this.sequence = sequence;
+            this.timestamp = timestamp;
+        }
+
+        @Override
+        public JournalPoint point(final IdleStrategy waiting) {
+            if (sequence < journaled) {
+                return pointInFiles();
+            }
+            waiting.reset();
+            while (point == null) {
+                await(waiting);
+            }
+            return point;
+        }
+
+        /** After a restart the journal is ahead of the ledger. Its next entry has the link. */
+        private JournalPoint pointInFiles() {
+            try (JournalReader reader = JournalReader.open(context.directory(), sequence + 1, sequence + 1)) {
+                if (!reader.next() || reader.entry().firstSequence() != sequence + 1) {
+                    throw new IllegalStateException("the journal has no entry that begins with sequence " + (sequence + 1));
+                }
+                return new JournalPoint(sequence + 1, timestamp, reader.entry().chain());
+            }
+        }
+
+        /** Most bytes are forced on the calling thread, so that appends wait only for the last few. */
+        @Override
+        public void force(final IdleStrategy waiting) {
+            final List<JournalFile> files = JournalFile.list(context.directory().resolve(JournalContext.QUEUE_DIRECTORY));
+            files.stream().skip(JournalFile.indexOf(files, markForced + 1)).map(JournalFile::path).filter(Files::exists)
+                .forEach(CycleFiles::force);
+            JournalFeed.this.force(sequence, waiting);
+            markForced = sequence;
+        }
+    }
 
     /** Creates a feed for the journal of a context. */
     public JournalFeed(final JournalContext context) {
@@ -58,6 +109,7 @@ public final class JournalFeed implements Feed {
         replay(sequence);
         journaled = log.lastSequence();
         appended = journaled;
+        markForced = sequence;
         thread.start();
     }
 
@@ -96,13 +148,25 @@ public final class JournalFeed implements Feed {
 
     @Override
     public JournalPoint force(final IdleStrategy waiting) {
+        return force(Long.MAX_VALUE, waiting);
+    }
+
+    private JournalPoint force(final long sequence, final IdleStrategy waiting) {
         requireHealthy();
+        forceAfter = sequence;
         forceWanted = true;
         waiting.reset();
         while (forceWanted) {
             await(waiting);
         }
         return forced;
+    }
+
+    @Override
+    public Mark mark(final long sequence, final long timestamp) {
+        final JournalMark next = new JournalMark(sequence, timestamp);
+        mark = next;
+        return next;
     }
 
     private void await(final IdleStrategy waiting) {
@@ -151,7 +215,9 @@ public final class JournalFeed implements Feed {
         if (runs > 0) {
             log.commit();
             appended = log.lastSequence();
-        } else if (force) {
+        }
+        noteMark();
+        if (force && (runs == 0 || appended >= forceAfter)) {
             log.force();
             forced = log.point();
             forceWanted = false;
@@ -161,7 +227,15 @@ public final class JournalFeed implements Feed {
 
     private void append(
         final FrameWindow frames, final long digestSequence, final long digest, final int bookDate, final long logPosition) {
+        noteMark();
         log.append(frames, digestSequence, digest, bookDate, logPosition);
+    }
+
+    private void noteMark() {
+        final JournalMark wanted = mark;
+        if (wanted != null && wanted.point == null && log.lastSequence() == wanted.sequence) {
+            wanted.point = log.point();
+        }
     }
 
     @Override

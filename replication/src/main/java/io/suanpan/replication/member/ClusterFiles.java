@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.state.RecordingBytes;
 import io.suanpan.snapshot.file.Recordings;
 import io.suanpan.snapshot.file.SnapshotBytes;
@@ -14,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Aeron's files in the directory of a member or a standby. Only reads; the node may be running. */
+/** Aeron's files in the directory of a member or a standby. The node may be running. */
 public final class ClusterFiles implements Recordings {
     private final Path directory;
     private final File clusterDirectory;
@@ -51,8 +52,26 @@ public final class ClusterFiles implements Recordings {
             return parts.stream()
                 .filter(entry -> entry.serviceId == 0 && parts.stream()
                     .anyMatch(own -> own.serviceId == ConsensusModule.Configuration.SERVICE_ID && own.logPosition == entry.logPosition))
-                .map(entry -> directory.resolve(MemberParts.ARCHIVE).resolve(entry.recordingId + RecordingBytes.FIRST_FILE))
-                .filter(Files::exists).distinct().toList();
+                .map(entry -> entry.recordingId).distinct().filter(id -> Files.exists(firstFile(id)) && !isUnfinished(id))
+                .map(this::firstFile).toList();
+        }
+    }
+
+    private Path firstFile(final long recordingId) {
+        return directory.resolve(MemberParts.ARCHIVE).resolve(recordingId + RecordingBytes.FIRST_FILE);
+    }
+
+    private boolean isUnfinished(final long recordingId) {
+        final SnapshotEnds.End end = new SnapshotEnds(clusterDirectory).of(recordingId);
+        return end == SnapshotEnds.End.OPEN || end == SnapshotEnds.End.EARLY;
+    }
+
+    /** Lets the member start before its unfinished snapshots. Call it between the starts of archive and consensus module. */
+    void skipUnfinishedSnapshots() {
+        if (exist()) {
+            try (RecordingLog log = new RecordingLog(clusterDirectory, false)) {
+                new SnapshotEnds(clusterDirectory).skipUnfinished(log);
+            }
         }
     }
 

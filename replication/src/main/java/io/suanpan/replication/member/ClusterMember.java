@@ -49,7 +49,8 @@ public final class ClusterMember implements AutoCloseable {
         this.parts = new MemberParts(context, errors, this::onDamage);
         this.journal = context.journal() == null ? null : new JournalFeed(context.journal());
         this.host = context.service().newHost(context.network().idleStrategy().get());
-        this.service = new LedgerService(journal == null ? context.service() : context.service().conclude().feed(journal), host);
+        this.service = new LedgerService(journal == null ? context.service() : context.service().conclude().feed(journal), host,
+            () -> parts.withConnection(parts.archiveClient()), errors);
         this.door = new SessionDoor(context.service().keys(), service::fullMember);
     }
 
@@ -80,6 +81,7 @@ public final class ClusterMember implements AutoCloseable {
             driver = MediaDriver.launch(parts.driver());
         }
         archive = ArchiveStart.launch(parts::archive);
+        new ClusterFiles(context.directory()).skipUnfinishedSnapshots();
         consensusModule = ConsensusModule.launch(parts.consensusModule(door, context.onTermination()));
         counters = MemberCounters.of(consensusModule.context(), archive.context());
         container = ClusteredServiceContainer.launch(parts.container(service, context.onTermination()));
@@ -168,7 +170,7 @@ public final class ClusterMember implements AutoCloseable {
         return upkeep;
     }
 
-    /** Snapshots of the whole cluster, as this member counts them. */
+    /** Snapshots of the whole cluster that this member has finished since its start. */
     public long snapshots() {
         return self.snapshots();
     }
@@ -204,7 +206,7 @@ public final class ClusterMember implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(upkeep, consensusModule, container, host, archive, driver,
+        CloseHelper.closeAll(upkeep, consensusModule, container, service::awaitSnapshot, host, archive, driver,
             journal == null ? null : journal::close, lock);
     }
 }

@@ -11,6 +11,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.suanpan.engine.ring.SteadyClock;
 import io.suanpan.replication.driver.DriverClock;
+import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.service.LedgerService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,7 +35,7 @@ public final class MemberParts {
     /** Directory of the consensus module, with its terms and votes. */
     public static final String CLUSTER = "cluster";
     /** Directory of the archive, with the recordings of the log and of snapshots. */
-    public static final String ARCHIVE = "archive";
+    public static final String ARCHIVE = SnapshotEnds.ARCHIVE;
     /** Directory of the history, with all records that the ledger has made. */
     public static final String HISTORY = "history";
 

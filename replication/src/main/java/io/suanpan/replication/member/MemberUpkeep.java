@@ -64,17 +64,17 @@ final class MemberUpkeep implements UpkeptMember {
 
     @Override
     public long snapshots() {
-        return counters.snapshots().get();
+        return Math.min(counters.snapshots().get(), service.snapshots()); // Aeron's part, and the state
     }
 
     @Override
     public boolean requestSnapshot() {
-        return leads() && ClusterControl.ToggleState.SNAPSHOT.toggle(counters.control());
+        return leads() && !service.isWritingSnapshot() && ClusterControl.ToggleState.SNAPSHOT.toggle(counters.control());
     }
 
     @Override
     public boolean isTakingSnapshot() {
-        return ClusterControl.ToggleState.get(counters.control()) == ClusterControl.ToggleState.SNAPSHOT;
+        return ClusterControl.ToggleState.get(counters.control()) == ClusterControl.ToggleState.SNAPSHOT || service.isWritingSnapshot();
     }
 
     @Override

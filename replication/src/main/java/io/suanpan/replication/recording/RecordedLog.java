@@ -11,6 +11,9 @@ import io.aeron.cluster.ConsensusModule;
  * @param startPosition position at which it begins; above 0 if older parts were purged, or never copied
  */
 public record RecordedLog(long id, long startPosition) {
+    /** File in which an archive lists its recordings. */
+    public static final String CATALOG = "archive.catalog";
+
     /**
      * Finds the log in an archive. Waits for the archive's answer.
      *

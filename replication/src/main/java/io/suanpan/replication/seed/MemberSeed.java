@@ -30,7 +30,6 @@ import org.agrona.IoUtil;
  */
 public final class MemberSeed {
     private static final String PART = ".part";
-    private static final String CATALOG = "archive.catalog";
     private static final String RECORDING = ".rec";
 
     private final Path from;
@@ -84,7 +83,7 @@ public final class MemberSeed {
             throw new SeedException(e.getMessage(), e);
         }
         if (!Files.isRegularFile(from.resolve(MemberParts.CLUSTER).resolve(RecordingLog.RECORDING_LOG_FILE_NAME))
-            || !Files.isRegularFile(from.resolve(MemberParts.ARCHIVE).resolve(CATALOG))) {
+            || !Files.isRegularFile(from.resolve(MemberParts.ARCHIVE).resolve(RecordedLog.CATALOG))) {
             throw new SeedException(from + ": contains no copy of a cluster's log", null);
         }
         if (Files.exists(part)) {
@@ -132,7 +131,7 @@ public final class MemberSeed {
         Files.createDirectories(to.resolve(MemberParts.CLUSTER));
         copy.file(from.resolve(recordingLog), to.resolve(recordingLog));
         copy.directory(from.resolve(MemberParts.ARCHIVE), to.resolve(MemberParts.ARCHIVE),
-            name -> name.equals(CATALOG) || name.endsWith(RECORDING));
+            name -> name.equals(RecordedLog.CATALOG) || name.endsWith(RECORDING));
     }
 
     /** Deletes what an {@link OpenedCopy} has left in a directory. */

@@ -9,7 +9,9 @@ import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.recording.ServiceSnapshot;
+import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.state.SnapshotHead;
 import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
@@ -19,8 +21,6 @@ import org.agrona.concurrent.IdleStrategy;
  * skipped. If there is no journal, a new one begins after the newest snapshot.
  */
 final class SeededJournal {
-    private static final int LEDGER_SERVICE = 0;
-
     private final AeronArchive archive;
     private final RecordingLog recordingLog;
     private final JournalContext journal;
@@ -65,8 +65,10 @@ final class SeededJournal {
         return new SeedReport(bytes, logStart, logEnd, -1, 0, passedOver, 1, 0);
     }
 
+    /** Newest snapshot that is whole. It discards those after it. */
     private RecordingLog.Entry newest() {
-        return recordingLog.getLatestSnapshot(LEDGER_SERVICE);
+        new SnapshotEnds(journal.directory().resolve(MemberParts.CLUSTER).toFile()).discardUnfinished(recordingLog);
+        return recordingLog.getLatestSnapshot(SnapshotEnds.LEDGER_SERVICE);
     }
 
     private SnapshotHead head(final long recordingId) {

@@ -27,9 +27,28 @@ public interface Feed extends AppliedHandler {
         return null;
     }
 
+    /**
+     * Marks the place after the last applied command, without waiting. Use one mark at a time.
+     *
+     * @param sequence  that command
+     * @param timestamp its timestamp, nanoseconds since 1970
+     */
+    default Mark mark(final long sequence, final long timestamp) {
+        return idle -> null;
+    }
+
     /** Throws an exception if the journal cannot be written. */
     default void requireHealthy() {}
 
     /** Writes the commands that wait, and closes the journal. */
     default void close() {}
+
+    /** Place in the journal, for one other thread, which waits while the service continues. */
+    interface Mark {
+        /** End of the journal at the mark; null = there is no journal. */
+        JournalPoint point(IdleStrategy idle);
+
+        /** Forces all commands up to the mark to disk. */
+        default void force(final IdleStrategy idle) {}
+    }
 }

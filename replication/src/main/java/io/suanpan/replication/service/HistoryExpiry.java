@@ -18,7 +18,8 @@ public final class HistoryExpiry {
     public HistoryExpiry(final RecordHistory history, final Ledger ledger, final long position) {
         this.history = history;
         this.ledger = ledger;
-        note(position);
+        notedPosition = position;
+        notedSinceNs = ledger.historySinceNs();
     }
 
     /** True if a snapshot at this log position lets the history delete more rows. */
@@ -32,12 +33,16 @@ public final class HistoryExpiry {
      * @param position position up to which the ledger has applied the log
      */
     public void onSnapshot(final long position) {
-        history.deleteBefore(notedSinceNs);
-        note(position);
+        afterSnapshot(position).run();
     }
 
-    private void note(final long position) {
-        notedPosition = position;
-        notedSinceNs = ledger.historySinceNs();
+    /** Returns the work of {@link #onSnapshot} for the present state. Another thread may run it, before the next call. */
+    Runnable afterSnapshot(final long position) {
+        final long sinceNs = ledger.historySinceNs();
+        return () -> {
+            history.deleteBefore(notedSinceNs);
+            notedPosition = position;
+            notedSinceNs = sinceNs;
+        };
     }
 }

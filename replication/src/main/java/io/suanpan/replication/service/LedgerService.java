@@ -2,6 +2,7 @@ package io.suanpan.replication.service;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -16,17 +17,16 @@ import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.LedgerProgress;
-import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.wire.DiskNotice;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Engine as a service of Aeron Cluster. It passes messages to the {@link CommandApplier} and answers to sessions, takes
@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
  * <p>The container must not answer sessions itself ({@code isRespondingService(false)}).
  */
 public final class LedgerService implements ClusteredService {
-    private static final Logger LOG = LoggerFactory.getLogger(LedgerService.class);
     private static final long CHECKPOINT_TIMER = 1;
 
     private final LedgerServiceContext context;
@@ -48,11 +47,11 @@ public final class LedgerService implements ClusteredService {
     private final ToIntFunction<Ledger> betweenMessages;
     private final EgressHeader egressHeader = new EgressHeader();
     private final SessionTable sessions;
+    private final MemberSnapshots snapshots;
     private final MessageSender node = new NodeCaller();
     private final MemberMessage own = new MemberMessage();
     private Cluster cluster;
     private Ledger ledger;
-    private HistoryExpiry expiry;
     private CommandApplier applier;
     private TimeUnit timeUnit;
     /** Rules that the leader puts into the log instead of its next checkpoint; null = none. */
@@ -78,13 +77,35 @@ public final class LedgerService implements ClusteredService {
         }
     }
 
-    /** Creates a service that supplies a host with commands. */
-    public LedgerService(final LedgerServiceContext context, final LedgerHost host) {
+    /**
+     * Creates a service that supplies a host with commands.
+     *
+     * @param archive      creates new settings for a client of this member's archive
+     * @param errorHandler receives the reasons why snapshots were not finished
+     */
+    public LedgerService(final LedgerServiceContext context, final LedgerHost host, final Supplier<AeronArchive.Context> archive,
+        final ErrorHandler errorHandler) {
         this.host = host;
         this.context = context.conclude();
         this.feed = context.feed();
         this.betweenMessages = context.betweenMessages();
         this.sessions = new SessionTable(egressHeader, this.context.answerQueueBytes(), host.reader());
+        this.snapshots = new MemberSnapshots(this.context, archive, errorHandler);
+    }
+
+    /** Number of snapshots whose state this service has written completely. Any thread. */
+    public long snapshots() {
+        return snapshots.finished();
+    }
+
+    /** Whether the state of a snapshot is being written. Any thread. */
+    public boolean isWritingSnapshot() {
+        return snapshots.isWriting();
+    }
+
+    /** Waits until no snapshot is being written. Journal, history and archive must stay open until then. Any thread. */
+    public void awaitSnapshot() {
+        snapshots.await();
     }
 
     /** Progress of the service; all values are 0 before the start. Any thread. */
@@ -139,7 +160,7 @@ public final class LedgerService implements ClusteredService {
                 : context.snapshots().read(context.ledger(), snapshotImage, startedCluster.idleStrategy());
             final RecordHistory history = HistoryOpening.open(context.history(), ledger);
             host.start(ledger, history, cluster.logPosition());
-            expiry = history == null ? null : new HistoryExpiry(history, ledger, cluster.logPosition());
+            snapshots.start(ledger, history, cluster.logPosition());
             feed.start(ledger.sequence(), ledger.digest());
             applier = new CommandApplier(ledger, feed, host.progress(), host.results());
             cluster.forEachClientSession(sessions::open);
@@ -257,33 +278,11 @@ public final class LedgerService implements ClusteredService {
 
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
-        final RecordHistory history = host.history();
-        if (history != null) {
-            history.references().force(); // the log after the snapshot does not have them
-        }
-        final JournalPoint journal = feed.force(cluster.idleStrategy());
-        final boolean isHere = journal != null && journal.nextSequence() == ledger.sequence() + 1;
         try {
-            context.snapshots().write(
-                ledger, context.ledger().parameters(), isHere ? journal : null, snapshotPublication, cluster.idleStrategy());
+            snapshots.take(cluster, snapshotPublication);
         } catch (final UnbalancedException e) {
             stop("snapshot at log position " + cluster.logPosition(), e);
             throw e;
-        }
-        if (history != null) {
-            copyHistory();
-            expiry.onSnapshot(cluster.logPosition());
-        }
-    }
-
-    /** Copies the history, so that operators can create another member from this snapshot while this one runs. */
-    private void copyHistory() {
-        try {
-            host.history().copy();
-        } catch (final RuntimeException e) {
-            LOG.warn(
-                "The snapshot was taken, but the history was not copied: {}. To create another member from this one, stop this one first",
-                e.getMessage());
         }
     }
 
@@ -328,6 +327,7 @@ public final class LedgerService implements ClusteredService {
             if (host.fault() == null) {
                 feed.requireHealthy();
             }
+            snapshots.poll();
             return sessions.poll() + betweenMessages.applyAsInt(ledger) + host.poll();
         } catch (final AgentTerminationException e) {
             throw e; // the node is being closed
@@ -345,6 +345,7 @@ public final class LedgerService implements ClusteredService {
     @Override
     public void onTerminate(final Cluster endingCluster) {
         sessions.follow();
+        snapshots.await();
         feed.close();
     }
 }

@@ -5,6 +5,7 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.replication.state.SnapshotStream;
 import io.suanpan.replication.state.StateStream;
 import io.suanpan.replication.wire.EgressMessage;
+import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.format.Compression;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
@@ -14,6 +15,7 @@ public final class LedgerServiceContext extends HostContext<LedgerServiceContext
     private Keys keys = new Keys();
     private Feed feed = Feed.NONE;
     private SnapshotStream snapshots = new StateStream(Compression.LZ4);
+    private long copiedBytes = new SnapshotContext().copiedBytes();
     private int answerQueueBytes = 16 << 20;
     private long checkpointIntervalNs = TimeUnit.SECONDS.toNanos(5);
     private ToIntFunction<Ledger> betweenMessages = ledger -> 0;
@@ -50,6 +52,16 @@ public final class LedgerServiceContext extends HostContext<LedgerServiceContext
 
     public SnapshotStream snapshots() {
         return snapshots;
+    }
+
+    /** Sets the most memory for what the ledger changes during a snapshot, in bytes. If it is full, commands wait. */
+    public LedgerServiceContext copiedBytes(final long value) {
+        copiedBytes = value;
+        return this;
+    }
+
+    public long copiedBytes() {
+        return copiedBytes;
     }
 
     /**

@@ -12,6 +12,7 @@ import io.suanpan.journal.file.JournalFile;
 import io.suanpan.replication.feed.JournalFeed;
 import io.suanpan.replication.recording.RecordedLog;
 import io.suanpan.replication.recording.ServiceSnapshot;
+import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.service.CommandApplier;
 import io.suanpan.replication.service.HistoryExpiry;
 import io.suanpan.replication.service.HistoryOpening;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -32,8 +34,6 @@ import org.agrona.concurrent.IdleStrategy;
  * newest snapshot, which says where the journal begins.
  */
 final class StandbyStart {
-    private static final int LEDGER_SERVICE = 0;
-
     private final StandbyContext context;
     private final LedgerHost host;
     private final AeronArchive archive;
@@ -61,7 +61,7 @@ final class StandbyStart {
         if (files.isEmpty() && log.startPosition() == 0) {
             return fromGenesis();
         }
-        final List<RecordingLog.Entry> snapshots = snapshots();
+        final List<RecordingLog.Entry> snapshots = snapshots(Long.MAX_VALUE).toList();
         if (files.isEmpty() && !snapshots.isEmpty() && !context.historyCopy().test(snapshots.get(0).logPosition)) {
             return null;
         }
@@ -97,17 +97,17 @@ final class StandbyStart {
 
     /** Position of the newest snapshot at or before a position of the log; 0 = there is none. */
     long snapshotUpTo(final long position) {
-        return snapshots().stream().mapToLong(snapshot -> snapshot.logPosition).filter(at -> at <= position).findFirst().orElse(0);
+        return snapshots(position).mapToLong(snapshot -> snapshot.logPosition).findFirst().orElse(0);
     }
 
-    /** Snapshots of the ledger, newest first. */
-    private List<RecordingLog.Entry> snapshots() {
+    /** Whole snapshots of the ledger up to a position of the log, newest first. Reads the end of each only when it is needed. */
+    private Stream<RecordingLog.Entry> snapshots(final long position) {
         try (RecordingLog recordingLog = new RecordingLog(clusterDirectory, false)) {
             final List<RecordingLog.Entry> snapshots = new ArrayList<>(recordingLog.entries());
-            snapshots.removeIf(entry -> !entry.isValid || entry.type != RecordingLog.ENTRY_TYPE_SNAPSHOT
-                || entry.serviceId != LEDGER_SERVICE);
+            snapshots.removeIf(entry -> !SnapshotEnds.isOfService(entry) || entry.logPosition > position);
             snapshots.sort(Comparator.comparingLong((RecordingLog.Entry entry) -> entry.logPosition).reversed());
-            return snapshots;
+            final SnapshotEnds ends = new SnapshotEnds(clusterDirectory);
+            return snapshots.stream().filter(entry -> ends.isWhole(entry.recordingId));
         }
     }
 

@@ -4,9 +4,12 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.state.ImageMemory;
 import io.suanpan.journal.entry.JournalPoint;
+import io.suanpan.snapshot.CapturedState;
 import io.suanpan.snapshot.StillState;
 import io.suanpan.snapshot.format.Compression;
+import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -35,6 +38,27 @@ public final class StateStream implements SnapshotStream {
         final RecordPublisher publisher = new RecordPublisher(publication, idle);
         publisher.publish(new Preamble(journal).encode());
         StillState.write(ledger, parameters, compression, publisher::publish);
+    }
+
+    @Override
+    public Captured capture(final Ledger ledger, final SortedMap<String, String> parameters, final ImageMemory memory) {
+        final CapturedState state = new CapturedState(ledger, parameters, compression, memory);
+        return new Captured() {
+            @Override
+            public void write(
+                final JournalPoint journal, final ExclusivePublication publication, final IdleStrategy idle, final Runnable beforeEnd) {
+                final RecordPublisher publisher = new RecordPublisher(publication, idle);
+                publisher.publish(new Preamble(journal).encode());
+                final ByteBuffer trailer = state.write(publisher::publish);
+                beforeEnd.run();
+                publisher.publish(trailer);
+            }
+
+            @Override
+            public void close() {
+                state.close();
+            }
+        };
     }
 
     @Override

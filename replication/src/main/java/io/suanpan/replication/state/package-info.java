@@ -1,6 +1,6 @@
 /**
  * State of the ledger in the cluster's snapshots. Each record of a snapshot file is one message, after a first message
- * that this package defines. Runs on the service's thread, which does nothing else meanwhile.
+ * that this package defines. The service's thread reads it; a thread of the snapshot appends it to Aeron's recording.
  */
 @Internal
 package io.suanpan.replication.state;

@@ -2,11 +2,13 @@ package io.suanpan.replication.upkeep;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.suanpan.replication.recording.SnapshotEnds;
 import java.io.File;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
 /**
  * Snapshots to keep: the newest complete ones that a member's {@link RecordingLog} names.
@@ -22,22 +24,23 @@ record KeptSnapshots(Set<Long> recordings, long oldestPosition, long newestTime,
     /** Reads the list that the consensus module writes. An entry is either complete or not visible yet. */
     static KeptSnapshots read(final File clusterDirectory, final int keep) {
         try (RecordingLog log = new RecordingLog(clusterDirectory, false)) {
-            return of(log.entries(), keep);
+            return of(log.entries(), keep, new SnapshotEnds(clusterDirectory)::isWhole);
         }
     }
 
-    static KeptSnapshots of(final List<RecordingLog.Entry> entries, final int keep) {
+    /** Chooses from entries that are sorted by position. The predicate receives the id of a service's recording. */
+    static KeptSnapshots of(final List<RecordingLog.Entry> entries, final int keep, final LongPredicate isWhole) {
         final TreeSet<Long> positions = new TreeSet<>();
         long newestTime = 0;
-        for (final RecordingLog.Entry entry : entries) {
-            // The consensus module writes its snapshot last. If it exists, the service's snapshot exists, too.
-            if (isSnapshot(entry) && entry.serviceId == ConsensusModule.Configuration.SERVICE_ID) {
+        for (int i = entries.size() - 1; i > 0 && positions.size() < keep; i--) {
+            final RecordingLog.Entry entry = entries.get(i);
+            // Aeron lists its own part after the service's. The state may still be missing then.
+            final RecordingLog.Entry service = entries.get(i - 1);
+            if (isSnapshot(entry) && entry.serviceId == ConsensusModule.Configuration.SERVICE_ID && SnapshotEnds.isOfService(service)
+                && service.logPosition == entry.logPosition && isWhole.test(service.recordingId)) {
                 positions.add(entry.logPosition);
                 newestTime = Math.max(newestTime, entry.timestamp);
             }
-        }
-        while (positions.size() > keep) {
-            positions.pollFirst();
         }
         final Set<Long> recordings = new HashSet<>();
         int stale = 0;

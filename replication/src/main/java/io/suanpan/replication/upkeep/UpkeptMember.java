@@ -33,7 +33,7 @@ public interface UpkeptMember {
     /** Requests a snapshot of the cluster; false = the member is not the leader, or a snapshot is in progress. */
     boolean requestSnapshot();
 
-    /** Whether a requested snapshot is in progress; also false if the member is not the leader. */
+    /** Whether a snapshot that this member has requested or begun is in progress. */
     boolean isTakingSnapshot();
 
     /** Lets the consensus module mark snapshots without recordings as invalid. */

@@ -3,11 +3,13 @@ package io.suanpan.replication.chaos;
 import io.aeron.cluster.service.Cluster;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.member.StagedStream;
 import io.suanpan.replication.member.Timeouts;
 import io.suanpan.replication.service.LedgerServiceContext;
 import java.io.BufferedReader;
@@ -38,10 +40,12 @@ final class MemberMain {
     private static final long TELLING_NS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final int ACCOUNTS = 100;
     private static final int TRANSFERS = 1_000_000;
+    private static final StagedStream SNAPSHOTS = new StagedStream();
 
     private static volatile boolean isToEnd;
     private static volatile boolean isTerminated;
     private static volatile MemberReader reader;
+    private static volatile ClusterMember running;
 
     private MemberMain() {}
 
@@ -57,6 +61,7 @@ final class MemberMain {
         listener.start();
         int exitCode = FAULT;
         try (ClusterMember member = ClusterMember.launch(context(arguments))) {
+            running = member;
             reader = new MemberReader(member, out);
             while (!isToEnd && !isTerminated) {
                 final LedgerProgress.Reading reading = member.service().progress();
@@ -77,7 +82,8 @@ final class MemberMain {
             .directory(Path.of(arguments[2])).timeouts("patient".equals(System.getenv(TIMEOUTS)) ? Timeouts.PATIENT : Timeouts.DEFAULT)
             .logVersion(logVersion()).onTermination(() -> isTerminated = true)
             .network(SlowArchive.network().aeronDirectory(arguments[3]))
-            .service(new LedgerServiceContext().ledger(ledger()).checkpointIntervalNs(TimeUnit.MILLISECONDS.toNanos(500)))
+            .service(new LedgerServiceContext().ledger(ledger()).snapshots(SNAPSHOTS)
+                .checkpointIntervalNs(TimeUnit.MILLISECONDS.toNanos(500)))
             .journal(new JournalContext().durability(Durability.PROCESS).blockBytes(8 << 20).rollBytes(64 << 20).touchBytes(1 << 20));
     }
 
@@ -103,6 +109,10 @@ final class MemberMain {
                     case "deaf" -> LossyNetwork.deaf(words[1]);
                     case "slow" -> SlowArchive.slow(Integer.parseInt(words[1]));
                     case "lose" -> LossyNetwork.lose(Integer.parseInt(words[1]));
+                    case "stage" -> SNAPSHOTS.stage(StagedStream.Stage.valueOf(words[1]));
+                    case "snapshot" -> Await.until(line, running::requestSnapshot);
+                    case "held" -> SNAPSHOTS.awaitHeld();
+                    case "written" -> Await.until(line, () -> running.snapshots() > 0 && !running.service().isWritingSnapshot());
                     default -> throw new IllegalArgumentException(line);
                 }
                 out.println(DONE + " " + line);

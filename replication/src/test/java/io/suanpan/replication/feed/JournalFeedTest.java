@@ -14,6 +14,7 @@ import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPoint;
+import io.suanpan.replication.service.Feed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,28 @@ class JournalFeedTest {
         apply(again, 5, 2);
         again.close();
         assertEquals(List.of("1+3@64 1000", "4+1@256 1003", "5+2@320 1004"), entries());
+    }
+
+    @Test
+    void shouldKnowThePointOfAMarkThatItHasPassed() {
+        final JournalFeed feed = feed(0);
+        apply(feed, 1, 3);
+        final Feed.Mark mark = feed.mark(3, 3);
+        apply(feed, 4, 2);
+        final JournalPoint point = mark.point(idle);
+        mark.force(idle);
+        feed.close();
+        final JournalFeed other = feed(directory.resolve("other"), 0, null);
+        apply(other, 1, 3);
+        assertEquals(other.force(idle), point);
+        assertEquals(point, other.mark(3, 3).point(idle), "no command follows");
+        other.close();
+        final JournalFeed again = feed(0);
+        apply(again, 1, 3);
+        final Feed.Mark repeated = again.mark(3, 3);
+        assertEquals(point, repeated.point(idle), "the journal is ahead after a restart");
+        repeated.force(idle);
+        again.close();
     }
 
     @Test

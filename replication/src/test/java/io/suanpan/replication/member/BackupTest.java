@@ -69,7 +69,7 @@ class BackupTest {
     }
 
     /** The entries of a journal from a sequence on: equal headers are equal entries, and equal before them. */
-    private static List<String> journal(final Path member, final long from) {
+    static List<String> journal(final Path member, final long from) {
         final List<String> entries = new ArrayList<>();
         try (JournalReader reader = JournalReader.open(member, from, Long.MAX_VALUE)) {
             while (reader.next()) {

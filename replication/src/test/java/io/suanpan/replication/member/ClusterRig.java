@@ -52,6 +52,7 @@ final class ClusterRig implements AutoCloseable {
     private final Map<Integer, MapHistory> histories = new ConcurrentHashMap<>();
     private boolean remembersAll;
     private long keepForS;
+    private int logVersion = ClusterMemberContext.LOG_VERSION;
     private SnapshotStream snapshots = new StateStream(Compression.LZ4);
     private Supplier<UpkeepContext> upkeep = UpkeepContext::new;
     private IntFunction<NetworkContext> network = id -> new NetworkContext();
@@ -111,6 +112,11 @@ final class ClusterRig implements AutoCloseable {
         return this;
     }
 
+    ClusterRig logVersion(final int value) {
+        logVersion = value;
+        return this;
+    }
+
     MapHistory history(final int id) {
         return histories.get(id);
     }
@@ -163,7 +169,7 @@ final class ClusterRig implements AutoCloseable {
     ClusterMemberContext context(final int id) {
         final FaultHandler faultHandler = (where, cause) -> faults.add(id + ": " + where + ": " + cause);
         return new ClusterMemberContext().memberId(id).members(addresses).directory(memberDirectory(id)).timeouts(TIMEOUTS)
-            .network(network.apply(id))
+            .network(network.apply(id)).logVersion(logVersion)
             .upkeep(upkeep.get()).onOutOfReach(fault -> outOfReach.add(fault.getMessage()))
             .service(new LedgerServiceContext().keys(keys).faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
                 .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id))

@@ -3,21 +3,15 @@ package io.suanpan.replication.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.aeron.ExclusivePublication;
-import io.aeron.Image;
 import io.aeron.cluster.RecordingLog;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.stream.Campaign;
-import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.seed.MemberSeed;
 import io.suanpan.replication.seed.SeedReport;
-import io.suanpan.replication.state.SnapshotStream;
 import io.suanpan.replication.upkeep.PurgeOutcome;
 import io.suanpan.replication.upkeep.UpkeepContext;
 import java.io.IOException;
@@ -26,12 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -223,7 +215,7 @@ class UpkeepTest {
 
     @Test
     void shouldGoOnWhereASnapshotFails() {
-        try (ClusterRig rig = new ClusterRig(directory, 1).snapshots(new FailingStream())
+        try (ClusterRig rig = new ClusterRig(directory, 1).snapshots(new StagedStream().stage(StagedStream.Stage.FAIL_BEFORE_TRAILER))
             .upkeep(() -> settings().everyCommands(5)).startAll(); PlainClient client = new PlainClient(rig.addresses())) {
             open(client);
             load(client, 1);
@@ -232,21 +224,6 @@ class UpkeepTest {
             assertEquals(nextId + 1, rig.awaitEqual(nextId + 1).sequence());
             assertEquals(0, rig.member(0).snapshots());
             assertTrue(rig.member(0).errors() > 0);
-        }
-    }
-
-    /** Stream that cannot write snapshots. */
-    private static final class FailingStream implements SnapshotStream {
-        @Override
-        public void write(
-            final Ledger ledger, final SortedMap<String, String> parameters, final JournalPoint journal,
-            final ExclusivePublication publication, final IdleStrategy idle) {
-            throw new IllegalStateException("cannot be written");
-        }
-
-        @Override
-        public Ledger read(final LedgerContext context, final Image image, final IdleStrategy idle) {
-            throw new IllegalStateException("never written");
         }
     }
 

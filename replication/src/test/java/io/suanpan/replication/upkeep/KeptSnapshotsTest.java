@@ -15,9 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 class KeptSnapshotsTest {
     @TempDir
     Path directory;
+    private long unfinished = -1;
 
     private KeptSnapshots read(final int keep) {
-        return KeptSnapshots.read(directory.toFile(), keep);
+        try (RecordingLog log = new RecordingLog(directory.toFile(), false)) {
+            return KeptSnapshots.of(log.entries(), keep, recordingId -> recordingId != unfinished);
+        }
     }
 
     private void write() {
@@ -47,6 +50,16 @@ class KeptSnapshotsTest {
             assertTrue(log.invalidateLatestSnapshot());
         }
         assertEquals(new KeptSnapshots(Set.of(4L, 5L), 2_000, 12, 3), read(1));
+    }
+
+    @Test
+    void shouldNotCountTheOneWhoseStateIsUnfinished() {
+        write();
+        unfinished = 6;
+        assertEquals(new KeptSnapshots(Set.of(4L, 5L), 2_000, 12, 5), read(1));
+        assertFalse(read(1).isPast(6), "it may still be written");
+        unfinished = 4;
+        assertEquals(new KeptSnapshots(Set.of(2L, 3L, 6L, 7L), 1_000, 13, 3), read(2));
     }
 
     @Test
