@@ -52,7 +52,7 @@ final class AnswerDelivery {
             ClusterClientStatus.add(status.unexpectedAnswers, 1);
             return true;
         }
-        if (message.kind() == EgressMessage.ROWS) {
+        if (message.kind() == EgressMessage.ROWS || message.kind() == EgressMessage.LEGS) {
             collector.onRows(message, buffer);
             return true;
         }

@@ -18,22 +18,30 @@ final class RowAnswers {
     private long correlationId;
     private long firstSequence;
     private MessageSender caller;
+    private int kind;
     private int filled;
 
     void answer(final ResultBatch results, final long messageCorrelationId, final long sequence, final MessageSender to) {
         correlationId = messageCorrelationId;
         firstSequence = sequence;
         caller = to;
-        long number = 0;
+        sendAll(results, EgressMessage.LEGS, sendAll(results, EgressMessage.ROWS, 0));
+        caller = null;
+    }
+
+    /** Sends the rows of one kind, numbered from a first one. Returns the next number. */
+    private long sendAll(final ResultBatch results, final int rowKind, final long first) {
+        kind = rowKind;
+        long number = first;
         for (int i = 0; i < results.count(); i++) {
-            if (results.hasRows(i)) {
+            if (results.hasRows(i) && results.isPage(i) == (kind == EgressMessage.ROWS)) {
                 number += add(results, i, number);
             }
         }
         if (filled > 0) {
             send();
         }
-        caller = null;
+        return number;
     }
 
     private int add(final ResultBatch results, final int index, final long number) {
@@ -51,7 +59,7 @@ final class RowAnswers {
 
     private void send() {
         caller.onAnswer(answer, 0, EgressMessage.putFramesHeader(
-            answer, 0, EgressMessage.ROWS, correlationId, filled, firstSequence));
+            answer, 0, kind, correlationId, filled, firstSequence));
         filled = 0;
     }
 }

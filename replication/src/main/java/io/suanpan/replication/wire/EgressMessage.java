@@ -13,7 +13,7 @@ import org.agrona.MutableDirectBuffer;
  *  offset size
  *       0    4  magic {@link IngressMessage#MAGIC}
  *       4    2  version {@link IngressMessage#VERSION}
- *       6    2  kind: {@link #RESULTS}, {@link #ROWS} or {@link #REFUSED}
+ *       6    2  kind: {@link #RESULTS}, {@link #ROWS}, {@link #LEGS} or {@link #REFUSED}
  *       8    8  correlation id of the message that is answered
  *      16    4  count of result frames or rows; 0 otherwise
  *      20    4  code: the number of the {@link MessageRefusal}; 0 otherwise
@@ -40,6 +40,11 @@ public final class EgressMessage {
      * correlation id.
      */
     public static final int REFUSED = 3;
+    /**
+     * As {@link #ROWS}, for the legs of payments. They follow the rows of all pages. A client that knows no legs ignores this kind,
+     * and so gets exactly the rows that it expects.
+     */
+    public static final int LEGS = 4;
     /** Aeron stream of the answers to a client. The leader adds old rows to its statements, and its later answers wait for that. */
     public static final int CLIENT_STREAM = 102;
     /** Aeron stream of the answers to a member. It adds old rows from its own history, so no answer waits for them. */
@@ -81,7 +86,7 @@ public final class EgressMessage {
      *
      * @param target        buffer for the message
      * @param start         start of the message
-     * @param kind          {@link #RESULTS} or {@link #ROWS}
+     * @param kind          {@link #RESULTS}, {@link #ROWS} or {@link #LEGS}
      * @param correlationId see above
      * @param count         result frames or rows
      * @param firstSequence see above
@@ -91,7 +96,7 @@ public final class EgressMessage {
         final MutableDirectBuffer target, final int start, final int kind, final long correlationId, final int count,
         final long firstSequence) {
         putHeader(target, start, kind, correlationId, count, 0, firstSequence);
-        return kind == ROWS ? bytesOfRows(count) : bytes(count);
+        return kind == RESULTS ? bytes(count) : bytesOfRows(count);
     }
 
     /**
@@ -145,7 +150,7 @@ public final class EgressMessage {
         final int count = count();
         return switch (kind()) {
             case RESULTS -> count > 0 && count <= MAX_FRAMES && length == bytes(count);
-            case ROWS -> count > 0 && count <= MAX_ROWS && length == bytesOfRows(count);
+            case ROWS, LEGS -> count > 0 && count <= MAX_ROWS && length == bytesOfRows(count);
             case REFUSED -> count == 0 && length == HEADER_BYTES && refusal() != null;
             default -> false;
         };

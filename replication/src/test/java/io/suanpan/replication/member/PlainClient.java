@@ -138,7 +138,9 @@ final class PlainClient implements AutoCloseable {
     /** Messages of the first attempt whose last message has arrived; null = there is none yet. */
     private List<UnsafeBuffer> firstCompleteAnswer(final long firstAttempt) {
         return answers.stream().map(PlainClient::read)
-            .filter(answer -> answer.correlationId() >= firstAttempt && answer.kind() != EgressMessage.ROWS).findFirst()
+            .filter(answer -> answer.correlationId() >= firstAttempt && answer.kind() != EgressMessage.ROWS
+                && answer.kind() != EgressMessage.LEGS)
+            .findFirst()
             .map(last -> answers.stream().filter(bytes -> read(bytes).correlationId() == last.correlationId()).toList()).orElse(null);
     }
 

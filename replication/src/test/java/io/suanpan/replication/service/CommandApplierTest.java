@@ -9,8 +9,10 @@ import io.suanpan.access.Role;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
@@ -242,6 +244,21 @@ class CommandApplierTest {
         assertEquals(EgressMessage.RESULTS, answer.kind());
         send(Messages.checkpoint(9, 0, 0), 2, new Hearing(Principal.ANYONE));
         assertEquals(MessageRefusal.NOT_AUTHORISED, answer.refusal());
+    }
+
+    /** A released client counts the rows of its pages, and sends a message again if it gets others. */
+    @Test
+    void shouldSendLegsApartFromTheRowsOfPages() {
+        final Payment payment = Payment.of(Id128.of(10), transfer(0, 7), transfer(0, 8));
+        send(Messages.of(1, open(1), open(2)), 1);
+        send(Messages.of(2, List.of(payment.commands())), 2);
+        final UnsafeBuffer reads = Messages.of(3, Command.of(Operation.LOOKUP_TRANSFER).id(10).build(), page(PageFlags.DEBITS, 1));
+        applier.onMessage(reads, 0, reads.capacity(), 3, 77, hearing);
+        final List<EgressMessage> answers = hearing.take().stream().map(bytes -> new EgressMessage().wrap(bytes, 0, bytes.capacity()))
+            .toList();
+        assertEquals(List.of(EgressMessage.ROWS, EgressMessage.LEGS, EgressMessage.RESULTS),
+            answers.stream().filter(EgressMessage::isWellFormed).map(EgressMessage::kind).toList());
+        assertEquals(List.of(1, 2, 2), answers.stream().map(EgressMessage::count).toList());
     }
 
     @Test
