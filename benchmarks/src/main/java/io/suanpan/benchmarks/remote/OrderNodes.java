@@ -3,6 +3,7 @@ package io.suanpan.benchmarks.remote;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.OrderSettings;
@@ -145,6 +146,11 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     public Supplier<Map<String, Double>> meterProcesses() {
         final Supplier<Map<String, Double>> first = super.meterProcesses();
         return settings.members() == 0 ? first : () -> Map.of("leader", first.get().get("node"));
+    }
+
+    @Override
+    public Supplier<StageMeter.Use> meterStages() {
+        return settings.members() == 0 ? super.meterStages() : () -> StageMeter.Use.UNKNOWN; // members have other threads
     }
 
     @Override

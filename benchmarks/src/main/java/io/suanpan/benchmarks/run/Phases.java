@@ -203,6 +203,7 @@ final class Phases {
         addStages(period, use.withThreads(period.numbers("thread_cores")), tally.answered());
         addProcesses(period, processNs, Math.max(1, counts.answered()));
         if (settings.orders() != null) {
+            period.members().keySet().removeIf(name -> name.matches("ring_.*|thread_cores")); // this process has no engine
             period.put("orders_per_s", counts.orders() / seconds).put("postings_per_s", period.number("tps") * settings.orders().legs())
                 .put("server_cores", serverCores).put("other_cores", Math.max(0, period.number("other_cores") - serverCores));
         }
