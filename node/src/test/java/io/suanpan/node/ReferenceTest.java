@@ -117,7 +117,7 @@ class ReferenceTest {
             LineFormat.CSV, export);
         final List<String> lines = export.toString(UTF_8).lines().filter(line -> line.contains("-")).toList();
         assertEquals(3, lines.size(), lines::toString);
-        lines.forEach(line -> assertTrue(line.endsWith(",\"" + REFERENCE + "\""), line));
+        lines.forEach(line -> assertTrue(line.contains(",\"" + REFERENCE + "\","), line));
         final ByteArrayOutputStream dump = new ByteArrayOutputStream();
         new JournalDump(1, Long.MAX_VALUE, dump).run(JournalFiles.of(data));
         final List<String> commands = dump.toString(UTF_8).lines().filter(line -> line.contains("\"transfer\"")).toList();

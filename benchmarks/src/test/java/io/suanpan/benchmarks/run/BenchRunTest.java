@@ -49,7 +49,7 @@ class BenchRunTest {
     private Path directory;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ORDERS") // they need a node in a process of its own
     void shouldBeValidInMemory(final Scenario scenario) throws Exception {
         final Report report = run(settings(scenario, Durability.MEMORY, 0), EngineTarget::new, LogSource::journal);
         assertTrue(report.isValid(), report::headline);

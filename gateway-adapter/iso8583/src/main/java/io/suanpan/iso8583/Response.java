@@ -76,7 +76,7 @@ record Response(String code, String approval, String detail, Idle idle) {
      */
     static String declineCode(final Reason reason) {
         return switch (reason) {
-            case CREDIT_ACCOUNT_NOT_FOUND -> "03";
+            case CREDIT_ACCOUNT_NOT_FOUND, RULE_NOT_FOUND -> "03";
             case ALREADY_REVERSED, ACCOUNTS_MUST_BE_DIFFERENT, ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER -> "12";
             case TRANSFER_MUST_HAVE_THE_SAME_LEDGER_AS_ACCOUNTS, ORIGINAL_NOT_REFUNDABLE -> "12";
             case HOLD_HAS_DIFFERENT_DEBIT_ACCOUNT_ID, HOLD_HAS_DIFFERENT_CREDIT_ACCOUNT_ID, HOLD_HAS_DIFFERENT_LEDGER -> "12";
