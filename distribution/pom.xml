@@ -30,6 +30,18 @@
             <artifactId>suanpan-node</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-node</artifactId>
+            <version>${project.version}</version>
+            <classifier>log</classifier>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
         </dependency>

@@ -152,6 +152,24 @@
             </testResource>
         </testResources>
         <plugins>
+            <!-- Log settings for programs that use the package's jars. An application that embeds the node has its own. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>log</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <configuration>
+                            <classifier>log</classifier>
+                            <classesDirectory>${project.build.outputDirectory}/io/suanpan/node</classesDirectory>
+                            <includes>logback.xml</includes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>io.github.git-commit-id</groupId>
                 <artifactId>git-commit-id-maven-plugin</artifactId>

@@ -11,6 +11,7 @@ import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,11 @@ class ClusterAuditTest {
     }
 
     private static boolean isTrimmed(final Path data) {
-        return JournalFile.list(data.resolve("journal")).stream().limit(1).anyMatch(file -> file.firstSequence() > 1);
+        try {
+            return JournalFile.list(data.resolve("journal")).stream().limit(1).anyMatch(file -> file.firstSequence() > 1);
+        } catch (final UncheckedIOException e) {
+            return false; // the node is deleting the file
+        }
     }
 
     @Test

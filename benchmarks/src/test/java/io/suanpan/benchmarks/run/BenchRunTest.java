@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.openjdk.jmh.annotations.State;
 
 /** Validity of runs: correct runs are valid; any defect of the engine or its journal makes a run invalid. */
 class BenchRunTest {

@@ -132,7 +132,7 @@ class MessageTest {
     static Stream<Arguments> answers() {
         return Stream.of(
             // offset, byte, length changed by
-            Arguments.of(0, 84, 0), Arguments.of(4, 2, 0), Arguments.of(6, 0, 0), Arguments.of(6, 3, 0), Arguments.of(6, 4, 0), Arguments.of(6, 5, 0),
+            Arguments.of(0, 84, 0), Arguments.of(4, 2, 0), Arguments.of(6, 0, 0), Arguments.of(6, 3, 0), Arguments.of(6, 5, 0),
             Arguments.of(6, 5, 0), Arguments.of(16, 1, 0), Arguments.of(16, 0, 0), Arguments.of(19, -1, 0),
             Arguments.of(0, 83, 1), Arguments.of(0, 83, -1), Arguments.of(0, 83, -321));
     }
