@@ -35,8 +35,8 @@ import java.util.stream.IntStream;
  */
 public record MemberSettings(
     int members, int basePort, Path directory, TimeoutsName patience, boolean journals, int accounts, int transfers, int holds) {
-    private static final int FIRST_PORT = 13_000;
-    private static final int PLACES = 300;
+    private static final int FIRST_PORT = 10_000;
+    private static final int PLACES = 50;
     private static final int PORTS = 5 * MemberAddress.PORTS;
 
     /** Base port of the first member. Two programs on this machine are unlikely to choose the same one. */
