@@ -36,11 +36,11 @@ class EmbeddedNodeTest {
             + "\" }";
         try (EmbeddedNode node = EmbeddedNode.open(data(), settings)) {
             Orders.openAccounts(node.engine());
+            final Path first = JournalFile.list(data().resolve("journal")).get(0).path();
             Orders.pay(node.engine(), 1, ORDERS);
             Orders.requireKnown(node.engine(), Orders.order(1));
             assertEquals(SnapshotOutcome.Kind.TAKEN, node.snapshot().get().kind());
-            Await.until("the first journal file is archived and deleted",
-                () -> JournalFile.list(data().resolve("journal")).get(0).firstSequence() > 1);
+            Await.until("the first journal file is archived and deleted", () -> Files.notExists(first));
         }
         try (EmbeddedNode node = EmbeddedNode.open(data(), Files.writeString(home.resolve("own.conf"), settings))) {
             Orders.requireKnown(node.engine(), Orders.order(2));

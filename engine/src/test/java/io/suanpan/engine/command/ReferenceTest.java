@@ -62,6 +62,15 @@ class ReferenceTest {
         assertThrows(IllegalArgumentException.class, () -> batch.reference(1, "A"));
     }
 
+    @Test
+    void shouldNotTakeALinkedLookupOfALegForALeg() {
+        final List<Command> chain = List.of(PAYMENT.toBuilder().flags(TransferFlags.LINKED).build(),
+            Command.of(Operation.LOOKUP_TRANSFER).id(LegIds.leg(PAYMENT.id(), 2)).build());
+        chain.forEach(command -> command.encode(batch));
+        batch.references(chain);
+        assertNull(FrameCheck.fault(batch.buffer(), CommandFrame.BYTES, CommandFrame.BYTES));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "two\nlines", "\u0000", "\u007f", "half a pair: \ud83d"})
     void shouldRefuseATextThatIsNoReference(final String text) {

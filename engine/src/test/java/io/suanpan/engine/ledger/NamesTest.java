@@ -103,7 +103,7 @@ class NamesTest {
             final StateCopy captured = StateCopy.empty(live.ledger());
             final StateCapture capture = begin();
             final StatePages pages = new StatePages(capture, StateTable.BLOCK * 1_024);
-            for (int chain = 0; chain < 1_200; chain++) {
+            for (int chain = 0; chain < 1_600; chain++) {
                 playChain(random);
             }
             while (captured.takeNext(pages)) {

@@ -67,7 +67,7 @@ final class OrderRig {
         commands.forEach(command -> command.encode(sent));
         sent.references(commands);
         for (int i = 0; i < sent.count(); i++) {
-            assertNull(FrameCheck.fault(sent.buffer(), i << CommandFrame.SHIFT, CommandFrame.BYTES));
+            assertNull(FrameCheck.fault(sent.buffer(), i << CommandFrame.SHIFT, CommandFrame.BYTES), commands::toString);
             assertTrue(ledger.rules().accepts(sent.buffer(), i << CommandFrame.SHIFT));
         }
         assertTrue(ReferenceFrames.fit(sent.buffer(), 0, sent.count() << CommandFrame.SHIFT, sent.references()));
