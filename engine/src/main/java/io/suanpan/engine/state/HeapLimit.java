@@ -11,4 +11,9 @@ public final class HeapLimit {
     public static long bytes() {
         return Runtime.getRuntime().maxMemory();
     }
+
+    /** Bytes of the largest heap that are not in use now. Garbage counts as used. */
+    public static long freeBytes() {
+        return bytes() - Runtime.getRuntime().totalMemory() + Runtime.getRuntime().freeMemory();
+    }
 }

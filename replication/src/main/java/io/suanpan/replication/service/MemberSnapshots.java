@@ -34,7 +34,7 @@ final class MemberSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSnapshots.class);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    /** The memory for changes is at most this part of the tables, and of the heap that they leave. */
+    /** The memory for changes is at most this part of the tables, and of the free heap. */
     private static final int PART = 4;
 
     private final LedgerServiceContext context;
@@ -69,7 +69,7 @@ final class MemberSnapshots {
     private void fitMemory() {
         final long tables = ledger.tables().list().stream().mapToLong(StateTable::words).sum() * Long.BYTES;
         final long wanted = Math.max(SnapshotContext.LEAST_COPIED_BYTES,
-            Math.min(context.copiedBytes(), Math.min(tables, HeapLimit.bytes() - tables) / PART));
+            Math.min(context.copiedBytes(), Math.min(tables, HeapLimit.freeBytes()) / PART));
         if (wanted >= 2 * memoryBytes) {
             memory = new SnapshotContext().copiedBytes(wanted).newImageMemory();
             memoryBytes = wanted;
