@@ -256,22 +256,17 @@ public final class CommandBatch {
             throw new IllegalArgumentException("reference: " + ReferenceFrames.RULE);
         }
         final int commands = count - references;
-        if (index >= commands || !canHaveReference(index)) {
+        if (index >= commands || !ReferenceFrames.isFor(operationAt(index))) {
             throw new IllegalArgumentException("reference: command " + index + " is none that can have a reference");
         }
         final int offset = attach(index);
         buffer.putBytes(offset + ReferenceFrames.TEXT, text.getBytes(StandardCharsets.UTF_8));
         for (int leg = ReferenceFrames.commands(window.wrap(buffer, commands), index) - 1; leg >= 0; leg--) {
-            if (canHaveReference(index + leg)) { // a lookup has the id of a leg without being one
+            if (ReferenceFrames.isFor(operationAt(index + leg))) { // a lookup has the id of a leg without being one
                 CommandFrame.addFlags(buffer, (index + leg) << CommandFrame.SHIFT, TransferFlags.HAS_REFERENCE);
             }
         }
         return this;
-    }
-
-    private boolean canHaveReference(final int index) {
-        final Operation operation = Operation.ofNumber(operationAt(index));
-        return operation != null && operation.fields().has(Field.REFERENCE);
     }
 
     /**

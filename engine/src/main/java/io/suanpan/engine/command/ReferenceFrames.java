@@ -137,6 +137,12 @@ public final class ReferenceFrames {
         return true;
     }
 
+    /** Whether the operation with this number can have a reference. */
+    static boolean isFor(final int number) {
+        final Operation operation = Operation.ofNumber(number);
+        return operation != null && operation.fields().has(Field.REFERENCE);
+    }
+
     private static boolean expects(final UnsafeBuffer buffer, final int offset) {
         final int operation = CommandFrame.operation(buffer, offset);
         return Operation.namesRecord(operation) && !Operation.isRead(operation)
