@@ -206,6 +206,7 @@ public final class ClusterMember implements AutoCloseable {
 
     @Override
     public void close() {
+        service.expectClose();
         CloseHelper.closeAll(upkeep, consensusModule, container, service::awaitSnapshot, host, archive, driver,
             journal == null ? null : journal::close, lock);
     }

@@ -3,6 +3,7 @@ package io.suanpan.replication.service;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -63,6 +64,7 @@ public final class LedgerService implements ClusteredService {
     private volatile long logPosition;
     private volatile int fullMember = DiskNotice.NONE;
     private volatile long fullAtNs;
+    private volatile boolean isClosing;
 
     /** Caller of messages without a session: a member has sent them. */
     private static final class NodeCaller implements MessageSender {
@@ -106,6 +108,11 @@ public final class LedgerService implements ClusteredService {
     /** Waits until no snapshot is being written. Journal, history and archive must stay open until then. Any thread. */
     public void awaitSnapshot() {
         snapshots.await();
+    }
+
+    /** Notes that the member is being closed. Its consensus module ends first, and missing it is then no fault. Any thread. */
+    public void expectClose() {
+        isClosing = true;
     }
 
     /** Progress of the service; all values are 0 before the start. Any thread. */
@@ -338,6 +345,9 @@ public final class LedgerService implements ClusteredService {
     }
 
     private void stop(final String where, final Throwable cause) {
+        if (isClosing && cause instanceof ClusterException) {
+            throw new AgentTerminationException(cause); // so the service applies no later message
+        }
         host.fail(cause);
         context.faultHandler().onFault(where, cause);
     }
