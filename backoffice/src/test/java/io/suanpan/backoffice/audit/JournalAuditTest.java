@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.export.BusyStreams;
 import io.suanpan.backoffice.export.WrittenJournal;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -17,7 +18,6 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.state.StateTable;
 import io.suanpan.engine.stream.CommandStream;
-import io.suanpan.engine.stream.Seeds;
 import io.suanpan.journal.JournalFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class JournalAuditTest {
 
     @Test
     void shouldFindNothingWhereNothingWasChanged() {
-        final CommandStream stream = new CommandStream(Seeds.next(JournalAuditTest.class)).growing();
+        final CommandStream stream = BusyStreams.next(JournalAuditTest.class, seed -> new CommandStream(seed).growing());
         write(stream.world().context(), stream.batches(COMMANDS));
         final StateSource live = state(written, state -> {});
         final AuditReport whole = audit(null, live);

@@ -16,7 +16,6 @@ import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.CommandStream;
-import io.suanpan.engine.stream.Seeds;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.JournalPlace;
@@ -56,7 +55,7 @@ class PostingExportTest {
 
     @BeforeEach
     void writeJournal() {
-        final CommandStream stream = new CommandStream(Seeds.next(PostingExportTest.class));
+        final CommandStream stream = BusyStreams.next(PostingExportTest.class, CommandStream::new);
         final ModelLedger model = new ModelLedger(stream.world().context());
         try (WrittenJournal journal = new WrittenJournal(data, stream.world().context())) {
             for (final List<Stamped> batch : stream.batches(COMMANDS)) {
@@ -194,7 +193,8 @@ class PostingExportTest {
     @Test
     void shouldHaveOnlyTheLinesOfTheAccountsThatAreWanted() throws IOException {
         final List<ExportedLine> all = postings(export(all(), Set.of(), LineFormat.CSV), LineFormat.CSV);
-        final Set<Long> wanted = Set.of(1L, 2L);
+        final List<Long> accounts = all.stream().map(line -> line.number("account_id")).distinct().toList();
+        final Set<Long> wanted = Set.copyOf(accounts.subList(0, accounts.size() / 2));
         final List<ExportedLine> some = postings(export(all(), wanted, LineFormat.CSV), LineFormat.CSV);
         assertEquals(all.stream().filter(line -> wanted.contains(line.number("account_id"))).toList(), some);
         assertTrue(some.size() < all.size());
@@ -218,8 +218,9 @@ class PostingExportTest {
 
     @Test
     void shouldRefuseAnAccountThatWasNeverOpened() {
+        final long open = results.stream().filter(result -> result.debit() != null).findFirst().orElseThrow().debit().accountId();
         final BadSelectionException refused = assertThrows(BadSelectionException.class,
-            () -> export(all(), Set.of(1L, 4_711L), LineFormat.CSV));
+            () -> export(all(), Set.of(open, 4_711L), LineFormat.CSV));
         assertTrue(refused.getMessage().startsWith("account 4711: "), refused::getMessage);
     }
 
