@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -99,11 +98,13 @@ final class Answer {
     /** Legs that the ledger has made of a command. */
     Legs legs(final int index) {
         final int frame = result(index);
-        final ByteBuffer[] legs = new ByteBuffer[rows(index)];
+        final int count = rows(index);
         final int first = bytes.getInt(frame + (bytes.getChar(frame + Layout.TEMPLATE) == Layout.RECORD ? 168 : 156));
-        Arrays.setAll(legs, leg -> copy(row(first + leg), Layout.ROW_BYTES));
         final boolean areOmitted = (bytes.get(frame + Layout.MARKS) & Layout.LEGS_OMITTED) != 0;
-        return legs.length == 0 && !areOmitted ? Legs.NONE : new Legs(areOmitted, legs);
+        if (count == 0) {
+            return areOmitted ? Legs.OMITTED : Legs.NONE;
+        }
+        return new Legs(false, copy(row(first), count * Layout.ROW_BYTES).array());
     }
 
     private int rows(final int index) {

@@ -10,6 +10,7 @@ import java.util.UUID;
 public final class DerivedIds {
     private static final long GAMMA = 0x9E37_79B9_7F4A_7C15L;
     private static final long VERSION_8 = 0x8000L;
+    private static final byte[] FIRST_ENTRY = lines("entry", 1);
     /** Looking one up takes longer than using it. */
     private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(DerivedIds::sha256);
 
@@ -34,9 +35,14 @@ public final class DerivedIds {
      * @param attempt   number of the attempt, from 1
      */
     public static UUID of(final String operation, final String reference, final int attempt) {
-        final String lines = (operation.equals("pay") ? "entry" : operation) + '\n' + Integer.toUnsignedString(attempt) + '\n'
-            + reference;
-        final ByteBuffer digest = ByteBuffer.wrap(SHA_256.get().digest(lines.getBytes(StandardCharsets.UTF_8)));
+        return of(operation, String.valueOf(reference).getBytes(StandardCharsets.UTF_8), attempt);
+    }
+
+    static UUID of(final String operation, final byte[] reference, final int attempt) {
+        final boolean isEntry = operation.equals("pay") || operation.equals("entry");
+        final MessageDigest sha256 = SHA_256.get();
+        sha256.update(isEntry && attempt == 1 ? FIRST_ENTRY : lines(isEntry ? "entry" : operation, attempt));
+        final ByteBuffer digest = ByteBuffer.wrap(sha256.digest(reference));
         return new UUID((digest.getLong() & ~0xF000L) | VERSION_8, (digest.getLong() & -1L >>> 2) | Long.MIN_VALUE);
     }
 
@@ -54,6 +60,11 @@ public final class DerivedIds {
         final long lo = payment.getLeastSignificantBits();
         return new UUID((hi & -1L << 16) | VERSION_8 | mix(mix(lo + leg * GAMMA) + hi) >>> 52,
             Long.MIN_VALUE | mix(mix(hi + leg * GAMMA) + lo) >>> 2);
+    }
+
+    /** The two lines before the reference. */
+    private static byte[] lines(final String operation, final int attempt) {
+        return (operation + '\n' + Integer.toUnsignedString(attempt) + '\n').getBytes(StandardCharsets.UTF_8);
     }
 
     private static long mix(final long bits) {

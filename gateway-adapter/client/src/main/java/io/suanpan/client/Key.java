@@ -9,7 +9,8 @@ final class Key {
 
     private UUID id;
     private UUID previous;
-    private String reference;
+    /** In UTF-8. */
+    private byte[] reference;
     private int attempt;
 
     void id(final UUID value) {
@@ -21,8 +22,7 @@ final class Key {
     }
 
     void reference(final String value) {
-        Layout.utf8("reference", value, 1, Layout.REFERENCE_BYTES);
-        reference = value;
+        reference = Layout.utf8("reference", value, 1, Layout.REFERENCE_BYTES);
     }
 
     void attempt(final int value) {
@@ -37,7 +37,7 @@ final class Key {
     }
 
     /** Reference; null = none. */
-    String reference() {
+    byte[] reference() {
         return reference;
     }
 

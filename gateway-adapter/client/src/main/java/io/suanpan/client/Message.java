@@ -2,9 +2,6 @@ package io.suanpan.client;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
 
 /** Bytes of one request. It can be sent more than once. */
@@ -19,18 +16,19 @@ final class Message {
     private static final int OPTIONS = 6;
     private static final int NUMBER = 8;
     private static final int HAS_REFERENCE = 1 << 6;
+    private static final ByteBuffer REFERENCE = Operation.REFERENCE.frame();
 
     private final ByteBuffer bytes;
-    /** References and details, and the indexes of their commands. */
-    private final List<ByteBuffer> attached = new ArrayList<>();
-    private final List<Integer> owners = new ArrayList<>();
     private final int options;
     private final int start;
     private int count;
+    /** Index of the next reference or detail. They follow all commands. */
+    private int attached;
 
     /** Encodes a request. A search needs a least sequence; other reads with one are local; -1 = none. */
     Message(final Request<?> request, final long minSequence) {
-        final int frames = request.commands() + request.references();
+        attached = request.commands();
+        final int frames = attached + request.references();
         if (frames < 1 || frames > Layout.MAX_COMMANDS) {
             throw new IllegalArgumentException(
                 "request: must have 1 to " + Layout.MAX_COMMANDS + " commands and references, has " + frames);
@@ -40,17 +38,16 @@ final class Message {
         bytes = ByteBuffer.allocate(start + frames * Layout.COMMAND_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putInt(0, bytes.capacity()).putInt(4, frames).putLong(HEADER_BYTES, minSequence); // or the first frame overwrites it
         request.write(this);
-        for (int i = 0; i < attached.size(); i++) {
-            final int distance = count - owners.get(i);
-            bytes.putShort(add(attached.get(i)) + Layout.FLAGS, (short) (distance << 1));
-        }
     }
 
     /** Appends a command frame and returns its offset. */
     int add(final ByteBuffer frame) {
-        final int offset = start + count++ * Layout.COMMAND_BYTES;
-        bytes.position(offset);
-        bytes.put(frame.array(), frame.arrayOffset(), Layout.COMMAND_BYTES);
+        return put(count++, frame);
+    }
+
+    private int put(final int index, final ByteBuffer frame) {
+        final int offset = start + index * Layout.COMMAND_BYTES;
+        System.arraycopy(frame.array(), frame.arrayOffset(), bytes.array(), offset, Layout.COMMAND_BYTES);
         return offset;
     }
 
@@ -69,20 +66,21 @@ final class Message {
     }
 
     /** Gives the last commands one reference. */
-    void reference(final String text, final int commands) {
+    void reference(final byte[] text, final int commands) {
         if (text == null) {
             return;
         }
-        attach(Layout.putText(Operation.REFERENCE.frame(), Layout.REFERENCE_TEXT, text.getBytes(StandardCharsets.UTF_8)), commands);
+        System.arraycopy(text, 0, bytes.array(), attach(REFERENCE, commands) + Layout.REFERENCE_TEXT, text.length);
         for (int i = 1; i <= commands; i++) {
             addFlags(start + (count - i) * Layout.COMMAND_BYTES, HAS_REFERENCE);
         }
     }
 
-    /** Adds a frame behind all commands. It belongs to the first of the last commands. */
-    void attach(final ByteBuffer frame, final int commands) {
-        attached.add(frame);
-        owners.add(count - commands);
+    /** Adds a frame behind all commands. It belongs to the first of the last commands. Returns its offset. */
+    int attach(final ByteBuffer frame, final int commands) {
+        final int offset = put(attached, frame);
+        bytes.putShort(offset + Layout.FLAGS, (short) ((attached++ - (count - commands)) << 1));
+        return offset;
     }
 
     /** Whether references are the only option. A node without options can answer the rest of such a request. */
