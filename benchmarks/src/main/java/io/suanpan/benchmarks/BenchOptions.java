@@ -37,6 +37,7 @@ final class BenchOptions {
     private static final int ORDERS_IN_FLIGHT = 8;
     private static final int ORDERS_RETAINED = 4_000_000;
     private static final double ORDERS_WARMUP_SECONDS = 20;
+    private static final double CLUSTER_WARMUP_SECONDS = 50;
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
         "--cluster", "--together", "--ipc", "--timeouts", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
@@ -131,7 +132,7 @@ final class BenchOptions {
 
     @Option(names = "--warmup", paramLabel = "SECONDS", hidden = true,
         description = "Longest warm-up; without --via it ends when the throughput is steady; 0 = none (default 40; 20 for "
-            + "orders).")
+            + "orders, and 50 in a cluster).")
     private Double warmup;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "10",
@@ -206,7 +207,12 @@ final class BenchOptions {
         legs = Objects.requireNonNullElse(legs, hasOrders() ? Order.LEGS : 1);
         driverIdle = Objects.requireNonNullElse(driverIdle, hasOrders() ? IdleStrategyName.BACKOFF : IdleStrategyName.YIELD);
         retained = Objects.requireNonNullElse(retained, hasOrders() ? ORDERS_RETAINED : RETAINED);
-        warmup = Objects.requireNonNullElse(warmup, hasOrders() ? ORDERS_WARMUP_SECONDS : WARMUP_SECONDS);
+    }
+
+    /** Members on one machine share its cores, so their compilers need longer. */
+    private double warmup(final int members) {
+        return Objects.requireNonNullElse(warmup,
+            !hasOrders() ? WARMUP_SECONDS : members > 1 ? CLUSTER_WARMUP_SECONDS : ORDERS_WARMUP_SECONDS);
     }
 
     /** Commands of each payment. */
@@ -234,7 +240,7 @@ final class BenchOptions {
         final List<String> shared = new ArrayList<>(List.of(
             "--ids", ids.text(), "--drivers", Integer.toString(drivers), "--threading", threading.name(), "--idle", idle.toString(),
             "--driver-idle", driverIdle.toString(), "--ring", Integer.toString(ring), "--entry", Integer.toString(entry),
-            "--retained", Integer.toString(retained), "--warmup", Double.toString(warmup), "--seconds", Double.toString(seconds),
+            "--retained", Integer.toString(retained), "--warmup", Double.toString(warmup(0)), "--seconds", Double.toString(seconds),
             "--seed", Long.toString(seed)));
         if (intervalSeconds > 0) {
             shared.addAll(List.of("--entry-interval", Math.round(intervalSeconds * 1e6) + "us"));
@@ -270,7 +276,7 @@ final class BenchOptions {
             new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, offered, driverIdle.strategy(), PATIENCE_SECONDS,
                 new Traffic(commands(), arrival, seconds, seed)),
             members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, hasOrders() && isRival() ? 1 : retained,
-            holds, warmup, seconds, seed, yardsticks, members, hasOrders() ? !isRival() : history, port,
+            holds, warmup(members), seconds, seed, yardsticks, members, hasOrders() ? !isRival() : history, port,
             Math.round(forceDelaySeconds * 1e9), Math.round(intervalSeconds * 1e9), search,
             hasOrders() ? orders.settings(legs, members) : null);
     }
@@ -312,7 +318,7 @@ final class BenchOptions {
         require(entry >= 1 && entry <= 8_190, "--entry", "must be 1 to 8190");
         require(retained >= 1 && retained <= 60_000_000, "--retained", "must be 1 to 60000000");
         require(accounts <= 60_000_000, "--accounts", "must be at most 60000000");
-        require(warmup >= 0 && warmup <= 3_600, "--warmup", "must be 0 to 3600");
+        require(warmup(0) >= 0 && warmup(0) <= 3_600, "--warmup", "must be 0 to 3600");
         require(seconds > 0 && seconds <= 86_400, "--seconds", "must be more than 0 and at most 86400");
         require(driverIdle != IdleStrategyName.DOORBELL, "--driver-idle", "doorbell is only for --idle");
     }

@@ -115,7 +115,7 @@ public final class OrderRun {
         final Tally tally = new Tally("echo");
         final Load load = new Load(half(), echo, driver -> settings.scenario().workload(settings, settings.seed(), driver), tally);
         load.start();
-        TimeUnit.MILLISECONDS.sleep(Math.round(1e3 * settings.warmupSeconds()));
+        TimeUnit.MILLISECONDS.sleep(Math.round(1e3 * settings.warmupSeconds() / 2));
         tally.log().forget();
         TimeUnit.MILLISECONDS.sleep(Math.round(1e3 * settings.seconds()));
         load.stop();
