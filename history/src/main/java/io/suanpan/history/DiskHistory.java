@@ -181,16 +181,22 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public boolean mayHave(final long idLo, final long idHi) {
-        return store.mayHave(idHi, idLo);
+    public boolean mayHave(final long idLo, final long idHi, final long upTo) {
+        return store.mayHave(idHi, idLo, upTo);
     }
 
     @Override
     public long find(final long idLo, final long idHi, final long[] row) {
+        return find(idLo, idHi, Long.MAX_VALUE, row);
+    }
+
+    @Override
+    public long find(final long idLo, final long idHi, final long upTo, final long[] row) {
         if (fault != null) {
             throw fault;
         }
-        final long found = store.find(idHi, idLo, row);
+        // Where rows are lost, only a row that is found gives a certain answer.
+        final long found = store.find(idHi, idLo, store.lost() > 0 ? Long.MAX_VALUE : upTo, row);
         return found == LOST ? rebuilt.find(idHi, idLo, row, store.lost()) : found;
     }
 

@@ -53,13 +53,20 @@ final class Entries {
         return this;
     }
 
-    /** Largest ordinal of a hash, up to {@code last}; 0 = none. */
-    long newest(final long hash, final long last) {
-        for (int place = 0; place < size; place++) {
-            if (hash(place) == hash && ordinal(place) <= last) {
-                return ordinal(place);
+    /** Largest ordinal of a hash in a block, up to {@code last}; 0 = none. A binary search, which unpacks only what it compares. */
+    static long newest(final ByteBuffer block, final long hash, final long last) {
+        final Entries one = new Entries(1);
+        int low = 0;
+        int high = Columns.rows(block);
+        while (low < high) {
+            final int middle = (low + high) >>> 1;
+            one.unpack(block, middle);
+            if (one.hash(0) < hash || (one.hash(0) == hash && one.ordinal(0) > last)) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
-        return 0;
+        return low < Columns.rows(block) && one.unpack(block, low).hash(0) == hash ? one.ordinal(0) : 0;
     }
 }

@@ -93,7 +93,7 @@ public final class RebuiltHistory implements AutoCloseable {
     /** Finds an id whose newest row is lost, or that has none. */
     long find(final long hi, final long lo, final long[] row, final long lost) {
         final RowStore rebuilt = rows(lost);
-        return rebuilt == null ? RecordHistory.LOST : rebuilt.find(hi, lo, row);
+        return rebuilt == null ? RecordHistory.LOST : rebuilt.find(hi, lo, Long.MAX_VALUE, row);
     }
 
     /** Rows up to an ordinal; null = they were not rebuilt. */

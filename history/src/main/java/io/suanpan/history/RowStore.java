@@ -39,6 +39,8 @@ final class RowStore implements AutoCloseable {
         .order(ByteOrder.LITTLE_ENDIAN);
     private final Columns columns = new Columns(block, BLOCK, ROW);
     private volatile Catalog catalog = Catalog.EMPTY;
+    /** Follows the catalog when somebody searches. */
+    private volatile RunFilters filters = new RunFilters(catalog);
     private volatile long deleteBeforeMs;
     private volatile boolean isVersioned;
     private volatile NumberedBlock lastRead;
@@ -138,28 +140,38 @@ final class RowStore implements AutoCloseable {
 
     /** Reads the memory that a search for an id needs first. Returns what is in it. */
     long touch(final long hi, final long lo) {
-        final List<Run> runs = catalog.runs();
-        final CommonFilter common = runs.isEmpty() ? null : runs.get(runs.size() - 1).common();
-        return common == null ? 0 : common.touch(hash.of(hi, lo));
+        return filters().touch(hash.of(hi, lo));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // every change makes a new catalog
+    private RunFilters filters() {
+        final Catalog now = catalog;
+        RunFilters known = filters;
+        if (known.catalog != now) {
+            known = new RunFilters(now);
+            filters = known;
+        }
+        return known;
     }
 
     /**
-     * Finds the newest row of an id. Returns its ordinal; 0 = none; {@link RecordHistory#LOST} = the id may belong to a
-     * lost row up to {@link #lost}.
+     * Finds the newest row of an id up to an ordinal. Returns its ordinal; 0 = none; {@link RecordHistory#LOST} = the id may belong
+     * to a lost row up to {@link #lost}.
      */
-    long find(final long hi, final long lo, final long[] row) {
-        final Catalog now = catalog;
+    long find(final long hi, final long lo, final long upTo, final long[] row) {
+        final RunFilters runs = filters();
+        final Catalog now = runs.catalog;
         final long hashed = hash.of(hi, lo);
-        for (int i = candidate(now, now.runs().size(), hi, lo, hashed); i >= 0; i = candidate(now, i, hi, lo, hashed)) {
+        for (int i = runs.candidate(runs.size(), upTo, hi, lo, hashed); i >= 0; i = runs.candidate(i, upTo, hi, lo, hashed)) {
             final Run run = now.runs().get(i);
             try {
-                final long ordinal = find(now, run, hi, lo, row);
+                final long ordinal = find(now, run.cutAfter(upTo), hi, lo, row);
                 if (ordinal > 0) {
                     return ordinal;
                 }
             } catch (final DamagedHistoryException e) {
                 if (!now.equals(catalog)) { // a merge has replaced the run meanwhile
-                    return find(hi, lo, row);
+                    return find(hi, lo, upTo, row);
                 }
                 damaged.accumulateAndGet(run.last(), Math::max);
                 damageListener.accept(e.getMessage());
@@ -169,27 +181,10 @@ final class RowStore implements AutoCloseable {
         return now.lost() > 0 ? RecordHistory.LOST : 0;
     }
 
-    /** Whether a search for an id may read the disk. */
-    boolean mayHave(final long hi, final long lo) {
-        final Catalog now = catalog;
-        return now.lost() > 0 || candidate(now, now.runs().size(), hi, lo, hash.of(hi, lo)) >= 0;
-    }
-
-    /** Index of the newest run below another one whose filters let an id pass; -1 = there is none. */
-    private static int candidate(final Catalog now, final int below, final long hi, final long lo, final long hashed) {
-        CommonFilter asked = null;
-        boolean isAbsent = false;
-        for (int i = below - 1; i >= 0; i--) {
-            final Run run = now.runs().get(i);
-            if (run.common() != asked) {
-                asked = run.common();
-                isAbsent = asked != null && !asked.mayHave(hashed);
-            }
-            if (!isAbsent && run.mayHave(hi, lo, hashed)) {
-                return i;
-            }
-        }
-        return -1;
+    /** Whether a search for an id up to an ordinal may read the disk. */
+    boolean mayHave(final long hi, final long lo, final long upTo) {
+        final RunFilters runs = filters();
+        return runs.catalog.lost() > 0 || runs.candidate(runs.size(), upTo, hi, lo, hash.of(hi, lo)) >= 0;
     }
 
     private long find(final Catalog now, final Run run, final long hi, final long lo, final long[] row) {
@@ -361,6 +356,7 @@ final class RowStore implements AutoCloseable {
     private void replace(final Catalog next) throws RocksDBException {
         files.writeCatalog(next.store(hash, isVersioned));
         catalog = next.withFilterBytes(filterBytes);
+        filters = new RunFilters(catalog); // releases the filters of merged runs, also if nobody searches
     }
 
     /** Reports damage that hides no row. */

@@ -45,7 +45,7 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
         if (found == null) {
             throw missing(files);
         }
-        return new Entries(Entries.MOST).unpack(found.bytes(), 0).newest(hash, most);
+        return Entries.newest(found.bytes(), hash, most);
     }
 
     private DamagedHistoryException missing(final BlockFiles files) {

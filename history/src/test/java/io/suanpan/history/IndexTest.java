@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,6 +44,25 @@ class IndexTest {
             assertEquals(3, find(history, TWINS[0]));
             assertEquals(rows, find(history, TWINS[1]));
             assertEquals(0, history.lost());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 4_096})
+    void shouldIgnoreTheRowsAfterAnOrdinal(final int segmentRows) {
+        final int rows = 3 * Entries.MOST;
+        try (DiskHistory history = opened(segmentRows, HASH.salt())) {
+            for (int ordinal = 1; ordinal <= rows; ordinal++) {
+                append(history, ordinal, ordinal % 2 == 0 ? 7 : 100 + ordinal);
+            }
+            history.force();
+            final long[] row = new long[RecordHistory.ROW];
+            for (int upTo = 0; upTo <= rows + 1; upTo++) {
+                assertEquals(upTo - upTo % 2, history.find(7, 0, upTo, row));
+                assertEquals(upTo < 1_501 ? 0 : 1_501, history.find(1_601, 0, upTo, row));
+            }
+            assertFalse(history.mayHave(7, 0, 0));
+            assertTrue(history.mayHave(7, 0, 2));
         }
     }
 

@@ -22,6 +22,8 @@ public final class AttemptIds {
     public static final int PREVIOUS = 2;
     /** Number of these ids. */
     public static final int COUNT = 3;
+    /** The id that {@link #earlier} has calculated last. */
+    public static final int EARLIER = COUNT;
     /** Answer of {@link #firstAttempt} that is the number of no operation. */
     public static final int NOT_DERIVED = 0;
 
@@ -43,10 +45,13 @@ public final class AttemptIds {
     /** The reference, with room for the operation and the attempt before it. */
     private final byte[] lines = new byte[MOST_PREFIX_BYTES + ReferenceFrames.MAX_BYTES];
     private final ByteBuffer hash = ByteBuffer.allocate(HASH_BYTES);
-    private final long[] los = new long[COUNT];
-    private final long[] his = new long[COUNT];
+    private final long[] los = new long[COUNT + 1];
+    private final long[] his = new long[COUNT + 1];
 
     private int end;
+    /** Number of the attempts before the previous one, and their operation; null = both forms of a payment. */
+    private int earlierAttempts;
+    private byte[] earlierName;
     private long lo;
     private long hi;
     /** Last operation that {@link #firstAttempt} has found. */
@@ -66,6 +71,7 @@ public final class AttemptIds {
     public void clear() {
         Arrays.fill(los, 0);
         Arrays.fill(his, 0);
+        earlierAttempts = 0;
     }
 
     /**
@@ -75,15 +81,12 @@ public final class AttemptIds {
      * @param reference offset of the frame with its reference
      */
     public void derive(final UnsafeBuffer buffer, final int command, final int reference) {
-        clear();
+        if (!begin(buffer, command, reference)) {
+            return;
+        }
         final long idLo = CommandFrame.idLo(buffer, command);
         final long idHi = CommandFrame.idHi(buffer, command);
         final int operation = CommandFrame.operation(buffer, command);
-        if (!ReferenceIds.mayBeDerived(idHi, idLo) || !Operation.namesRecord(operation) || Operation.isRead(operation)) {
-            return;
-        }
-        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, reference + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
-        buffer.getBytes(reference + ReferenceFrames.TEXT, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
         if (Operation.isPayment(operation)) {
             derivePayment(idLo, idHi, CommandFrame.namesOther(buffer, command) ? ReferenceIds.FOUND_ATTEMPTS : 1);
             return;
@@ -91,9 +94,58 @@ public final class AttemptIds {
         for (int attempt = 1; attempt <= ReferenceIds.FOUND_ATTEMPTS; attempt++) {
             if (isId(NAMES[operation], attempt, idLo, idHi)) {
                 keep(PREVIOUS, NAMES[operation], attempt - 1);
+                noteEarlier(NAMES[operation], attempt);
                 return;
             }
         }
+    }
+
+    /** Whether a command is a payment that names no attempt before it, as nearly all are. */
+    public static boolean isFirstPayment(final UnsafeBuffer buffer, final int command) {
+        return CommandFrame.isPayment(buffer, command) && !CommandFrame.namesOther(buffer, command);
+    }
+
+    /**
+     * As {@link #derive}, but trusts that the id of a {@linkplain #isFirstPayment first payment} follows from its reference. That saves
+     * one hash of three. If the id does not, {@link #derive} has no ids where this method has some.
+     */
+    public void guess(final UnsafeBuffer buffer, final int command, final int reference) {
+        if (!isFirstPayment(buffer, command)) {
+            derive(buffer, command, reference);
+        } else if (begin(buffer, command, reference)) {
+            keep(OTHER_FORM, TRANSFER, 1);
+            if (lo == CommandFrame.idLo(buffer, command) && hi == CommandFrame.idHi(buffer, command)) {
+                keep(OTHER_FORM, ENTRY, 1);
+            }
+            keep(NEXT, ENTRY, 2);
+        }
+    }
+
+    /** Number of ids that the attempts before the previous one can have. Older rules may have let one of them pass. */
+    public int earlierIds() {
+        return earlierName == null ? 2 * earlierAttempts : earlierAttempts;
+    }
+
+    /** Calculates one of these ids as {@link #EARLIER}, by its index from 0. */
+    public void earlier(final int index) {
+        keep(EARLIER, earlierName != null ? earlierName : index < earlierAttempts ? ENTRY : TRANSFER, 1 + index % earlierAttempts);
+    }
+
+    /** Writes the ids of a first payment as four words. */
+    public void save(final long[] words, final int at) {
+        words[at] = los[OTHER_FORM];
+        words[at + 1] = his[OTHER_FORM];
+        words[at + 2] = los[NEXT];
+        words[at + 3] = his[NEXT];
+    }
+
+    /** Takes the ids that {@link #save} has written. */
+    public void restore(final long[] words, final int at) {
+        clear();
+        los[OTHER_FORM] = words[at];
+        his[OTHER_FORM] = words[at + 1];
+        los[NEXT] = words[at + 2];
+        his[NEXT] = words[at + 3];
     }
 
     /** Number of the operation whose first attempt with a text has an id: {@code pay} for {@code entry}; or {@link #NOT_DERIVED}. */
@@ -120,6 +172,19 @@ public final class AttemptIds {
         return his[which];
     }
 
+    /** Forgets the ids, and takes the reference. Returns false if the id of the command cannot follow from it. */
+    private boolean begin(final UnsafeBuffer buffer, final int command, final int reference) {
+        clear();
+        final int operation = CommandFrame.operation(buffer, command);
+        if (!ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, command), CommandFrame.idLo(buffer, command))
+            || !Operation.namesRecord(operation) || Operation.isRead(operation)) {
+            return false;
+        }
+        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, reference + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
+        buffer.getBytes(reference + ReferenceFrames.TEXT, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
+        return true;
+    }
+
     private void derivePayment(final long idLo, final long idHi, final int attempts) {
         for (int attempt = 1; attempt <= attempts; attempt++) {
             final boolean isEntry = isId(ENTRY, attempt, idLo, idHi);
@@ -129,10 +194,16 @@ public final class AttemptIds {
                 keep(OTHER_FORM, TRANSFER, isEntry ? attempt : 0);
                 keep(NEXT, ENTRY, attempt + 1);
                 keep(PREVIOUS, isEntry ? TRANSFER : ENTRY, attempt - 1);
+                noteEarlier(null, attempt);
                 return;
             }
         }
         clear();
+    }
+
+    private void noteEarlier(final byte[] name, final int attempt) {
+        earlierName = name;
+        earlierAttempts = Math.max(0, attempt - 2);
     }
 
     private boolean isFirstAttempt(final int operation, final long idLo, final long idHi) {

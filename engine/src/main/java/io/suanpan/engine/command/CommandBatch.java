@@ -386,7 +386,7 @@ public final class CommandBatch {
         }
         requireRoom();
         final int offset = count << CommandFrame.SHIFT;
-        buffer.setMemory(offset, CommandFrame.BYTES, (byte) 0);
+        Zeros.put(buffer, offset, CommandFrame.BYTES);
         count++;
         return offset;
     }

@@ -62,12 +62,12 @@ public final class CommandFrame {
 
     /** Number of the operation: {@link Operation#number()}. */
     public static int operation(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getByte(offset + OPERATION) & 0xFF;
+        return FrameMemory.getByte(buffer, offset, OPERATION);
     }
 
     /** Control bits: {@link #END_OF_BATCH} and {@link #END_OF_ENTRY}. Only the ring sets them, never a caller. */
     public static int control(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getByte(offset + CONTROL) & 0xFF;
+        return FrameMemory.getByte(buffer, offset, CONTROL);
     }
 
     /** Sets the control bits. */
@@ -77,7 +77,7 @@ public final class CommandFrame {
 
     /** Flag bits: {@link TransferFlags} or {@link AccountFlags}. */
     public static int flags(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getShort(offset + FLAGS, ORDER) & 0xFFFF;
+        return FrameMemory.getShort(buffer, offset, FLAGS);
     }
 
     static void addFlags(final UnsafeBuffer buffer, final int offset, final int flags) {
@@ -86,12 +86,12 @@ public final class CommandFrame {
 
     /** Code in the chart of accounts, or of the kind of transfer: 0 to 65,535. */
     public static int code(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getShort(offset + CODE, ORDER) & 0xFFFF;
+        return FrameMemory.getShort(buffer, offset, CODE);
     }
 
     /** Number of the key with which an operator's command came; 0 = none, or another command. */
     public static int key(final UnsafeBuffer buffer, final int offset) {
-        return Operation.isOfOperators(operation(buffer, offset)) ? buffer.getShort(offset + KEY, ORDER) & 0xFFFF : 0;
+        return Operation.isOfOperators(operation(buffer, offset)) ? FrameMemory.getShort(buffer, offset, KEY) : 0;
     }
 
     /** Sets the number of the key that asked, if this is a command of an operator. */
@@ -103,42 +103,42 @@ public final class CommandFrame {
 
     /** Low half of the id, unsigned. An account id has only this half. */
     public static long idLo(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + ID_LO, ORDER);
+        return FrameMemory.getLong(buffer, offset, ID_LO);
     }
 
     /** High half of the id: unsigned. */
     public static long idHi(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + ID_HI, ORDER);
+        return FrameMemory.getLong(buffer, offset, ID_HI);
     }
 
     /** Account to debit: negative = out of range, 0 = not set. */
     public static long debitAccountId(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + DEBIT_ACCOUNT_ID, ORDER);
+        return FrameMemory.getLong(buffer, offset, DEBIT_ACCOUNT_ID);
     }
 
     /** Account to credit: negative = out of range, 0 = not set. */
     public static long creditAccountId(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + CREDIT_ACCOUNT_ID, ORDER);
+        return FrameMemory.getLong(buffer, offset, CREDIT_ACCOUNT_ID);
     }
 
     /** Amount in minor units: 0 or more, or {@link #ALL}. */
     public static long amount(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + AMOUNT, ORDER);
+        return FrameMemory.getLong(buffer, offset, AMOUNT);
     }
 
     /** Credit limit of an account, in minor units: 0 or more. */
     public static long creditLimit(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + CREDIT_LIMIT, ORDER);
+        return FrameMemory.getLong(buffer, offset, CREDIT_LIMIT);
     }
 
     /** Low half of {@code hold_id}, {@code original_id} or {@code previous_id}: unsigned. */
     public static long referenceLo(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + REFERENCE_LO, ORDER);
+        return FrameMemory.getLong(buffer, offset, REFERENCE_LO);
     }
 
     /** High half of {@code hold_id}, {@code original_id} or {@code previous_id}: unsigned. */
     public static long referenceHi(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + REFERENCE_HI, ORDER);
+        return FrameMemory.getLong(buffer, offset, REFERENCE_HI);
     }
 
     /** Whether a command names another record besides its own: its hold, its original, or the attempt before it. */
@@ -148,62 +148,62 @@ public final class CommandFrame {
 
     /** Low half of {@code user_data_128}: opaque bits. */
     public static long userData128Lo(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + USER_DATA_128_LO, ORDER);
+        return FrameMemory.getLong(buffer, offset, USER_DATA_128_LO);
     }
 
     /** High half of {@code user_data_128}: opaque bits. */
     public static long userData128Hi(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + USER_DATA_128_HI, ORDER);
+        return FrameMemory.getLong(buffer, offset, USER_DATA_128_HI);
     }
 
     /** The field {@code user_data_64}: opaque bits. */
     public static long userData64(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + USER_DATA_64, ORDER);
+        return FrameMemory.getLong(buffer, offset, USER_DATA_64);
     }
 
     /** The field {@code user_data_32}: opaque bits. */
     public static int userData32(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getInt(offset + USER_DATA_32, ORDER);
+        return FrameMemory.getInt(buffer, offset, USER_DATA_32);
     }
 
     /** Life of a hold in seconds: unsigned 32-bit, 0 = never expires. */
     public static int timeoutS(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getInt(offset + TIMEOUT_S, ORDER);
+        return FrameMemory.getInt(buffer, offset, TIMEOUT_S);
     }
 
     /** Ledger of the command: unsigned 32-bit, 0 = not set. */
     public static int ledger(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getInt(offset + LEDGER, ORDER);
+        return FrameMemory.getInt(buffer, offset, LEDGER);
     }
 
     /** Basis points that captures may take on top of a hold: 0 to 65,535. */
     public static int overcaptureBps(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getShort(offset + OVERCAPTURE_BPS, ORDER) & 0xFFFF;
+        return FrameMemory.getShort(buffer, offset, OVERCAPTURE_BPS);
     }
 
     /** Most that an account may debit in one book date, in minor units: 0 = no limit. */
     public static long maxDebitAmount(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + MAX_DEBIT_AMOUNT, ORDER);
+        return FrameMemory.getLong(buffer, offset, MAX_DEBIT_AMOUNT);
     }
 
     /** Most debits of an account in one book date: unsigned count; 0 = no limit. */
     public static int maxDebitCount(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getInt(offset + MAX_DEBIT_COUNT, ORDER);
+        return FrameMemory.getInt(buffer, offset, MAX_DEBIT_COUNT);
     }
 
     /** Start of a statement, inclusive: nanoseconds since 1970; 0 = open. */
     public static long fromTimestamp(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + FROM_TIMESTAMP, ORDER);
+        return FrameMemory.getLong(buffer, offset, FROM_TIMESTAMP);
     }
 
     /** End of a statement, inclusive: nanoseconds since 1970; 0 = open. */
     public static long toTimestamp(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + TO_TIMESTAMP, ORDER);
+        return FrameMemory.getLong(buffer, offset, TO_TIMESTAMP);
     }
 
     /** Most rows of a page, unsigned. */
     public static int rowLimit(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getInt(offset + ROW_LIMIT, ORDER);
+        return FrameMemory.getInt(buffer, offset, ROW_LIMIT);
     }
 
     /** Most rows of the page that answers a command; legs do not count. The real number is often much smaller. */
@@ -254,17 +254,17 @@ public final class CommandFrame {
 
     /** Book date that a command names: epoch day; 0 = now, if the read allows it. */
     public static int bookDate(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getInt(offset + BOOK_DATE, ORDER);
+        return FrameMemory.getInt(buffer, offset, BOOK_DATE);
     }
 
     /** Timestamp of the command: nanoseconds since 1970, strictly increasing from command to command. */
     public static long timestamp(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + TIMESTAMP, ORDER);
+        return FrameMemory.getLong(buffer, offset, TIMESTAMP);
     }
 
     /** Permanent number of the command: from 1, without gaps. */
     public static long sequence(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getLong(offset + SEQUENCE, ORDER);
+        return FrameMemory.getLong(buffer, offset, SEQUENCE);
     }
 
     /** Numbers and stamps a command, with nanoseconds since 1970 and a sequence from 1. */

@@ -22,6 +22,7 @@ public final class ReferenceFrames {
     public static final int TEXT = CommandFrame.HEADER + ReferenceCommandEncoder.textEncodingOffset();
 
     private static final int DELETE = 0x7F;
+    private static final long EACH_BYTE = 0x0101_0101_0101_0101L;
 
     private ReferenceFrames() {}
 
@@ -53,10 +54,21 @@ public final class ReferenceFrames {
     /** Bytes of a text that ends with zeros, or at its limit. */
     static int length(final UnsafeBuffer buffer, final int at, final int most) {
         int length = 0;
+        for (; length + Long.BYTES <= most; length += Long.BYTES) {
+            final long zeros = below(buffer.getLong(at + length, ByteOrder.LITTLE_ENDIAN), 1);
+            if (zeros != 0) {
+                return length + Long.numberOfTrailingZeros(zeros) / Byte.SIZE;
+            }
+        }
         while (length < most && buffer.getByte(at + length) != 0) {
             length++;
         }
         return length;
+    }
+
+    /** Sets the top bit of the lowest byte of a word that is below a limit of at most 128; 0 = no byte is. */
+    private static long below(final long word, final int limit) {
+        return (word - EACH_BYTE * limit) & ~word & (EACH_BYTE << 7);
     }
 
     /**
@@ -90,7 +102,12 @@ public final class ReferenceFrames {
     private static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
         final int length = length(buffer, at, bytes);
         long wrong = length == 0 ? 1 : 0;
-        for (int i = 0; i < length; i++) {
+        int i = 0;
+        for (; i + Long.BYTES <= length; i += Long.BYTES) {
+            final long word = buffer.getLong(at + i);
+            wrong |= below(word, ' ') | below(word ^ (EACH_BYTE * DELETE), 1);
+        }
+        for (; i < length; i++) {
             final byte one = buffer.getByte(at + i);
             wrong |= (one >= 0 && one < ' ') || one == DELETE ? 1 : 0;
         }

@@ -107,7 +107,7 @@ final class Judge {
             new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling));
         orderRules = new OrderRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, ruling);
         feeRuleRules = new FeeRuleRules(books, batch, ruling);
-        attempts = new Attempts(books, idempotency, bareRecords, batch, ruling);
+        attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, ruling);
         walk = new LegWalk(books, idempotency);
         references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
@@ -121,6 +121,7 @@ final class Judge {
     /** Sets the entry that is applied now. */
     void startEntry(final FrameWindow commands, final FrameWindow results) {
         batch.startEntry(commands);
+        attempts.startEntry();
         references.startEntry(commands, results);
     }
 

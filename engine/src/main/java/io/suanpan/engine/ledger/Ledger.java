@@ -274,6 +274,11 @@ public final class Ledger {
         return books.retention.pastNs();
     }
 
+    /** See {@link io.suanpan.engine.ledger.books.Retention#lastToSearch}. */
+    public long lastToSearch() {
+        return books.retention.lastToSearch();
+    }
+
     /** Current book date: epoch day; 0 before the first day-cut. */
     public int bookDate() {
         return books.bookDate();

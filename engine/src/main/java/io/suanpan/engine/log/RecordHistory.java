@@ -64,8 +64,8 @@ public interface RecordHistory extends AutoCloseable {
         return 0;
     }
 
-    /** Whether {@link #find} may read the disk for an id. Any thread; reads only memory. */
-    default boolean mayHave(final long idLo, final long idHi) {
+    /** Whether {@link #find} may read the disk for an id, among the rows up to an ordinal. Any thread; reads only memory. */
+    default boolean mayHave(final long idLo, final long idHi, final long upTo) {
         return true;
     }
 
@@ -78,6 +78,11 @@ public interface RecordHistory extends AutoCloseable {
      * @return ordinal of the row; 0 = there is none; {@link #LOST} = nobody can know
      */
     long find(long idLo, long idHi, long[] row);
+
+    /** As {@link #find(long, long, long[])}, but may ignore the rows after an ordinal, which the caller has in memory. */
+    default long find(final long idLo, final long idHi, final long upTo, final long[] row) {
+        return find(idLo, idHi, row);
+    }
 
     /**
      * Reads a row. Any thread; reads the disk.

@@ -1,6 +1,5 @@
 package io.suanpan.engine.ring;
 
-import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.agrona.collections.LongArrayList;
 
 /**
  * Records that a history has for the ids of one batch. It searches what the newest rules need, because an {@code upgrade} can pass
@@ -23,6 +23,8 @@ public final class FoundRecords {
     static final int FRAMES_A_RECORD = 2;
 
     private static final int REFERENCE = Operation.REFERENCE.number();
+    /** Most records by which a first leg, which leads to the others, can follow them. A refund gives it back last. */
+    private static final int FIRST_LEG_AFTER = 1 << 12;
     private static final ThreadLocal<NamedRecords> NAMED = ThreadLocal.withInitial(NamedRecords::new);
 
     private final RecordHistory history;
@@ -34,20 +36,23 @@ public final class FoundRecords {
 
     private boolean isWhole = true;
 
-    /** Searches the history. */
-    public FoundRecords(final RecordHistory history, final CommandBatch batch) {
+    /** Searches the history up to an ordinal. The ledger refuses the batch if a later record has left its memory by then. */
+    public FoundRecords(final RecordHistory history, final CommandBatch batch, final long lastToSearch) {
         this.history = history;
-        upTo = history.written();
+        upTo = Math.min(history.written(), lastToSearch);
         final FrameWindow commands = new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count());
         for (int i = 0; i < commands.count(); i++) {
             final int offset = commands.offset(i);
-            record[0] += history.touch(CommandFrame.idLo(batch.buffer(), offset), CommandFrame.idHi(batch.buffer(), offset));
+            if (CommandFrame.operation(batch.buffer(), offset) != REFERENCE) {
+                record[0] += history.touch(CommandFrame.idLo(batch.buffer(), offset), CommandFrame.idHi(batch.buffer(), offset));
+            }
         }
         final NamedRecords named = NAMED.get();
         named.begin(RulesVersion.NEWEST, this::find);
         visit(named, commands, false);
-        areLegsMissing = named.areLegsMissing();
+        final boolean hasTooManyLegs = named.areLegsMissing();
         findAttempts(named, commands);
+        areLegsMissing = hasTooManyLegs || named.areLegsMissing();
         named.begin(RulesVersion.NEWEST, null); // the thread must not keep the records
     }
 
@@ -76,19 +81,18 @@ public final class FoundRecords {
 
     /** Derives the ids that references lead to before it searches any, so that the processor waits for all their filters at once. */
     private void findAttempts(final NamedRecords named, final FrameWindow commands) {
-        final long[] ids = new long[2 * AttemptIds.COUNT * commands.count()];
-        final int[] used = {0};
+        final LongArrayList ids = new LongArrayList(2 * commands.count(), 0);
         named.begin(RulesVersion.NEWEST, (idLo, idHi) -> {
-            ids[used[0]++] = idLo;
-            ids[used[0]++] = idHi;
+            ids.addLong(idLo);
+            ids.addLong(idHi);
             return RecordRows.LAST;
         });
         visit(named, commands, true);
-        for (int at = 0; at < used[0]; at += 2) {
-            record[0] += history.touch(ids[at], ids[at + 1]);
+        for (int at = 0; at < ids.size(); at += 2) {
+            record[0] += history.touch(ids.getLong(at), ids.getLong(at + 1));
         }
-        for (int at = 0; at < used[0]; at += 2) {
-            find(ids[at], ids[at + 1]);
+        for (int at = 0; at < ids.size(); at += 2) {
+            find(ids.getLong(at), ids.getLong(at + 1));
         }
     }
 
@@ -101,7 +105,7 @@ public final class FoundRecords {
     }
 
     private int find(final long idLo, final long idHi) {
-        final long ordinal = history.find(idLo, idHi, record);
+        final long ordinal = history.find(idLo, idHi, upTo + FIRST_LEG_AFTER, record);
         isWhole &= ordinal != RecordHistory.LOST;
         if (ordinal > 0 && ordinals.add(ordinal)) {
             records.add(record.clone());

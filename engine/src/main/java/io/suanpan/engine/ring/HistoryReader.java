@@ -48,7 +48,7 @@ public final class HistoryReader {
     @FunctionalInterface
     private interface IdStep {
         /** Returns true to end the visit. */
-        boolean take(RecordHistory past, long idLo, long idHi);
+        boolean take(RecordHistory past, long idLo, long idHi, long upTo);
     }
 
     HistoryReader(
@@ -62,7 +62,7 @@ public final class HistoryReader {
     /** Whether the submission of a batch may wait for the disk. Reads only memory, and allocates nothing. */
     public boolean mayWait(final CommandBatch batch) {
         // The result of touch only keeps the compiler from omitting it.
-        return visitOldIds(batch, (past, idLo, idHi) -> past.touch(idLo, idHi) == Long.MIN_VALUE)
+        return visitOldIds(batch, (past, idLo, idHi, upTo) -> past.touch(idLo, idHi) == Long.MIN_VALUE)
             || visitOldIds(batch, RecordHistory::mayHave);
     }
 
@@ -73,7 +73,7 @@ public final class HistoryReader {
         }
         final long[] row = new long[RecordHistory.ROW];
         try {
-            visitOldIds(batch, (past, idLo, idHi) -> past.find(idLo, idHi, row) == RecordHistory.LOST);
+            visitOldIds(batch, (past, idLo, idHi, upTo) -> past.find(idLo, idHi, upTo, row) == RecordHistory.LOST);
         } catch (final RuntimeException ignored) {
             // The ledger's thread gets the same error, and reports it.
         } finally {
@@ -97,8 +97,8 @@ public final class HistoryReader {
         return false;
     }
 
-    private static boolean visit(final RecordHistory past, final long idLo, final long idHi, final long pastNs, final IdStep step) {
-        return Retention.mayBePast(idLo, idHi, pastNs) && step.take(past, idLo, idHi);
+    private boolean visit(final RecordHistory past, final long idLo, final long idHi, final long pastNs, final IdStep step) {
+        return Retention.mayBePast(idLo, idHi, pastNs) && step.take(past, idLo, idHi, progress.lastToSearch());
     }
 
     /**

@@ -10,6 +10,7 @@ import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.ledger.LedgerNames;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Progress of a ledger, for readers on other threads. One thread publishes it after each journal entry; readers never
@@ -53,6 +54,7 @@ public final class LedgerProgress {
     }
 
     private final long[] values = new long[VALUES];
+    private final AtomicLong lastToSearch = new AtomicLong(Long.MAX_VALUE);
     private volatile LedgerMemory memory;
     /** Changes only when tables grow, so it need not belong to the other values. */
     private volatile TableRows sizes = TableRows.NONE;
@@ -153,6 +155,7 @@ public final class LedgerProgress {
         values[CLOSINGS] = ledger.closings();
         values[VELOCITIES] = ledger.velocities();
         VERSION.setRelease(this, before + 2);
+        lastToSearch.lazySet(ledger.lastToSearch());
         if (codeNames != LedgerNames.ofCodes(ledger) || accountNames != LedgerNames.accountTexts(ledger)) {
             codeNames = LedgerNames.ofCodes(ledger);
             accountNames = LedgerNames.accountTexts(ledger);
@@ -189,6 +192,11 @@ public final class LedgerProgress {
     public long pastNs() {
         VarHandle.acquireFence();
         return values[PAST_NS];
+    }
+
+    /** {@link Ledger#lastToSearch}, as it was a moment ago. Any thread. */
+    long lastToSearch() {
+        return lastToSearch.get();
     }
 
     /** Version of the rules, as it was a moment ago. Any thread; allocates nothing. */

@@ -72,7 +72,7 @@ final class Recaller {
         if (!mayNeedHistory(commands)) {
             return ring.submit(commands, handler);
         }
-        final FoundRecords found = new FoundRecords(history, commands);
+        final FoundRecords found = new FoundRecords(history, commands, progress.lastToSearch());
         final List<long[]> records = found.records();
         if (!found.isWhole() || records.size() > (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD) {
             return ring.submit(commands, handler);
@@ -127,7 +127,7 @@ final class Recaller {
 
     private void repeat(final CommandBatch commands, final ResultHandler handler) {
         try {
-            final FoundRecords found = new FoundRecords(history, commands);
+            final FoundRecords found = new FoundRecords(history, commands, Long.MAX_VALUE);
             final List<long[]> records = found.records();
             final int most = found.isWhole() ? (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD : 0;
             int done = 0;

@@ -83,6 +83,24 @@ class ReferenceTest {
         assertFalse(ReferenceFrames.isValid("单".repeat(33) + "12"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 8, 9, 26, 96, 97, 100})
+    void shouldCheckEachByteOfAFrameAsText(final int length) {
+        PAYMENT.encode(batch);
+        batch.reference(0, " ~".repeat(length).substring(0, length));
+        final int text = CommandFrame.BYTES + ReferenceFrames.TEXT;
+        assertEquals(length, ReferenceFrames.text(batch.buffer(), CommandFrame.BYTES).length());
+        for (int at = 1; at < ReferenceFrames.MAX_BYTES; at++) {
+            final byte before = batch.buffer().getByte(text + at);
+            for (int value = 0; value < 256; value++) {
+                batch.buffer().putByte(text + at, (byte) value);
+                final boolean isText = value == 0 ? at >= length - 1 : at <= length && value >= ' ' && value != 0x7F;
+                assertEquals(isText, ReferenceFrames.fault(batch.buffer(), CommandFrame.BYTES) == null, value + " at " + at);
+            }
+            batch.buffer().putByte(text + at, before);
+        }
+    }
+
     @Test
     void shouldKeepReferencesBehindAllCommands() {
         PAYMENT.encode(batch);

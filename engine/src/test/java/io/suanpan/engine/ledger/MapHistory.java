@@ -137,10 +137,15 @@ public final class MapHistory implements RecordHistory {
     }
 
     @Override
-    public synchronized long find(final long idLo, final long idHi, final long[] row) {
+    public long find(final long idLo, final long idHi, final long[] row) {
+        return find(idLo, idHi, Long.MAX_VALUE, row);
+    }
+
+    @Override
+    public synchronized long find(final long idLo, final long idHi, final long upTo, final long[] row) {
         final List<Long> all = ordinals.getOrDefault(new Id128(idHi, idLo), List.of());
         for (int i = all.size() - 1; i >= 0; i--) {
-            if (all.get(i) <= written) {
+            if (all.get(i) <= Math.min(written, upTo)) {
                 System.arraycopy(rows.get((int) (all.get(i) - lost - 1)), 0, row, 0, ROW);
                 found++;
                 return RecordTable.insertionTime(row, 0) < keptSinceNs ? 0 : all.get(i);

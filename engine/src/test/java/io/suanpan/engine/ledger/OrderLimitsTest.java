@@ -67,6 +67,36 @@ class OrderLimitsTest {
     }
 
     @Test
+    void shouldReadFromTheHistoryOnlyWhatMayLeaveTheMemorySoon() {
+        MapHistory.configure(context, 400_000);
+        final OrderRig rig = open();
+        rig.apply(List.of(order("OLD", 1)));
+        for (int batch = 0; batch < 30; batch++) {
+            rig.apply(pays(1 + batch * 1_000L, 1_000));
+            if (batch == 24) {
+                rig.apply(List.of(order("RECENT", 1)));
+            }
+        }
+        rig.restart(); // the history has written everything
+
+        assertEquals(List.of(ResultCode.EXISTS, ResultCode.OK), codes(rig, List.of(order("RECENT", 1), order("NEW", 1))));
+        assertEquals(0, rig.recalled());
+        assertEquals(List.of(ResultCode.EXISTS), codes(rig, List.of(order("OLD", 1))));
+        assertEquals(Fee.MAX_FEES + 1, rig.recalled());
+    }
+
+    @Test
+    void shouldJudgeNoAttemptOfABatchWhoseEarlierAttemptsWereNotAllRecalled() {
+        MapHistory.configure(context, 64);
+        final OrderRig rig = open();
+        rig.apply(pays(1, 10));
+        final List<Command> late = LongStream.range(0, OpenBatch.MOST_LEGS / 28 + 1).mapToObj(i -> order("LATE-" + i, 16)).toList();
+
+        assertEquals(List.of(ResultCode.LEGS_EXHAUSTED), codes(rig, late).stream().distinct().toList());
+        assertEquals(List.of(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED), codes(rig, late.subList(0, 1)));
+    }
+
+    @Test
     void shouldRefuseARuleWhenTheTableIsFullAndKeepAllVersions() {
         final OrderRig rig = open();
         final List<FeeBand> bands = LongStream.rangeClosed(1, Fee.MAX_LINES - 1).mapToObj(from -> new FeeBand(from, 0, 0, 0, 0)).toList();
@@ -87,6 +117,15 @@ class OrderLimitsTest {
         rig.apply(OrderStream.opening());
         rig.apply(List.of(Command.of(Operation.SET_RULE).rule("many").fees(FIFTEEN).build()));
         return rig;
+    }
+
+    private static List<ResultCode> codes(final OrderRig rig, final List<Command> batch) {
+        return rig.apply(batch).stream().map(Result::code).toList();
+    }
+
+    private static Command order(final String number, final int attempt) {
+        return Command.of(Operation.PAY).merchantReference(number).attempt(attempt).rule("many").debitAccountId(1).creditAccountId(2)
+            .amount(100).ledger(156).code(1).build();
     }
 
     private static List<Command> pays(final long first, final int count) {

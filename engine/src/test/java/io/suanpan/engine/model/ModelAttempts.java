@@ -58,8 +58,9 @@ final class ModelAttempts {
         final boolean hasPassed = before != null && isPayment(before) && isPayment(command) && previous.equals(List.of(before.reference()));
         final List<ModelRecord> known = previous.stream().map(id -> firstKnownLeg(id, stamped.timestamp())).filter(Objects::nonNull)
             .toList();
-        if (previous.isEmpty() || (hasPassed && state.rules() >= 3)
-            || (!known.isEmpty() && known.stream().allMatch(ModelAttempts::isOpen))) {
+        final boolean follows = previous.isEmpty() || (hasPassed && state.rules() >= 3)
+            || (!known.isEmpty() && known.stream().allMatch(ModelAttempts::isOpen));
+        if (follows && (origin == null || areEarlierDeclined(stamped, origin))) {
             return null;
         }
         return stamped.decline(
@@ -94,6 +95,12 @@ final class ModelAttempts {
         final ModelRecord leg = firstKnownLeg(stamped.command().id(), stamped.timestamp());
         return leg == null || !leg.has(ModelRecord.BURNT) ? stamped.decline(ResultCode.ID_ALREADY_FAILED)
             : stamped.alreadyFailed(leg.declined()).with(ModelOrders.atLeg(legOf(stamped.command().id(), leg)));
+    }
+
+    private boolean areEarlierDeclined(final Stamped stamped, final Origin origin) {
+        final List<String> names = isPayment(stamped.command()) ? List.of(ENTRY, TRANSFER) : List.of(origin.name());
+        return IntStream.range(2, origin.attempt()).boxed().flatMap(back -> names.stream().map(name -> origin.id(name, -back)))
+            .map(id -> state.records().known(id, stamped.timestamp())).allMatch(record -> record == null || record.has(ModelRecord.BURNT));
     }
 
     /** Ids under which the attempt before a command may be known. */

@@ -7,7 +7,6 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
-import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Reversed;
@@ -21,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Invariants about orders, for a ledger that forgets nothing. It knows neither the ledger nor the model: it follows the postings of each
@@ -30,7 +28,6 @@ import java.util.stream.IntStream;
  */
 public final class OrderAudit implements PostingListener {
     private static final int MOST_LEGS = 16;
-    private static final int MOST_OLD_ATTEMPTS = 3;
 
     private final Map<Id128, Id128> paymentOfLeg = new HashMap<>();
     /** For each payment: what it has posted and what it holds, by account. Debits count negative; holds have negative accounts. */
@@ -38,7 +35,6 @@ public final class OrderAudit implements PostingListener {
     private final Map<Long, Balances> balances = new HashMap<>();
     private final Set<String> done = new HashSet<>();
     private final Set<Id128> followed = new HashSet<>();
-    private final Map<String, Boolean> oldForms = new HashMap<>();
     private int cancelled;
 
     /** Notes the ids of a batch before it is applied. */
@@ -67,9 +63,6 @@ public final class OrderAudit implements PostingListener {
         for (int i = 0; i < batch.size(); i++) {
             final Command command = batch.get(i);
             final Result result = results.get(i);
-            if (!isChecked && Payment.isLeg(command.operation()) && !command.merchantReference().isEmpty()) {
-                noteOldForm(command);
-            }
             if (result.code() != ResultCode.OK || result.details().dryRun()) {
                 continue;
             }
@@ -91,16 +84,6 @@ public final class OrderAudit implements PostingListener {
     /** Number of payments that were found undone. */
     public int cancelled() {
         return cancelled;
-    }
-
-    /** Older rules count the attempts of each form apart. An order that they saw in both forms is not protected: see docs/limits.md. */
-    private void noteOldForm(final Command command) {
-        final String order = command.merchantReference();
-        final boolean isEntry = IntStream.rangeClosed(1, MOST_OLD_ATTEMPTS)
-            .anyMatch(attempt -> command.id().equals(ReferenceIds.id(ReferenceIds.ENTRY, order, attempt)));
-        if (oldForms.computeIfAbsent(order, first -> isEntry) != isEntry) {
-            done.add("old payment " + order);
-        }
     }
 
     private void requireUndone(final Command command, final Result result) {

@@ -47,7 +47,7 @@ final class OldRecords {
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
     private final long[] record = new long[RecordHistory.ROW];
-    private final NamedRecords named = new NamedRecords();
+    private final NamedRecords named;
     private final NamedRecords.Visitor probe = this::probe;
     private final NamedRecords.Visitor reader = this::addRecord;
     private final FrameWindow message = new FrameWindow(CommandFrame.BYTES);
@@ -57,6 +57,7 @@ final class OldRecords {
 
     OldRecords(final Recalls recalls, final EntryHandler handler) {
         this.recalls = recalls;
+        this.named = recalls.newList();
         this.handler = handler;
         entry.clear();
         Arrays.fill(origins, NOBODY);
@@ -116,9 +117,10 @@ final class OldRecords {
 
     private void add(final UnsafeBuffer commands, final int first, final int end, final long upTo) {
         isNeeded = false;
+        recalls.readAhead(message.wrap(commands, end), first, end);
         named.begin(recalls.rules(), reader);
         for (int i = first; i < end; i++) {
-            named.visit(message.wrap(commands, end), i);
+            named.visit(message, i);
         }
         reserve(end - first + 1);
         if (isNeeded || named.areLegsMissing()) {
@@ -157,15 +159,27 @@ final class OldRecords {
         }
     }
 
+    /** Copies the results of neighbours together. */
+    private void copyResults(final int count) {
+        int first = 0;
+        while (first < count) {
+            int end = first + 1;
+            if (origins[first] != NOBODY) {
+                while (end < count && origins[end] == origins[end - 1] + 1) {
+                    end++;
+                }
+                results.putBytes(origins[first] * ResultFrame.BYTES, entryResults, first * ResultFrame.BYTES,
+                    (end - first) * ResultFrame.BYTES);
+            }
+            first = end;
+        }
+    }
+
     private void flush() {
         final int count = entry.count();
         if (count > 0) {
             handler.apply(commandWindow.wrap(entry.buffer(), count), resultWindow.wrap(entryResults, count));
-            for (int i = 0; i < count; i++) {
-                if (origins[i] != NOBODY) {
-                    results.putBytes(origins[i] * ResultFrame.BYTES, entryResults, i * ResultFrame.BYTES, ResultFrame.BYTES);
-                }
-            }
+            copyResults(count);
             Arrays.fill(origins, 0, count, NOBODY);
             entry.clear();
         }

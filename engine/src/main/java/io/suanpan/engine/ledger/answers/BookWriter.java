@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.command.Zeros;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.GroupTable;
 import io.suanpan.engine.ledger.books.PageSelection;
@@ -39,7 +40,7 @@ public final class BookWriter {
     public void closing(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
         final long[] balances, final int at) {
-        results.setMemory(result, ResultFrame.BYTES, (byte) 0);
+        Zeros.put(results, result, ResultFrame.BYTES);
         closing.wrapAndApplyHeader(results, result, header)
             .operation((short) CommandFrame.operation(commands, command))
             .sequence(CommandFrame.sequence(commands, command))
@@ -56,7 +57,7 @@ public final class BookWriter {
     public void page(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
         final long firstRow, final int rowCount, final long truncatedAt) {
-        results.setMemory(result, ResultFrame.BYTES, (byte) 0);
+        Zeros.put(results, result, ResultFrame.BYTES);
         page.wrapAndApplyHeader(results, result, header)
             .operation((short) CommandFrame.operation(commands, command))
             .rowCount(rowCount)
@@ -91,7 +92,7 @@ public final class BookWriter {
 
     /** Line of a fee rule, as the frame that has set it. */
     void feeRow(final UnsafeBuffer rows, final int row, final int at) {
-        rows.setMemory(row, RowMemory.ROW_BYTES, (byte) 0);
+        Zeros.put(rows, row, RowMemory.ROW_BYTES);
         line.wrapAndApplyHeader(rows, row, header).operation((short) Operation.REFERENCE.number());
         DetailFrames.line(rows, row, books.feeRules.words, at);
     }
@@ -108,7 +109,7 @@ public final class BookWriter {
     /** Sums of a group, which start at a word of the {@link GroupTable}. */
     public void trialBalanceRow(final UnsafeBuffer rows, final int row, final int group, final int sums) {
         final long[] words = books.groups.words;
-        rows.setMemory(row, RowMemory.ROW_BYTES, (byte) 0);
+        Zeros.put(rows, row, RowMemory.ROW_BYTES);
         trialBalanceRow.wrapAndApplyHeader(rows, row, header)
             .ledger(books.groups.ledger(group) & 0xFFFF_FFFFL)
             .code(books.groups.code(group))

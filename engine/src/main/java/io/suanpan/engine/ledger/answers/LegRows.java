@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.answers;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.Zeros;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.RecordRows;
@@ -43,7 +44,7 @@ public final class LegRows {
             }
             final int row = rows.offset(first + count++);
             writer.row(rows.buffer(), row, walk.records(), walk.record());
-            rows.buffer().setMemory(row + ResultFrame.BYTES, RowMemory.ROW_BYTES - ResultFrame.BYTES, (byte) 0);
+            Zeros.put(rows.buffer(), row + ResultFrame.BYTES, RowMemory.ROW_BYTES - ResultFrame.BYTES);
         } while (walk.next());
         if (rule != FeeRules.NONE) {
             books.feeRules.name(rule, rows.buffer(), rows.offset(first) + ResultFrame.BYTES);

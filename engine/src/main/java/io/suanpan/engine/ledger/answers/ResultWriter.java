@@ -5,6 +5,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.Zeros;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
@@ -252,6 +253,6 @@ public final class ResultWriter {
     }
 
     private static void clear(final UnsafeBuffer results, final int result) {
-        results.setMemory(result, ResultFrame.BYTES, (byte) 0);
+        Zeros.put(results, result, ResultFrame.BYTES);
     }
 }

@@ -23,6 +23,9 @@ public final class Retention {
     /** In the year 2109. The bits of a later time are random. */
     private static final long LAST_MILLIS = 1L << 42;
 
+    /** Records that may come between a search of the history and its batch, however small the memory is. */
+    private static final int LEAST_AHEAD = 1 << 18;
+
     private static final long ID_VERSIONS = 1L << 7 | 1L << 8;
 
     private final RecordTable records;
@@ -220,6 +223,11 @@ public final class Retention {
     /** Last record that is not among the newest ones after a number of further records; 0 = there is none. */
     public long lastPast(final int further) {
         return Math.max(passed, records.inserted() + further - near);
+    }
+
+    /** Last record among which a node must search for a batch that it submits now. The later ones will still be in memory. */
+    public long lastToSearch() {
+        return lastPast(0) + Math.max(near / 8, LEAST_AHEAD);
     }
 
     /** Ids that follow from references are of version 8 too, but random: most of them name a time after the last one. */

@@ -28,8 +28,10 @@ public final class Attempts {
     private final Idempotency idempotency;
     private final BareRecords bareRecords;
     private final OpenBatch batch;
+    private final Recalls recalls;
     private final Ruling ruling;
     private final AttemptIds derived = new AttemptIds();
+    private final FirstPayments firstPayments;
 
     private long[] claims = new long[CLAIM * 2 * Payment.MAX_LEGS];
     private int claimed;
@@ -37,13 +39,21 @@ public final class Attempts {
     private int leg;
 
     public Attempts(
-        final Books books, final Idempotency idempotency, final BareRecords bareRecords, final OpenBatch batch, final Ruling ruling) {
+        final Books books, final Idempotency idempotency, final BareRecords bareRecords, final OpenBatch batch, final Recalls recalls,
+        final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
         this.bareRecords = bareRecords;
         this.batch = batch;
+        this.recalls = recalls;
         this.ruling = ruling;
+        this.firstPayments = new FirstPayments(books.ids, batch, recalls.guesses);
+    }
+
+    /** Begins an entry. */
+    public void startEntry() {
+        firstPayments.clear();
     }
 
     /** Judges a transfer-like command with a new id by the other attempts of its order. */
@@ -63,9 +73,12 @@ public final class Attempts {
         final int reference = batch.reference(offset);
         if (reference == OpenBatch.NONE) {
             derived.clear();
+        } else if (AttemptIds.isFirstPayment(buffer, offset) && firstPayments.isAlone(buffer, reference)) {
+            return ResultCode.OK;
         } else {
             derived.derive(buffer, offset, reference);
-            final ResultCode code = judgeForms(buffer, offset, now);
+            ResultCode code = judgeForms(buffer, offset, now);
+            code = code == ResultCode.OK ? judgeEarlier(buffer, offset, now) : code;
             if (code != ResultCode.OK) {
                 return code;
             }
@@ -111,6 +124,21 @@ public final class Attempts {
             ruling.leg = leg;
         }
         return ResultCode.ID_ALREADY_FAILED;
+    }
+
+    /** Older rules counted the forms of a payment apart, and no attempts of other operations. So any attempt may have been made. */
+    private ResultCode judgeEarlier(final UnsafeBuffer buffer, final int offset, final long now) {
+        if (derived.earlierIds() > 0 && recalls.areLegsMissing()) {
+            return ResultCode.LEGS_EXHAUSTED;
+        }
+        for (int i = 0; i < derived.earlierIds(); i++) {
+            derived.earlier(i);
+            final int record = known(AttemptIds.EARLIER, now);
+            if (record != IdIndex.NONE && !records.isBurnt(records.at(record))) {
+                return tooEarly(buffer, offset);
+            }
+        }
+        return ResultCode.OK;
     }
 
     private ResultCode judgePrevious(final UnsafeBuffer buffer, final int offset, final long lo, final long hi, final long now) {

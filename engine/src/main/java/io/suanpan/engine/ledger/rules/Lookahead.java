@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
@@ -30,6 +31,10 @@ public final class Lookahead {
     private static final int PAY = Operation.PAY.number();
     private static final int CAPTURE = Operation.CAPTURE.number();
     private static final int REVERSE = Operation.REVERSE.number();
+    private static final int REFERENCE = Operation.REFERENCE.number();
+
+    /** Most legs of a {@code pay}, after the first, whose ids are read ahead. */
+    private static final int FEES = 4;
 
     private final AccountTable accounts;
     private final RecordTable records;
@@ -37,11 +42,15 @@ public final class Lookahead {
     private final IdIndex ids;
     private final long[] idHashes = new long[RUN];
     private final long[] referenceHashes = new long[RUN];
+    private final long[] feeHashes = new long[FEES * RUN];
     private final int[] references = new int[RUN];
     /** Two for each command: of the debited and of the credited account. */
     private final long[] accountHashes = new long[2 * RUN];
     /** As {@link #accountHashes}; two more at the end for commands that were not read ahead of. */
     private final int[] accountRows = new int[2 * RUN + 2];
+    /** Fees of the last {@code pay}. The next ones probably have as many. */
+    private int usualFees;
+    private int fees;
     private int first;
     private int end;
     private int current = RUN;
@@ -60,11 +69,17 @@ public final class Lookahead {
     /** Reads ahead for commands {@code from} to {@code to} - 1, at most {@link #RUN} of them. */
     public void run(final FrameWindow commands, final int from, final int to) {
         first = from;
+        if (CommandFrame.operation(commands.buffer(), commands.offset(from)) == REFERENCE
+            && CommandFrame.operation(commands.buffer(), commands.offset(to - 1)) == REFERENCE) {
+            end = from; // most likely all are references, which read nothing
+            return;
+        }
         end = to;
         final int named = hash(commands, from, to);
         touchIndexes(to - from, named);
         resolve(to - from, named);
         touchRows(to - from);
+        sink += records.touchNext(to - from + fees);
         if (named > 0) {
             touchReferences(named);
         }
@@ -78,6 +93,11 @@ public final class Lookahead {
     /** Names the leg of the current command that is about to be applied. Only a first leg that comes first was read ahead. */
     void leg(final int number) {
         current = number == 1 ? current : RUN;
+    }
+
+    /** Notes the number of fees of the current command. */
+    void fees(final int number) {
+        usualFees = Math.min(number, FEES);
     }
 
     /** Hash of the current command's id, as the {@link IdIndex} wants it. */
@@ -106,12 +126,17 @@ public final class Lookahead {
     private int hash(final FrameWindow commands, final int from, final int to) {
         final UnsafeBuffer buffer = commands.buffer();
         int named = 0;
+        fees = 0;
         for (int i = from; i < to; i++) {
             final int offset = commands.offset(i);
             final int operation = CommandFrame.operation(buffer, offset);
             final int at = 2 * (i - from);
             final long idLo = CommandFrame.idLo(buffer, offset);
-            idHashes[i - from] = Mixing.mix(idLo, CommandFrame.idHi(buffer, offset));
+            final long idHi = CommandFrame.idHi(buffer, offset);
+            idHashes[i - from] = Mixing.mix(idLo, idHi);
+            if (operation == PAY) {
+                hashFees(idLo, idHi);
+            }
             if (operation == TRANSFER || operation == HOLD || operation == PAY) {
                 accountHashes[at] = Mixing.mix(CommandFrame.debitAccountId(buffer, offset));
                 accountHashes[at + 1] = Mixing.mix(CommandFrame.creditAccountId(buffer, offset));
@@ -128,10 +153,19 @@ public final class Lookahead {
         return named;
     }
 
+    private void hashFees(final long idLo, final long idHi) {
+        for (int leg = 2; leg <= 1 + usualFees; leg++) {
+            feeHashes[fees++] = Mixing.mix(LegIds.legLo(idHi, idLo, leg), LegIds.legHi(idHi, idLo, leg));
+        }
+    }
+
     private void touchIndexes(final int count, final int named) {
         long seen = 0;
         for (int i = 0; i < count; i++) {
             seen += ids.touch(idHashes[i]);
+        }
+        for (int i = 0; i < fees; i++) {
+            seen += ids.touch(feeHashes[i]);
         }
         for (int i = 0; i < 2 * count; i++) {
             seen += accounts.touch(accountHashes[i]);

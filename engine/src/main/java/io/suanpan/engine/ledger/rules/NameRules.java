@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.Zeros;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.NameBooks;
@@ -63,7 +64,7 @@ public final class NameRules {
     }
 
     private void startAnswer(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
-        results.setMemory(result, ResultFrame.BYTES, (byte) 0);
+        Zeros.put(results, result, ResultFrame.BYTES);
         answer.wrapAndApplyHeader(results, result, header)
             .operation((short) CommandFrame.operation(commands, command))
             .sequence(CommandFrame.sequence(commands, command))

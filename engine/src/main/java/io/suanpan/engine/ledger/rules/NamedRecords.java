@@ -30,11 +30,20 @@ public final class NamedRecords {
         int visit(long idLo, long idHi);
     }
 
-    private final AttemptIds attempts = new AttemptIds();
+    private final GuessedIds guesses;
 
     private Visitor visitor;
     private boolean hasOrders;
     private int legs;
+
+    /** Creates a list for any thread. */
+    public NamedRecords() {
+        this(new GuessedIds());
+    }
+
+    NamedRecords(final GuessedIds guesses) {
+        this.guesses = guesses;
+    }
 
     /** Begins a batch. */
     public void begin(final RulesVersion rules, final Visitor target) {
@@ -58,7 +67,7 @@ public final class NamedRecords {
         }
     }
 
-    /** Whether the batch names too many legs, so that some were left out. */
+    /** Whether the batch names too many legs and earlier attempts, so that some were left out. */
     public boolean areLegsMissing() {
         return legs > OpenBatch.MOST_LEGS;
     }
@@ -71,9 +80,13 @@ public final class NamedRecords {
         if (kind == DetailFrames.PREVIOUS) {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), Integer.MAX_VALUE);
         } else if (kind == 0 && command >= 0) { // the batch may not be checked yet
-            attempts.derive(buffer, commands.offset(command), offset);
+            final AttemptIds attempts = guesses.of(buffer, commands.offset(command), offset);
             for (int which = 0; which < AttemptIds.COUNT; which++) {
                 visit(attempts.lo(which), attempts.hi(which), Integer.MAX_VALUE);
+            }
+            for (int i = 0; i < attempts.earlierIds() && ++legs <= OpenBatch.MOST_LEGS; i++) {
+                attempts.earlier(i);
+                visit(attempts.lo(AttemptIds.EARLIER), attempts.hi(AttemptIds.EARLIER), Integer.MAX_VALUE);
             }
         }
     }

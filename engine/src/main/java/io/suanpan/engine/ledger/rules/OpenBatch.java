@@ -46,6 +46,11 @@ public final class OpenBatch {
         return offset(details, command);
     }
 
+    /** Offset of the command that a reference or a detail belongs to. */
+    int command(final int frame) {
+        return commands.offset(index(frame) - ReferenceFrames.distance(commands.buffer(), frame));
+    }
+
     /** Offset of the frame after another one in the same batch, or {@link #NONE}. */
     int next(final int frame) {
         return isLast(frame) ? NONE : commands.offset(index(frame) + 1);

@@ -201,6 +201,7 @@ public final class OrderRules {
             return ResultCode.RULE_NOT_FOUND;
         }
         count = 1 + fees.count(rule);
+        lookahead.fees(count - 1);
         if (!batch.take(offset, count - 1)) {
             return ResultCode.LEGS_EXHAUSTED;
         }

@@ -1,13 +1,17 @@
 package io.suanpan.engine.ledger.rules;
 
+import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RecordFrames;
+import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Retention;
@@ -27,10 +31,14 @@ public final class Recalls {
     private static final int RECALL = Operation.RECALL.number();
     /** Records that may come between a search on the ledger's thread and the batch that needs it: half of a batch's reserve. */
     private static final int FURTHER = 1 << 15;
+    private static final int REFERENCE = Operation.REFERENCE.number();
+    /** Ids whose memory is read together. */
+    private static final int AHEAD = 128;
 
+    final GuessedIds guesses = new GuessedIds();
     private final Books books;
     private final long[] record = new long[RecordHistory.ROW];
-    private final NamedRecords named = new NamedRecords();
+    private final NamedRecords named = new NamedRecords(guesses);
     private final NamedRecords.Visitor guard = this::guard;
 
     private RecordHistory history;
@@ -38,6 +46,8 @@ public final class Recalls {
     private boolean isNeeded;
     private boolean areLegsMissing;
     private int weight;
+    private final long[] ahead = new long[2 * AHEAD];
+    private int aheadWords;
 
     public Recalls(final Books books) {
         this.books = books;
@@ -141,6 +151,49 @@ public final class Recalls {
         }
         final int known = books.recordBooks.find(idLo, idHi);
         return known == IdIndex.NONE || !books.recordBooks.stays(known, FURTHER);
+    }
+
+    /** Creates a list of ids for the ledger's thread. It shares derived ids with the rules. */
+    public NamedRecords newList() {
+        return new NamedRecords(guesses);
+    }
+
+    /** Reads the memory that the searches for the ids of checked frames need first, so that the latencies overlap. Only a hint. */
+    public void readAhead(final FrameWindow commands, final int first, final int end) {
+        final UnsafeBuffer buffer = commands.buffer();
+        for (int i = first; i < end; i++) {
+            final int offset = commands.offset(i);
+            if (CommandFrame.operation(buffer, offset) != REFERENCE) {
+                addAhead(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset));
+                continue;
+            }
+            final int command = commands.offset(i - ReferenceFrames.distance(buffer, offset));
+            if (DetailFrames.kind(buffer, offset) == 0 && AttemptIds.isFirstPayment(buffer, command)) {
+                final AttemptIds attempts = guesses.keep(buffer, command, offset);
+                addAhead(attempts.lo(AttemptIds.OTHER_FORM), attempts.hi(AttemptIds.OTHER_FORM));
+                addAhead(attempts.lo(AttemptIds.NEXT), attempts.hi(AttemptIds.NEXT));
+            }
+        }
+        touchAhead();
+    }
+
+    private void addAhead(final long idLo, final long idHi) {
+        if ((idLo | idHi) != 0 && books.retention.mayBePast(idLo, idHi, FURTHER)) {
+            ahead[aheadWords++] = idLo;
+            ahead[aheadWords++] = idHi;
+            if (aheadWords == ahead.length) {
+                touchAhead();
+            }
+        }
+    }
+
+    private void touchAhead() {
+        long seen = 0;
+        for (int at = 0; at < aheadWords; at += 2) {
+            seen += books.ids.touch(Mixing.mix(ahead[at], ahead[at + 1])) + history.touch(ahead[at], ahead[at + 1]);
+        }
+        ahead[0] = seen; // so that the compiler does not remove the reads
+        aheadWords = 0;
     }
 
     /** Last record that a {@code recall} names if {@link #find} was asked for all ids that may need it. */

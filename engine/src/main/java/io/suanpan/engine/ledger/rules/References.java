@@ -3,6 +3,8 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
@@ -18,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class References {
     private static final int OK = ResultCode.OK.number();
+    private static final int PAY = Operation.PAY.number();
 
     private final LegWalk walk;
 
@@ -55,12 +58,24 @@ public final class References {
             if ((ResultFrame.marks(results.buffer(), result) & ResultFrame.DRY_RUN) != 0) {
                 return;
             }
-            if (code == OK && CommandFrame.mostLegs(buffer, command) > 1) {
+            if (code == OK && CommandFrame.operation(buffer, command) == PAY && ResultFrame.legs(results.buffer(), result) > 0) {
+                takePayment(buffer, command, ResultFrame.legs(results.buffer(), result), offset);
+            } else if (code == OK && CommandFrame.mostLegs(buffer, command) > 1) {
                 takeLegs(buffer, command, offset);
             } else if (code == OK || ResultCode.ofNumber(code).isTransient() || (i == first && isBurntAsPayment(buffer, command, code))) {
                 log.append(CommandFrame.timestamp(buffer, command), CommandFrame.idLo(buffer, command),
                     CommandFrame.idHi(buffer, command), buffer, offset + ReferenceFrames.TEXT);
             }
+        }
+    }
+
+    /** As {@link #takeLegs}, without a search: the legs of a {@code pay} take the nanoseconds up to its timestamp, in their order. */
+    private void takePayment(final UnsafeBuffer buffer, final int command, final int legs, final int reference) {
+        final long lo = CommandFrame.idLo(buffer, command);
+        final long hi = CommandFrame.idHi(buffer, command);
+        for (int leg = 1; leg <= legs; leg++) {
+            log.append(CommandFrame.timestamp(buffer, command) - legs + leg, LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg), buffer,
+                reference + ReferenceFrames.TEXT);
         }
     }
 
