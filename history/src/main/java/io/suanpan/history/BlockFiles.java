@@ -245,6 +245,11 @@ final class BlockFiles implements AutoCloseable {
             number < REFERENCES ? steps : Steps.NONE);
     }
 
+    /** New name for a file that the next opening deletes. */
+    Path temporary() {
+        return unfinished.resolve(created.getAndIncrement() + ".tmp");
+    }
+
     /** Adds finished files to the database, all or none. */
     void add(final List<String> files) throws RocksDBException {
         database.ingestExternalFile(files, settings.move);

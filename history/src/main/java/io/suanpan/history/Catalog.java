@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -129,8 +130,12 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         return new Catalog(lost, deleted, stretches, fewer);
     }
 
-    /** Catalog with filters of the newest runs only, as many as fit into the memory. */
-    Catalog withFilterBytes(final long most) {
+    /**
+     * Catalog in which only the newest runs have filters on the heap, as many as fit.
+     *
+     * @param elsewhere returns the filter for one of the other runs, or null
+     */
+    Catalog withFilterBytes(final long most, final Function<Run, RunFilter> elsewhere) {
         final List<Run> fitting = new ArrayList<>(runs);
         final Set<CommonFilter> common = new HashSet<>();
         long bytes = 0;
@@ -138,7 +143,7 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
             final Run run = fitting.get(i);
             bytes += run.filterBytes(common);
             if (bytes > most) {
-                fitting.set(i, run.with(null, null));
+                fitting.set(i, run.with(elsewhere.apply(run), null));
             }
         }
         return new Catalog(lost, deleted, stretches, fitting);

@@ -8,12 +8,14 @@ import java.nio.ByteBuffer;
  *
  * <p>The place of the words rises with the hash. A run adds its hashes in order, so it fills the filter from front to back.
  */
-final class IdFilter {
+final class IdFilter implements RunFilter {
     /** Bytes that the filter has for each id. */
     static final int BYTES_PER_ID = 2;
 
+    /** Words that hold the bits of one hash. */
+    static final int LINE = 4;
+
     private static final int PART_IDS = 1 << 18;
-    private static final int LINE = 4;
     private static final int IDS_PER_LINE = LINE * Long.BYTES / BYTES_PER_ID;
     /** Most bytes of a part. */
     static final int PART_BYTES = PART_IDS * BYTES_PER_ID;
@@ -51,7 +53,12 @@ final class IdFilter {
         stored.asLongBuffer().get(part(part));
     }
 
-    long bytes() {
+    int partWords() {
+        return partWords;
+    }
+
+    @Override
+    public long bytes() {
         return (long) parts.length * partWords * Long.BYTES;
     }
 
@@ -61,9 +68,16 @@ final class IdFilter {
     }
 
     /** Only after all parts were stored or loaded. */
-    boolean mayHave(final long hash) {
+    @Override
+    public boolean mayHave(final long hash) {
         final long place = place(hash, parts.length);
         return mayHave(parts[(int) (place >>> Integer.SIZE)], line(place, partWords), hash);
+    }
+
+    @Override
+    public long touch(final long hash) {
+        final long place = place(hash, parts.length);
+        return parts[(int) (place >>> Integer.SIZE)][line(place, partWords)];
     }
 
     /** Part of a hash in the high half; in the low half its place in that part, as a fraction of 2^32. */
@@ -84,13 +98,17 @@ final class IdFilter {
     }
 
     static boolean mayHave(final long[] words, final int line, final long hash) {
-        final long bits = bits(hash);
         for (int i = 0; i < LINE; i++) {
-            if ((~words[line + i] & mask(bits >>> (12 * i))) != 0) {
+            if (!hasBits(words[line + i], i, hash)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Whether a word has the bits that a hash sets at an index of its line. */
+    static boolean hasBits(final long word, final int index, final long hash) {
+        return (~word & mask(bits(hash) >>> (12 * index))) == 0;
     }
 
     /** The two bits of a word that the low 12 bits name; shifts of a long use only the low 6. */

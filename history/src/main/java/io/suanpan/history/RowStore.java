@@ -5,7 +5,6 @@ import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.log.RecordHistory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,12 +25,12 @@ final class RowStore implements AutoCloseable {
     private static final int MERGED_AT_LEAST = 1 << 12;
 
     private final int segmentRows;
-    private final long filterBytes;
     private final Consumer<String> damageListener;
     private final long keepForMs;
     private final LongSupplier clockMs;
     private final BlockFiles files;
     private final CommonFilters commonFilters;
+    private final FilterPlaces filterPlaces;
     private final IdHash hash;
     private final SegmentIds ids;
     private final Notes notes = new Notes();
@@ -59,45 +58,23 @@ final class RowStore implements AutoCloseable {
     /** Opens the files. */
     RowStore(final HistoryContext context, final Steps steps) {
         segmentRows = context.segmentRows();
-        filterBytes = context.filterBytes();
         damageListener = context.damageListener();
         keepForMs = context.keepForMs();
         clockMs = context.clockMs();
-        commonFilters = new CommonFilters(filterBytes);
+        commonFilters = new CommonFilters(context.filterBytes());
         RocksLibrary.load();
         files = new BlockFiles(context.directory(), context.cacheBytes(), steps);
+        filterPlaces = new FilterPlaces(files, context.filterBytes(), damageListener);
         try {
             final byte[] stored = files.catalog();
             hash = stored == null ? new IdHash(context.salts().getAsLong()) : Catalog.hashOf(stored, context.directory());
             ids = new SegmentIds(segmentRows, hash, steps);
             if (stored != null) {
-                catalog = withFilters(Catalog.load(stored));
+                catalog = filterPlaces.load(Catalog.load(stored));
             }
         } catch (final RuntimeException e) {
             files.close();
             throw e;
-        }
-    }
-
-    private Catalog withFilters(final Catalog stored) {
-        final Run[] runs = stored.runs().toArray(Run[]::new);
-        long room = filterBytes;
-        for (int i = runs.length - 1; i >= 0; i--) {
-            room -= runs[i].entries() * IdFilter.BYTES_PER_ID;
-            if (room >= 0) {
-                runs[i] = runs[i].with(filterOf(runs[i]), null);
-            }
-        }
-        return new Catalog(stored.lost(), stored.deleted(), stored.stretches(), Arrays.asList(runs));
-    }
-
-    /** Filter of a run; null = there is no memory for it, so each search reads the run. */
-    private IdFilter filterOf(final Run run) {
-        try {
-            return run.readFilter(files);
-        } catch (final DamagedHistoryException e) {
-            damageListener.accept(e.getMessage());
-            return null;
         }
     }
 
@@ -355,7 +332,8 @@ final class RowStore implements AutoCloseable {
 
     private void replace(final Catalog next) throws RocksDBException {
         files.writeCatalog(next.store(hash, isVersioned));
-        catalog = next.withFilterBytes(filterBytes);
+        catalog = next; // first, because moving a large filter takes a moment
+        catalog = filterPlaces.fit(next);
         filters = new RunFilters(catalog); // releases the filters of merged runs, also if nobody searches
     }
 

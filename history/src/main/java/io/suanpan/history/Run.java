@@ -1,5 +1,7 @@
 package io.suanpan.history;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.util.Set;
 
@@ -10,10 +12,10 @@ import java.util.Set;
  *
  * @param entries number of entries in the blocks, including those that no longer count
  * @param atMs    time at which the newest row was written, or made if that is later; milliseconds since 1970
- * @param filter  filter of the ids; null = there was no memory for it
+ * @param filter  filter of the ids; null = it has none, so a search reads the run
  * @param common  filter of the ids of this run and others; null = they are in none
  */
-record Run(long number, long after, long last, long entries, IdRange ids, long atMs, IdFilter filter, CommonFilter common) {
+record Run(long number, long after, long last, long entries, IdRange ids, long atMs, RunFilter filter, CommonFilter common) {
     /** Words of a stored run. */
     static final int WORDS = 5 + IdRange.WORDS;
 
@@ -21,7 +23,7 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
         return last - after;
     }
 
-    /** False if the run certainly does not have an id. Reads only memory. */
+    /** False if the run certainly does not have an id. Reads only its filter. */
     boolean mayHave(final long hi, final long lo, final long hash) {
         return ids.has(hi, lo) && (filter == null || filter.mayHave(hash));
     }
@@ -30,13 +32,22 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
     IdFilter readFilter(final BlockFiles files) {
         final IdFilter read = new IdFilter(entries);
         for (int part = 0; part < read.parts(); part++) {
-            final Block stored = files.ceiling(number + 1, 0, part);
-            if (stored == null || stored.ordinal() != part) {
-                throw missing(files);
-            }
-            read.load(part, stored.bytes());
+            read.load(part, filterPart(files, part));
         }
         return read;
+    }
+
+    /** Copies the filter into a mapped file. */
+    MappedFilter mapFilter(final BlockFiles files) throws IOException {
+        return MappedFilter.create(files.temporary(), entries, part -> filterPart(files, part));
+    }
+
+    private ByteBuffer filterPart(final BlockFiles files, final int part) {
+        final Block stored = files.ceiling(number + 1, 0, part);
+        if (stored == null || stored.ordinal() != part) {
+            throw missing(files);
+        }
+        return stored.bytes();
     }
 
     /** Largest ordinal of a hash, up to a limit; 0 = none. Reads the disk. */
@@ -52,7 +63,7 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
         return files.unreadable("the ids of the records " + (after + 1) + " to " + last + " are missing", null);
     }
 
-    Run with(final IdFilter own, final CommonFilter shared) {
+    Run with(final RunFilter own, final CommonFilter shared) {
         return new Run(number, after, last, entries, ids, atMs, own, shared);
     }
 

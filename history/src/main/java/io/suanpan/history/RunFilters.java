@@ -6,10 +6,14 @@ final class RunFilters {
     private final Run[] runs;
     /** For each run, the first of the neighbours with the same common filter. */
     private final int[] firsts;
+    /** Filters that nearly every search asks. */
+    private final RunFilter[] asked;
 
     RunFilters(final Catalog catalog) {
         this.catalog = catalog;
         runs = catalog.runs().toArray(Run[]::new);
+        asked = catalog.runs().stream().filter(run -> run.common() == null && run.filter() != null && run.ids().isScattered())
+            .map(Run::filter).toArray(RunFilter[]::new);
         firsts = new int[runs.length];
         for (int i = 1; i < runs.length; i++) {
             firsts[i] = runs[i].common() == runs[i - 1].common() ? firsts[i - 1] : i;
@@ -25,6 +29,9 @@ final class RunFilters {
         long seen = 0;
         for (int i = runs.length - 1; i >= 0; i = firsts[i] - 1) {
             seen += runs[i].common() == null ? 0 : runs[i].common().touch(hash);
+        }
+        for (final RunFilter filter : asked) {
+            seen += filter.touch(hash);
         }
         return seen;
     }

@@ -1,0 +1,63 @@
+package io.suanpan.history;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Decides where the filter of each run is. The newest are on the heap. Older runs need one only if their ids are in no order, because
+ * each new id may then be among them; they get a {@link MappedFilter}. One thread at a time.
+ */
+final class FilterPlaces {
+    /** Smaller runs are not worth a mapping: they are merged soon. */
+    private static final int LEAST_MAPPED = 1 << 12;
+
+    private final BlockFiles files;
+    private final long heapBytes;
+    private final Consumer<String> damageListener;
+    /** Numbers of the runs whose filter cannot be had. Each search reads such a run, which is slow but right. */
+    private final Set<Long> failed = new HashSet<>();
+
+    FilterPlaces(final BlockFiles files, final long heapBytes, final Consumer<String> damageListener) {
+        this.files = files;
+        this.heapBytes = heapBytes;
+        this.damageListener = damageListener;
+    }
+
+    /** Reads the filters of a catalog that was stored. */
+    Catalog load(final Catalog stored) {
+        final Run[] runs = stored.runs().toArray(Run[]::new);
+        long room = heapBytes;
+        for (int i = runs.length - 1; i >= 0; i--) {
+            room -= runs[i].entries() * IdFilter.BYTES_PER_ID;
+            runs[i] = runs[i].with(room >= 0 ? read(runs[i], false) : mapped(runs[i]), null);
+        }
+        return new Catalog(stored.lost(), stored.deleted(), stored.stretches(), Arrays.asList(runs));
+    }
+
+    /** Moves the filters out of the heap that no longer fit. */
+    Catalog fit(final Catalog catalog) {
+        return catalog.withFilterBytes(heapBytes, this::mapped);
+    }
+
+    private RunFilter mapped(final Run run) {
+        if (run.filter() instanceof MappedFilter) {
+            return run.filter();
+        }
+        return run.ids().isScattered() && run.entries() >= LEAST_MAPPED && !failed.contains(run.number()) ? read(run, true) : null;
+    }
+
+    private RunFilter read(final Run run, final boolean isMapped) {
+        try {
+            return isMapped ? run.mapFilter(files) : run.readFilter(files);
+        } catch (final DamagedHistoryException e) {
+            damageListener.accept(e.getMessage());
+        } catch (final IOException ignored) {
+            // A node must start on a full disk too. The next write reports the disk.
+        }
+        failed.add(run.number());
+        return null;
+    }
+}
