@@ -29,7 +29,7 @@ final class ReportOptions {
 
     @Option(names = "--rivals", hidden = true,
         description = "Runs all benchmarks of the network ports, as --via does, and gives Redis and PostgreSQL the same work. Both must be "
-            + "installed. With --scenario orders: the suite of orders, and the same orders for both; about 15 minutes.")
+            + "installed. With --scenario orders: the suite of orders, and the same orders for both; about 20 minutes.")
     boolean rivals;
 
     @Option(names = "--against", paramLabel = "LAUNCHER", hidden = true,

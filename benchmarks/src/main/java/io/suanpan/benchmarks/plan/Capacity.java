@@ -20,7 +20,7 @@ final class Capacity {
     /** Share of the highest throughput that a plan uses. Above it, queues grow quickly. */
     static final double USABLE = 0.5;
 
-    /** Throughput with ten times the accounts: the runs memory-10x-accounts and memory in perf-reports/2026-12-18-suite. */
+    /** Assumed throughput with ten times the accounts. Plain transfers lose about that much, orders less. */
     private static final double TENFOLD_ACCOUNTS = 0.78;
     /** Assumed share of the rate that a cluster keeps, for reports without a run on one. */
     private static final double REPLICATED = 0.5;

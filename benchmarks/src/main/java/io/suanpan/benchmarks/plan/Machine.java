@@ -34,7 +34,7 @@ final class Machine {
     private static final int SNAPSHOTS = 4;
     /** A member keeps its log since the older of two hourly snapshots. */
     private static final int LOG_HOURS = 2;
-    /** From perf-reports/2026-11-24-snapshot-ledger-thread. */
+    /** About the default limit of a snapshot's rate. */
     private static final double SNAPSHOT_BYTES_A_SECOND = 1e9;
 
     private final Wish wish;
