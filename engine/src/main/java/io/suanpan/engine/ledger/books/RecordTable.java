@@ -161,15 +161,6 @@ public final class RecordTable {
         return head;
     }
 
-    /** Reads the cache lines of the rows that the next records take, so that they are loaded before they are overwritten. */
-    public long touchNext(final int count) {
-        long seen = 0;
-        for (int row = head; row < Math.min(head + count, ringRows); row++) {
-            seen += words[at(row)] + words[at(row) + ROW / 2] + balances[balancesAt(row)];
-        }
-        return seen;
-    }
-
     public int ringRows() {
         return ringRows;
     }

@@ -79,7 +79,7 @@ public final class Lookahead {
         touchIndexes(to - from, named);
         resolve(to - from, named);
         touchRows(to - from);
-        sink += records.touchNext(to - from + fees);
+        touchNextRecords(to - from + fees);
         if (named > 0) {
             touchReferences(named);
         }
@@ -192,6 +192,17 @@ public final class Lookahead {
         for (int i = 0; i < 2 * count; i++) {
             final int row = Math.max(accountRows[i], 0);
             seen += rows[row] + accounts.creditLimit(row);
+        }
+        sink += seen;
+    }
+
+    /** Reads the rows of the ring that the next records overwrite. */
+    private void touchNextRecords(final int count) {
+        final long[] words = records.words;
+        final int last = Math.min(records.head() + count, records.ringRows());
+        long seen = 0;
+        for (int row = records.head(); row < last; row++) {
+            seen += words[records.at(row)] + words[records.at(row) + RecordTable.ROW / 2] + records.balances[records.balancesAt(row)];
         }
         sink += seen;
     }
