@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -128,25 +127,6 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         final int place = (int) fewer.stream().filter(run -> run.last() <= merged.after()).count();
         fewer.add(place, merged);
         return new Catalog(lost, deleted, stretches, fewer);
-    }
-
-    /**
-     * Catalog in which only the newest runs have filters on the heap, as many as fit.
-     *
-     * @param elsewhere returns the filter for one of the other runs, or null
-     */
-    Catalog withFilterBytes(final long most, final Function<Run, RunFilter> elsewhere) {
-        final List<Run> fitting = new ArrayList<>(runs);
-        final Set<CommonFilter> common = new HashSet<>();
-        long bytes = 0;
-        for (int i = fitting.size() - 1; i >= 0; i--) {
-            final Run run = fitting.get(i);
-            bytes += run.filterBytes(common);
-            if (bytes > most) {
-                fitting.set(i, run.with(elsewhere.apply(run), null));
-            }
-        }
-        return new Catalog(lost, deleted, stretches, fitting);
     }
 
     /** Memory that the filters take. */

@@ -23,8 +23,11 @@ final class CommonFilters {
 
     /** Filter for the ids of a run; null = it needs none, because they are close together, or they are too many. */
     CommonFilter reserve(final IdRange range, final long entries) {
-        if (!range.isScattered() || entries > ids) {
+        if (!range.isScattered() || entries > 2 * ids) {
             return null;
+        }
+        if (entries > ids / 2) { // the later runs go on with the one that they have begun
+            return new CommonFilter(entries);
         }
         if (newest == null || !newest.reserve(entries)) {
             newest = new CommonFilter(ids);

@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 final class FilterPlaces {
     /** Smaller runs are not worth a mapping: they are merged soon. */
     private static final int LEAST_MAPPED = 1 << 12;
+    /** The runs' own filters get at least one part of the heap in so many. */
+    private static final int OWN_SHARE = 8;
 
     private final BlockFiles files;
     private final long heapBytes;
@@ -37,9 +39,23 @@ final class FilterPlaces {
         return new Catalog(stored.lost(), stored.deleted(), stored.stretches(), Arrays.asList(runs));
     }
 
-    /** Moves the filters out of the heap that no longer fit. */
+    /** Moves the filters out of the heap that no longer fit. Common ones come first, because they answer nearly every search. */
     Catalog fit(final Catalog catalog) {
-        return catalog.withFilterBytes(heapBytes, this::mapped);
+        final Run[] runs = catalog.runs().toArray(Run[]::new);
+        final Set<CommonFilter> kept = new HashSet<>();
+        long room = heapBytes;
+        for (int i = runs.length - 1; i >= 0; i--) {
+            final CommonFilter common = runs[i].common();
+            if (common != null && room - common.bytes() >= heapBytes / OWN_SHARE && kept.add(common)) {
+                room -= common.bytes();
+            }
+        }
+        for (int i = runs.length - 1; i >= 0; i--) {
+            final Run run = runs[i];
+            room -= run.filter() == null ? 0 : run.filter().bytes();
+            runs[i] = run.with(room >= 0 ? run.filter() : mapped(run), kept.contains(run.common()) ? run.common() : null);
+        }
+        return new Catalog(catalog.lost(), catalog.deleted(), catalog.stretches(), Arrays.asList(runs));
     }
 
     private RunFilter mapped(final Run run) {
