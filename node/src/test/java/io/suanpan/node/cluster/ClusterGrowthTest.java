@@ -8,6 +8,9 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.http.RefusedActException;
 import io.suanpan.node.sizes.SizesRequest;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +20,10 @@ class ClusterGrowthTest {
         false);
 
     @Test
-    void shouldNameTheMemberThatHasTooLittleMemoryOrIsDown() {
-        final String down;
-        try (FakeMember gone = new FakeMember(2)) {
-            down = gone.uri().toString();
-        }
-        try (FakeMember able = new FakeMember(0); FakeMember small = new FakeMember(1)) {
+    void shouldNameTheMemberThatHasTooLittleMemoryOrIsDown() throws IOException {
+        try (FakeMember able = new FakeMember(0); FakeMember small = new FakeMember(1); Socket deaf = new Socket()) {
+            deaf.bind(new InetSocketAddress("127.0.0.1", 0)); // it refuses connections, and no server can get its port
+            final String down = "http://127.0.0.1:" + deaf.getLocalPort();
             final List<String> addresses = List.of(able.uri().toString(), small.uri().toString());
             ClusterGrowth.requireOthers(addresses, 0, REQUEST);
             assertEquals("accounts=5000000&check=true", small.query);
