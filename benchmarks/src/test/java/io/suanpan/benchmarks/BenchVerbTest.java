@@ -262,7 +262,6 @@ class BenchVerbTest {
     }
 
     @Test
-    @Tag(Campaign.RELEASE)
     void shouldSummariseTheSuiteOfOrders() throws IOException {
         assertEquals(0, run(SHORT + "--scenario orders --suite --only standalone,standalone-uuidv7,cluster --format json --report "
             + directory + " --data " + directory.resolve("data")), () -> out + "\n" + err);
@@ -280,7 +279,6 @@ class BenchVerbTest {
 
     /** The verdict depends on the speed of the machine; the checks of the runs and the arithmetic do not. */
     @Test
-    @Tag(Campaign.RELEASE)
     void shouldPlanTheSameFromItsOwnCalibration() throws IOException {
         final String plan = "plan --payments 10 --legs 3 --accounts 500 --p99 30s --report " + directory;
         final int exitCode = run(plan + " --seconds 0.1");

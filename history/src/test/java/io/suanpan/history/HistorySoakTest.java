@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A hundred million payments through a ledger that keeps a few in memory: the process does not grow, and each is still known. */
 @Tag(Campaign.LONG)
-@Tag(Campaign.RELEASE)
 class HistorySoakTest {
     private static final long PAYMENTS = Long.getLong("suanpan.payments", 100_000_000);
     private static final int PARTS = 10;

@@ -80,7 +80,6 @@ class AlertsTest {
 
     @Test
     @Tag(Campaign.LONG)
-    @Tag(Campaign.RELEASE)
     void shouldRaiseEveryAlert() throws Exception {
         assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
         RealPrometheus.check("", "config", "../ops/prometheus.yml");

@@ -10,8 +10,6 @@ public final class Campaign {
     public static final String LONG = "long";
     /** Tag of a test that both run, the campaigns in a larger size. */
     public static final String SCALED = "scaled";
-    /** Second tag of a campaign for which CI has no time. It runs before a release, and after a change of what it tests. */
-    public static final String RELEASE = "release";
 
     private static final int TIMES = Boolean.getBoolean("suanpan.long") ? Integer.getInteger("suanpan.times", 1) : 0;
 
