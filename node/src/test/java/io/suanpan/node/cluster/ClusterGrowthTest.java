@@ -9,6 +9,7 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.http.RefusedActException;
 import io.suanpan.node.sizes.SizesRequest;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
@@ -22,7 +23,7 @@ class ClusterGrowthTest {
     @Test
     void shouldNameTheMemberThatHasTooLittleMemoryOrIsDown() throws IOException {
         try (FakeMember able = new FakeMember(0); FakeMember small = new FakeMember(1); Socket deaf = new Socket()) {
-            deaf.bind(new InetSocketAddress("127.0.0.1", 0)); // it refuses connections, and no server can get its port
+            deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)); // it refuses connections, and keeps the port
             final String down = "http://127.0.0.1:" + deaf.getLocalPort();
             final List<String> addresses = List.of(able.uri().toString(), small.uri().toString());
             ClusterGrowth.requireOthers(addresses, 0, REQUEST);
