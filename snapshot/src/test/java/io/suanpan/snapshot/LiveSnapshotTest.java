@@ -111,7 +111,7 @@ class LiveSnapshotTest {
                 snapshotter.start(payments.engine, null);
                 final SnapshotOutcome outcome = outcome(snapshotter);
                 assertEquals(Kind.GAVE_UP, outcome.kind());
-                assertTrue(outcome.reason().contains("changed too much"), outcome.reason());
+                assertTrue(outcome.reason().contains("allow more with snapshot.copied-bytes"), outcome.reason());
                 assertEquals(1, snapshotter.status().gaveUp());
                 final long sequence = payments.engine.status().sequence();
                 Await.until("the engine goes on", () -> payments.engine.status().sequence() > sequence + 1_000);

@@ -108,7 +108,8 @@ public final class StatePages {
 
     private void requireRoom() {
         if (capture.hasOverflowed()) {
-            throw new StateException("the ledger changed too much between two pages of the snapshot, or its tables grew");
+            throw new StateException("the ledger changed too much between two pages of the snapshot, or its tables grew. If this repeats, "
+                + "allow more with snapshot.copied-bytes");
         }
         if (full) {
             throw new StateException(
