@@ -60,6 +60,7 @@ public final class Server {
     public boolean run(final Supplier<HttpContext> http, final TcpPort tcpPort, final Supplier<NodeRole> role)
         throws IOException, InterruptedException {
         tcp = tcpPort;
+        HeapKeeper.start();
         boolean clean = false;
         try {
             long awayMs = runOnce(http.get(), role.get());
