@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.MapHistory;
@@ -16,6 +17,7 @@ import io.suanpan.engine.ring.ThreadingMode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +156,30 @@ class SuanpanHistoryTest {
             payOthers(suanpan, 1_000_000);
             assertEquals(3 * ORDERS, payOrders(suanpan, "LATE-"), "and what the history has found");
         }
+    }
+
+    /** The submitting thread hands the ids of the other form to the ledger. Batches of all sizes pass the end of the ring. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldKnowTheOtherFormAtEveryPlaceOfTheRing(final ThreadingMode mode) {
+        try (Suanpan suanpan = open(mode)) {
+            suanpan.execute(List.of(SuanpanTest.account(1), SuanpanTest.account(2)));
+            payOthers(suanpan, 1_000_000);
+            for (int first = 0; first < 20_000; first += 999) {
+                final List<Command> orders = IntStream.range(first, first + 999).mapToObj(order -> inForm("entry", order)).toList();
+                suanpan.execute(orders.subList(0, 500)).forEach(result -> assertEquals(ResultCode.OK, result.code()));
+                final List<Result> others = suanpan.execute(IntStream.range(first, first + 999)
+                    .mapToObj(order -> inForm("transfer", order)).toList());
+                for (int i = 0; i < others.size(); i++) {
+                    assertEquals(i < 500 ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS : ResultCode.OK, others.get(i).code(),
+                        "A-" + (first + i));
+                }
+            }
+        }
+    }
+
+    private static Command inForm(final String form, final int order) {
+        return SuanpanTest.transfer(0).toBuilder().id(ReferenceIds.id(form, "A-" + order, 1)).merchantReference("A-" + order).build();
     }
 
     /** Returns the number of commands that this took. */

@@ -176,8 +176,8 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public long touch(final long idLo, final long idHi) {
-        return store.touch(idHi, idLo);
+    public long touch(final long[] ids, final int words) {
+        return store.touch(ids, words);
     }
 
     @Override

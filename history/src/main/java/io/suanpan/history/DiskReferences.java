@@ -120,9 +120,14 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
 
     @Override
     public void append(final long timestamp, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
-        if (ring.join(timestamp, idLo, idHi, buffer, offset)) {
-            return;
+        if (!ring.join(timestamp, idLo, idHi, buffer, offset)) {
+            appendLegs(timestamp, 1, idLo, idHi, buffer, offset);
         }
+    }
+
+    @Override
+    public void appendLegs(final long timestamp, final int legs, final long idLo, final long idHi, final UnsafeBuffer buffer,
+        final int offset) {
         if (writer == null) {
             writer = new Thread(this::write, "history-references");
             writer.setDaemon(true);
@@ -136,7 +141,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
             LockSupport.unpark(writer);
             LockSupport.parkNanos(WAIT_NS);
         }
-        ring.open(timestamp, idLo, idHi, buffer, offset);
+        ring.open(timestamp, legs, idLo, idHi, buffer, offset);
     }
 
     @Override

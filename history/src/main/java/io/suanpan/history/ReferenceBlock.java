@@ -1,8 +1,8 @@
 package io.suanpan.history;
 
-import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ReferenceHasher;
 import io.suanpan.engine.command.ReferenceIds;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -99,7 +99,7 @@ final class ReferenceBlock {
         timestamp += distanceNs;
         shape = takeChanged(shape);
         operation = takeChanged(operation);
-        if (operation == AttemptIds.NOT_DERIVED) {
+        if (operation == ReferenceHasher.NOT_DERIVED) {
             ownHi ^= takeChanged(0);
             ownLo = takeWide(Long.SIZE);
         }
@@ -115,7 +115,7 @@ final class ReferenceBlock {
             goesOn = next();
         }
         final String text = text();
-        final Id128 id = operation == AttemptIds.NOT_DERIVED ? new Id128(ownHi, ownLo)
+        final Id128 id = operation == ReferenceHasher.NOT_DERIVED ? new Id128(ownHi, ownLo)
             : ReferenceIds.id(Operation.ofNumber((int) operation).text(), text, 1);
         return new Referenced(timestamp, stepNs(), legs(), id, text);
     }

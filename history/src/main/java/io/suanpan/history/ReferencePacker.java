@@ -3,8 +3,8 @@ package io.suanpan.history;
 import static io.suanpan.history.ReferenceBlock.BYTE_VALUES;
 import static io.suanpan.history.ReferenceBlock.WIDTH_BITS;
 
-import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.ReferenceHasher;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -15,7 +15,7 @@ final class ReferencePacker {
     static final int MOST_BYTES = 512 + ReferenceBlock.MOST * (ReferenceFrames.MAX_BYTES + 6 * 10);
 
     private final ReferenceRing ring;
-    private final AttemptIds derived = new AttemptIds();
+    private final ReferenceHasher derived = new ReferenceHasher();
     private final ByteBuffer block = ByteBuffer.allocate(MOST_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private final int[] lengths = new int[ReferenceBlock.MOST];
     private final boolean[] isUsed = new boolean[BYTE_VALUES];
@@ -105,7 +105,7 @@ final class ReferencePacker {
             timestamp = ring.timestamp(number);
             shape = putChanged(ReferenceBlock.shape(ring.stepNs(number), ring.legs(number)), shape);
             operation = putChanged(derived.firstAttempt(texts, at, lengths[i], ring.idLo(number), ring.idHi(number)), operation);
-            if (operation == AttemptIds.NOT_DERIVED) {
+            if (operation == ReferenceHasher.NOT_DERIVED) {
                 putChanged(ring.idHi(number) ^ ownHi, 0);
                 ownHi = ring.idHi(number);
                 putWide(ring.idLo(number), Long.SIZE);

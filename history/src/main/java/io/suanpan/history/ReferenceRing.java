@@ -72,7 +72,7 @@ final class ReferenceRing {
     }
 
     /** Opens a reference. None may be open, and there must be room. The ledger's thread only. */
-    void open(final long timestamp, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
+    void open(final long timestamp, final int legs, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
         if (slots == null) {
             slots = new UnsafeBuffer(new byte[CAPACITY * SLOT]);
         }
@@ -80,7 +80,7 @@ final class ReferenceRing {
         slots.putLong(slot, timestamp);
         slots.putLong(slot + ID_HI, idHi);
         slots.putLong(slot + ID_LO, idLo);
-        slots.putShort(slot + LEGS, (short) 1);
+        slots.putShort(slot + LEGS, (short) legs);
         slots.putShort(slot + STEP, (short) 1);
         slots.putBytes(slot + TEXT, buffer, offset, ReferenceFrames.MAX_BYTES);
         source = buffer;
@@ -181,13 +181,7 @@ final class ReferenceRing {
 
     /** Bytes of a text. */
     int length(final long number) {
-        final byte[] texts = texts();
-        final int at = textAt(number);
-        int length = 0;
-        while (length < ReferenceFrames.MAX_BYTES && texts[at + length] != 0) {
-            length++;
-        }
-        return length;
+        return ReferenceFrames.length(slots, textAt(number), ReferenceFrames.MAX_BYTES);
     }
 
     private static int slot(final long number) {

@@ -115,9 +115,9 @@ final class RowStore implements AutoCloseable {
         deleteBeforeMs = ms;
     }
 
-    /** Reads the memory that a search for an id needs first. Returns what is in it. */
-    long touch(final long hi, final long lo) {
-        return filters().touch(hash.of(hi, lo));
+    /** Reads the memory that the searches for some ids need first, as {@link RecordHistory#touch}. */
+    long touch(final long[] halves, final int words) {
+        return filters().touch(hash, halves, words);
     }
 
     @SuppressWarnings("ReferenceEquality") // every change makes a new catalog

@@ -24,14 +24,19 @@ final class RunFilters {
         return runs.length;
     }
 
-    /** Reads the memory that {@link #candidate} needs first. Returns what is in it. */
-    long touch(final long hash) {
+    /** Reads the memory that {@link #candidate} needs first for some ids. The loops are short, so that many reads overlap. */
+    long touch(final IdHash hash, final long[] ids, final int words) {
         long seen = 0;
         for (int i = runs.length - 1; i >= 0; i = firsts[i] - 1) {
-            seen += runs[i].common() == null ? 0 : runs[i].common().touch(hash);
+            final CommonFilter common = runs[i].common();
+            for (int at = 0; common != null && at < words; at += 2) {
+                seen += common.touch(hash.of(ids[at + 1], ids[at]));
+            }
         }
         for (final RunFilter filter : asked) {
-            seen += filter.touch(hash);
+            for (int at = 0; at < words; at += 2) {
+                seen += filter.touch(hash.of(ids[at + 1], ids[at]));
+            }
         }
         return seen;
     }

@@ -13,6 +13,8 @@ import org.rocksdb.RocksIterator;
 final class RunMerge implements AutoCloseable {
     /** Growth from one size of runs to the next. */
     private static final int GROWTH = 16;
+    /** Newest segments that stay apart. Most retries and refunds name their rows, and a search skips only runs that memory has whole. */
+    private static final int APART = 16;
     private static final long SMALLEST = 1 << 6;
     private static final long LARGEST = 1 << 26;
     /** A key has a source's hash, and below it the source's number. */
@@ -65,7 +67,7 @@ final class RunMerge implements AutoCloseable {
             long rows = 0;
             final boolean waits = size > segmentRows && size < largest;
             boolean ordered = waits;
-            for (int from = runs.size(), to = from; from > 0;) {
+            for (int from = size > segmentRows && filters != null ? old(runs, segmentRows) : runs.size(), to = from; from > 0;) {
                 final Run run = runs.get(--from);
                 if (run.rows() >= size) {
                     to = from;
@@ -81,6 +83,15 @@ final class RunMerge implements AutoCloseable {
             }
         }
         return null;
+    }
+
+    /** Number of the runs before the segments that stay apart. */
+    private static int old(final List<Run> runs, final int segmentRows) {
+        int old = runs.size();
+        while (old > 0 && runs.get(runs.size() - 1).last() - runs.get(old - 1).last() < (long) APART * segmentRows) {
+            old--;
+        }
+        return old;
     }
 
     /** Merges about this number of entries. Returns whether there are more. */

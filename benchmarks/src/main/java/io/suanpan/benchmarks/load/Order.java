@@ -32,6 +32,8 @@ public record Order(UUID id, UUID original, long customer, long merchant, long a
     private static final int SHORTEST = 20;
     private static final int LENGTHS = 11;
     private static final String DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    private static final int RADIX = 36;
+    private static final int DECIMAL = 10;
     /** 36^8 serial numbers. Multiplying by a prime shuffles them, and keeps them distinct. */
     private static final long SERIALS = 2_821_109_907_456L;
     private static final long PRIME = 1_000_003;
@@ -60,17 +62,21 @@ public record Order(UUID id, UUID original, long customer, long merchant, long a
     public static String number(final UUID id) {
         final long random = SplitMix.mix(id.getLeastSignificantBits()) >>> 1;
         final char[] text = new char[SHORTEST + (int) (random % LENGTHS)];
-        write(text, 0, TIME_CHARS, id.getMostSignificantBits(), 10);
-        write(text, TIME_CHARS, SHORTEST, id.getLeastSignificantBits() % SERIALS * PRIME, DIGITS.length());
-        write(text, SHORTEST, text.length, random / LENGTHS, 10);
+        writeDigits(text, 0, TIME_CHARS, id.getMostSignificantBits());
+        long serial = id.getLeastSignificantBits() % SERIALS * PRIME;
+        for (int i = SHORTEST - 1; i >= TIME_CHARS; i--, serial /= RADIX) {
+            text[i] = DIGITS.charAt((int) (serial % RADIX));
+        }
+        writeDigits(text, SHORTEST, text.length, random / LENGTHS);
         return new String(text);
     }
 
-    private static void write(final char[] text, final int from, final int to, final long value, final int radix) {
+    /** The divisors are constants, which the compiler replaces by multiplications: the load shares the cores with the servers. */
+    private static void writeDigits(final char[] text, final int from, final int to, final long value) {
         long rest = value;
         for (int i = to - 1; i >= from; i--) {
-            text[i] = DIGITS.charAt((int) (rest % radix));
-            rest /= radix;
+            text[i] = (char) ('0' + rest % DECIMAL);
+            rest /= DECIMAL;
         }
     }
 }

@@ -1,9 +1,5 @@
 package io.suanpan.engine.command;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.DigestException;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,38 +20,20 @@ public final class AttemptIds {
     public static final int COUNT = 3;
     /** The id that {@link #earlier} has calculated last. */
     public static final int EARLIER = COUNT;
-    /** Answer of {@link #firstAttempt} that is the number of no operation. */
-    public static final int NOT_DERIVED = 0;
+    /** Words that {@link #save} writes. */
+    public static final int SAVED = 4;
 
-    private static final byte[] ENTRY = ReferenceIds.ENTRY.getBytes(StandardCharsets.UTF_8);
-    private static final byte[][] NAMES = new byte[Operation.REVERSE.number() + 1][];
-    private static final byte[] TRANSFER;
-    private static final int MOST_PREFIX_BYTES = 16;
-    private static final int HASH_BYTES = 32;
-    private static final int DECIMAL = 10;
+    private static final int ENTRY = ReferenceHasher.ENTRY;
+    private static final int TRANSFER = ReferenceHasher.TRANSFER;
+    private static final int BOTH_FORMS = 0;
 
-    static {
-        for (int number = Operation.TRANSFER.number(); number < NAMES.length; number++) {
-            NAMES[number] = Operation.ofNumber(number).text().getBytes(StandardCharsets.UTF_8);
-        }
-        TRANSFER = NAMES[Operation.TRANSFER.number()];
-    }
-
-    private final MessageDigest sha256 = ReferenceIds.sha256();
-    /** The reference, with room for the operation and the attempt before it. */
-    private final byte[] lines = new byte[MOST_PREFIX_BYTES + ReferenceFrames.MAX_BYTES];
-    private final ByteBuffer hash = ByteBuffer.allocate(HASH_BYTES);
+    private final ReferenceHasher hasher = new ReferenceHasher();
     private final long[] los = new long[COUNT + 1];
     private final long[] his = new long[COUNT + 1];
 
-    private int end;
-    /** Number of the attempts before the previous one, and their operation; null = both forms of a payment. */
+    /** Number of the attempts before the previous one, and their operation, or {@link #BOTH_FORMS} of a payment. */
     private int earlierAttempts;
-    private byte[] earlierName;
-    private long lo;
-    private long hi;
-    /** Last operation that {@link #firstAttempt} has found. */
-    private int usual = Operation.PAY.number();
+    private int earlierOperation;
 
     /** Whether a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
     public static boolean mayNameAttempts(final UnsafeBuffer buffer, final int offset) {
@@ -92,9 +70,9 @@ public final class AttemptIds {
             return;
         }
         for (int attempt = 1; attempt <= ReferenceIds.FOUND_ATTEMPTS; attempt++) {
-            if (isId(NAMES[operation], attempt, idLo, idHi)) {
-                keep(PREVIOUS, NAMES[operation], attempt - 1);
-                noteEarlier(NAMES[operation], attempt);
+            if (hasher.isId(operation, attempt, idLo, idHi)) {
+                keep(PREVIOUS, operation, attempt - 1);
+                noteEarlier(operation, attempt);
                 return;
             }
         }
@@ -114,7 +92,7 @@ public final class AttemptIds {
             derive(buffer, command, reference);
         } else if (begin(buffer, command, reference)) {
             keep(OTHER_FORM, TRANSFER, 1);
-            if (lo == CommandFrame.idLo(buffer, command) && hi == CommandFrame.idHi(buffer, command)) {
+            if (hasher.lo == CommandFrame.idLo(buffer, command) && hasher.hi == CommandFrame.idHi(buffer, command)) {
                 keep(OTHER_FORM, ENTRY, 1);
             }
             keep(NEXT, ENTRY, 2);
@@ -123,15 +101,16 @@ public final class AttemptIds {
 
     /** Number of ids that the attempts before the previous one can have. Older rules may have let one of them pass. */
     public int earlierIds() {
-        return earlierName == null ? 2 * earlierAttempts : earlierAttempts;
+        return earlierOperation == BOTH_FORMS ? 2 * earlierAttempts : earlierAttempts;
     }
 
     /** Calculates one of these ids as {@link #EARLIER}, by its index from 0. */
     public void earlier(final int index) {
-        keep(EARLIER, earlierName != null ? earlierName : index < earlierAttempts ? ENTRY : TRANSFER, 1 + index % earlierAttempts);
+        final int form = index < earlierAttempts ? ENTRY : TRANSFER;
+        keep(EARLIER, earlierOperation == BOTH_FORMS ? form : earlierOperation, 1 + index % earlierAttempts);
     }
 
-    /** Writes the ids of a first payment as four words. */
+    /** Writes the ids of a first payment as {@link #SAVED} words. */
     public void save(final long[] words, final int at) {
         words[at] = los[OTHER_FORM];
         words[at + 1] = his[OTHER_FORM];
@@ -146,20 +125,6 @@ public final class AttemptIds {
         his[OTHER_FORM] = words[at + 1];
         los[NEXT] = words[at + 2];
         his[NEXT] = words[at + 3];
-    }
-
-    /** Number of the operation whose first attempt with a text has an id: {@code pay} for {@code entry}; or {@link #NOT_DERIVED}. */
-    public int firstAttempt(final byte[] text, final int at, final int length, final long idLo, final long idHi) {
-        if (!ReferenceIds.mayBeDerived(idHi, idLo)) {
-            return NOT_DERIVED;
-        }
-        end = MOST_PREFIX_BYTES + length;
-        System.arraycopy(text, at, lines, MOST_PREFIX_BYTES, length);
-        boolean isFound = isFirstAttempt(usual, idLo, idHi) || isFirstAttempt(Operation.PAY.number(), idLo, idHi);
-        for (int number = Operation.TRANSFER.number(); number < NAMES.length && !isFound; number++) {
-            isFound = isFirstAttempt(number, idLo, idHi);
-        }
-        return isFound ? usual : NOT_DERIVED;
     }
 
     /** Low half of one of the ids; both halves 0 = the command has no such id. */
@@ -180,67 +145,36 @@ public final class AttemptIds {
             || !Operation.namesRecord(operation) || Operation.isRead(operation)) {
             return false;
         }
-        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, reference + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
-        buffer.getBytes(reference + ReferenceFrames.TEXT, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
+        hasher.reference(buffer, reference);
         return true;
     }
 
     private void derivePayment(final long idLo, final long idHi, final int attempts) {
         for (int attempt = 1; attempt <= attempts; attempt++) {
-            final boolean isEntry = isId(ENTRY, attempt, idLo, idHi);
-            los[OTHER_FORM] = lo;
-            his[OTHER_FORM] = hi;
-            if (isEntry || isId(TRANSFER, attempt, idLo, idHi)) {
+            final boolean isEntry = hasher.isId(ENTRY, attempt, idLo, idHi);
+            los[OTHER_FORM] = hasher.lo;
+            his[OTHER_FORM] = hasher.hi;
+            if (isEntry || hasher.isId(TRANSFER, attempt, idLo, idHi)) {
                 keep(OTHER_FORM, TRANSFER, isEntry ? attempt : 0);
                 keep(NEXT, ENTRY, attempt + 1);
                 keep(PREVIOUS, isEntry ? TRANSFER : ENTRY, attempt - 1);
-                noteEarlier(null, attempt);
+                noteEarlier(BOTH_FORMS, attempt);
                 return;
             }
         }
         clear();
     }
 
-    private void noteEarlier(final byte[] name, final int attempt) {
-        earlierName = name;
+    private void noteEarlier(final int operation, final int attempt) {
+        earlierOperation = operation;
         earlierAttempts = Math.max(0, attempt - 2);
     }
 
-    private boolean isFirstAttempt(final int operation, final long idLo, final long idHi) {
-        final boolean isFound = isId(operation < NAMES.length ? NAMES[operation] : ENTRY, 1, idLo, idHi);
-        usual = isFound ? operation : usual;
-        return isFound;
-    }
-
-    private void keep(final int which, final byte[] name, final int attempt) {
+    private void keep(final int which, final int operation, final int attempt) {
         if (attempt > 0) {
-            calculate(name, attempt);
-            los[which] = lo;
-            his[which] = hi;
+            hasher.calculate(operation, attempt);
+            los[which] = hasher.lo;
+            his[which] = hasher.hi;
         }
-    }
-
-    private boolean isId(final byte[] name, final int attempt, final long idLo, final long idHi) {
-        calculate(name, attempt);
-        return lo == idLo && hi == idHi;
-    }
-
-    private void calculate(final byte[] name, final int attempt) {
-        int start = MOST_PREFIX_BYTES;
-        lines[--start] = '\n';
-        for (int rest = attempt; rest > 0; rest /= DECIMAL) {
-            lines[--start] = (byte) ('0' + rest % DECIMAL);
-        }
-        lines[--start] = '\n';
-        start -= name.length;
-        System.arraycopy(name, 0, lines, start, name.length);
-        sha256.update(lines, start, end - start);
-        try {
-            sha256.digest(hash.array(), 0, HASH_BYTES);
-        } catch (final DigestException e) {
-            throw new IllegalStateException("a SHA-256 has " + HASH_BYTES + " bytes", e);
-        }
-        hi = ReferenceIds.hi(hash.getLong(0));
-        lo = ReferenceIds.lo(hash.getLong(Long.BYTES));
     }
 }

@@ -52,7 +52,7 @@ public final class ReferenceFrames {
     }
 
     /** Bytes of a text that ends with zeros, or at its limit. */
-    static int length(final UnsafeBuffer buffer, final int at, final int most) {
+    public static int length(final UnsafeBuffer buffer, final int at, final int most) {
         int length = 0;
         for (; length + Long.BYTES <= most; length += Long.BYTES) {
             final long zeros = below(buffer.getLong(at + length, ByteOrder.LITTLE_ENDIAN), 1);

@@ -10,6 +10,7 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.PostingListener;
 import io.suanpan.engine.ledger.books.UnbalancedException;
+import io.suanpan.engine.ledger.rules.FrameGuesses;
 import io.suanpan.engine.ledger.rules.Lookahead;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.log.RecordHistory;
@@ -145,6 +146,11 @@ public final class Ledger {
         judge.references().history(target);
         judge.reads().history(target);
         feedHistory();
+    }
+
+    /** Takes the ids that a ring's references lead to from the places beside them, instead of hashing. Between two entries. */
+    public void guessesOf(final UnsafeBuffer ring, final FrameGuesses places) {
+        judge.recalls().guessesOf(ring, places);
     }
 
     /** Last record that has left the memory; 0 = none. A history must have all up to it. */

@@ -53,14 +53,14 @@ public interface RecordHistory extends AutoCloseable {
     default void onFault(final Consumer<RuntimeException> handler) {}
 
     /**
-     * Reads the memory that {@link #find} needs first for an id. Who searches many ids calls this for all of them before:
-     * then the processor waits for all of it at once. Any thread.
+     * Reads the memory that {@link #find} needs first for some ids. Who searches many ids calls this before: then the processor
+     * waits for all of it at once. Any thread.
      *
-     * @param idLo low half of the id
-     * @param idHi high half of the id
+     * @param ids   the low half of each id, then its high half
+     * @param words number of these halves
      * @return a meaningless number, to be used in some way, or the compiler omits the reading
      */
-    default long touch(final long idLo, final long idHi) {
+    default long touch(final long[] ids, final int words) {
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package io.suanpan.engine.log;
 
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,6 +32,23 @@ public interface ReferenceLog {
      * @param offset    start of the text: {@link io.suanpan.engine.command.ReferenceFrames#MAX_BYTES} bytes, with zeros at the end
      */
     void append(long timestamp, long idLo, long idHi, UnsafeBuffer buffer, int offset);
+
+    /**
+     * As {@link #append}, for all legs of a payment, whose timestamps rise by one nanosecond.
+     *
+     * @param timestamp of the first leg, nanoseconds since 1970
+     * @param legs      number of legs
+     * @param idLo      low half of the payment's id
+     * @param idHi      high half of the payment's id
+     * @param buffer    buffer with the text
+     * @param offset    start of the text
+     */
+    default void appendLegs(final long timestamp, final int legs, final long idLo, final long idHi, final UnsafeBuffer buffer,
+        final int offset) {
+        for (int leg = 1; leg <= legs; leg++) {
+            append(timestamp + leg - 1, LegIds.legLo(idHi, idLo, leg), LegIds.legHi(idHi, idLo, leg), buffer, offset);
+        }
+    }
 
     /**
      * Ends a journal entry. Its references are found from now on. The ledger's thread only.

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ring;
 
+import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
@@ -7,6 +8,7 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.rules.FrameGuesses;
 import io.suanpan.engine.ledger.rules.NamedRecords;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ public final class FoundRecords {
     private final Set<Long> ordinals = new HashSet<>();
     private final long[] record = new long[RecordHistory.ROW];
     private final boolean areLegsMissing;
+    private final FrameGuesses guesses;
 
     private boolean isWhole = true;
 
@@ -41,17 +44,17 @@ public final class FoundRecords {
         this.history = history;
         upTo = Math.min(history.written(), lastToSearch);
         final FrameWindow commands = new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count());
-        for (int i = 0; i < commands.count(); i++) {
-            final int offset = commands.offset(i);
-            if (CommandFrame.operation(batch.buffer(), offset) != REFERENCE) {
-                record[0] += history.touch(CommandFrame.idLo(batch.buffer(), offset), CommandFrame.idHi(batch.buffer(), offset));
-            }
-        }
+        IdsAhead.OF_THREAD.get().addOwn(history, batch, Long.MAX_VALUE);
         final NamedRecords named = NAMED.get();
         named.begin(RulesVersion.NEWEST, this::find);
-        visit(named, commands, false);
+        for (int i = 0; i < commands.count(); i++) {
+            if (!isReference(commands, i)) {
+                named.visit(commands, i);
+            }
+        }
         final boolean hasTooManyLegs = named.areLegsMissing();
-        findAttempts(named, commands);
+        guesses = new FrameGuesses(batch.references());
+        findAttempts(named, commands, commands.count() - batch.references());
         areLegsMissing = hasTooManyLegs || named.areLegsMissing();
         named.begin(RulesVersion.NEWEST, null); // the thread must not keep the records
     }
@@ -74,34 +77,40 @@ public final class FoundRecords {
         return records;
     }
 
+    /** Ids that the references of the batch lead to, in their order. */
+    FrameGuesses guesses() {
+        return guesses;
+    }
+
     /** Whether all other ids certainly have no record. */
     boolean isWhole() {
         return isWhole;
     }
 
     /** Derives the ids that references lead to before it searches any, so that the processor waits for all their filters at once. */
-    private void findAttempts(final NamedRecords named, final FrameWindow commands) {
-        final LongArrayList ids = new LongArrayList(2 * commands.count(), 0);
+    private void findAttempts(final NamedRecords named, final FrameWindow commands, final int firstReference) {
+        final LongArrayList ids = new LongArrayList(AttemptIds.SAVED * (commands.count() - firstReference), 0);
+        final IdsAhead ahead = IdsAhead.OF_THREAD.get();
         named.begin(RulesVersion.NEWEST, (idLo, idHi) -> {
+            ahead.add(history, idLo, idHi);
             ids.addLong(idLo);
             ids.addLong(idHi);
             return RecordRows.LAST;
         });
-        visit(named, commands, true);
-        for (int at = 0; at < ids.size(); at += 2) {
-            record[0] += history.touch(ids.getLong(at), ids.getLong(at + 1));
+        for (int i = firstReference; i < commands.count(); i++) { // a batch with a reference elsewhere is refused
+            named.visit(commands, i);
+            if (named.firstPayment() != null) {
+                guesses.put(i - firstReference, named.firstPayment());
+            }
         }
+        ahead.flush(history);
         for (int at = 0; at < ids.size(); at += 2) {
             find(ids.getLong(at), ids.getLong(at + 1));
         }
     }
 
-    private static void visit(final NamedRecords named, final FrameWindow commands, final boolean references) {
-        for (int i = 0; i < commands.count(); i++) {
-            if ((CommandFrame.operation(commands.buffer(), commands.offset(i)) == REFERENCE) == references) {
-                named.visit(commands, i);
-            }
-        }
+    private static boolean isReference(final FrameWindow commands, final int index) {
+        return CommandFrame.operation(commands.buffer(), commands.offset(index)) == REFERENCE;
     }
 
     private int find(final long idLo, final long idHi) {

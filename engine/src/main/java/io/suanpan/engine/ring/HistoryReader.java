@@ -61,9 +61,13 @@ public final class HistoryReader {
 
     /** Whether the submission of a batch may wait for the disk. Reads only memory, and allocates nothing. */
     public boolean mayWait(final CommandBatch batch) {
-        // The result of touch only keeps the compiler from omitting it.
-        return visitOldIds(batch, (past, idLo, idHi, upTo) -> past.touch(idLo, idHi) == Long.MIN_VALUE)
-            || visitOldIds(batch, RecordHistory::mayHave);
+        final RecordHistory past = history.get();
+        final long pastNs = past == null ? -1 : progress.pastNs();
+        if (pastNs < 0) {
+            return false;
+        }
+        IdsAhead.OF_THREAD.get().addOwn(past, batch, pastNs);
+        return visitOldIds(batch, RecordHistory::mayHave);
     }
 
     /** Brings the old records of a batch into the history's cache, so that the ledger's thread need not wait for the disk. */

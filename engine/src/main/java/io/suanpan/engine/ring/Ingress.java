@@ -8,6 +8,7 @@ import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.rules.FrameGuesses;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class Ingress {
     private static final int SPINS_BETWEEN_CLAIMS = 64;
+    private static final int REFERENCE = Operation.REFERENCE.number();
     private static final int UPGRADE = 1 << Operation.UPGRADE.number();
 
     private final RingMemory memory;
@@ -35,11 +37,16 @@ final class Ingress {
     }
 
     Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return submit(null, batch, handler);
+        return submit(null, batch, null, handler);
     }
 
-    /** Submits a batch behind commands of the node itself, which become a part of it; null = none. */
-    Submission submit(final CommandBatch before, final CommandBatch batch, final ResultHandler handler) {
+    /**
+     * Submits a batch.
+     *
+     * @param before  commands of the node itself, which become the first part of the batch; null = none
+     * @param guesses ids that the references of the batch lead to; null = the ledger calculates them
+     */
+    Submission submit(final CommandBatch before, final CommandBatch batch, final FrameGuesses guesses, final ResultHandler handler) {
         Objects.requireNonNull(handler, "handler");
         if (!isWellFormed(batch)) {
             return Submission.MALFORMED;
@@ -59,6 +66,9 @@ final class Ingress {
                 write(before, first);
             }
             write(batch, first + countBefore);
+            if (batch.references() > 0) {
+                memory.guesses.replace(memory.place(last + 1 - batch.references()), batch.references(), guesses);
+            }
             CommandFrame.control(memory.commands, memory.commandOffset(last), CommandFrame.END_OF_BATCH);
             final CommandSlot slot = memory.slot(first);
             slot.count = count;
@@ -89,11 +99,14 @@ final class Ingress {
         final int bytes = batch.count() * CommandFrame.BYTES;
         final RulesVersion active = rules.get();
         int operations = 0;
+        int references = 0;
         for (int offset = 0; offset < bytes; offset += CommandFrame.BYTES) {
             if (FrameCheck.fault(buffer, offset, bytes - offset) != null || !active.accepts(buffer, offset)) {
                 return false;
             }
-            operations |= 1 << CommandFrame.operation(buffer, offset);
+            final int operation = CommandFrame.operation(buffer, offset);
+            operations |= 1 << operation;
+            references += operation == REFERENCE ? 1 : 0;
         }
         if ((operations & UPGRADE) != 0) { // alone, and never beyond this build: the journal would stop every later start
             return batch.count() == 1 && RulesVersion.isSupported(CommandFrame.idLo(buffer, 0)) && active != RulesVersion.V1;
@@ -101,7 +114,7 @@ final class Ingress {
         if ((operations & ~active.operations()) != 0) {
             return false;
         }
-        return bytes > 0 && ReferenceFrames.fit(buffer, 0, bytes, batch.references());
+        return bytes > 0 && references == batch.references() && ReferenceFrames.fit(buffer, 0, bytes, references);
     }
 
     private long claim(final int count) {

@@ -78,7 +78,7 @@ final class Recaller {
             return ring.submit(commands, handler);
         }
         final CommandBatch recall = found.recall(0);
-        return ring.submit(recall, commands, new Behind(recall.count(), handler));
+        return ring.submit(recall, commands, found.guesses(), new Behind(recall.count(), handler));
     }
 
     private boolean mayNeedHistory(final CommandBatch commands) {
@@ -149,10 +149,10 @@ final class Recaller {
 
     /** Submits a batch that was accepted before, as soon as there is room. */
     private void submitAgain(final CommandBatch before, final CommandBatch batch, final ResultHandler handler) {
-        Submission submission = ring.submit(before, batch, handler);
+        Submission submission = ring.submit(before, batch, null, handler);
         while (submission == Submission.OVERLOADED) {
             LockSupport.parkNanos(PAUSE_NS);
-            submission = ring.submit(before, batch, handler);
+            submission = ring.submit(before, batch, null, handler);
         }
         if (submission != Submission.ACCEPTED) {
             throw new IllegalStateException("the node was closed while it read the history; the batch was not applied");

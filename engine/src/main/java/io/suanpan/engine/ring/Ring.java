@@ -53,6 +53,7 @@ public final class Ring implements CommandSource, AutoCloseable {
         final LedgerProgress progress = host.progress();
         final Runnable ringFirst = () -> threads.get(0).wake();
         this.memory = new RingMemory(settings.commands(), ringFirst);
+        ledger.guessesOf(memory.commands, memory.guesses);
         this.ingress = new Ingress(memory, gate, progress::rules, settings.claimTimeoutNs());
         this.recaller = settings.history() == null ? null : new Recaller(settings.history(), progress, ingress, host.reader());
         this.egress = new Egress(memory, ledger.rows(), recaller, host);

@@ -4,6 +4,7 @@ import com.lmax.disruptor.RingBuffer;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.rules.FrameGuesses;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,6 +18,7 @@ final class RingMemory {
     final RingBuffer<CommandSlot> slots;
     final UnsafeBuffer commands;
     final UnsafeBuffer results;
+    final FrameGuesses guesses;
     final int capacity;
 
     RingMemory(final int capacity, final Runnable onPublish) {
@@ -24,14 +26,19 @@ final class RingMemory {
         this.slots = RingBuffer.createMultiProducer(CommandSlot::new, capacity, new PollingWaitStrategy(onPublish));
         this.commands = new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacity * CommandFrame.BYTES, CACHE_LINE));
         this.results = new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacity * ResultFrame.BYTES, CACHE_LINE));
+        this.guesses = new FrameGuesses(capacity);
     }
 
     CommandSlot slot(final long ringSequence) {
         return slots.get(ringSequence);
     }
 
+    int place(final long ringSequence) {
+        return (int) ringSequence & (capacity - 1);
+    }
+
     int commandOffset(final long ringSequence) {
-        return ((int) ringSequence & (capacity - 1)) * CommandFrame.BYTES;
+        return place(ringSequence) * CommandFrame.BYTES;
     }
 
     FrameWindow commands(final FrameWindow window, final long first, final long last) {

@@ -33,6 +33,7 @@ public final class NamedRecords {
     private final GuessedIds guesses;
 
     private Visitor visitor;
+    private AttemptIds firstPayment;
     private boolean hasOrders;
     private int legs;
 
@@ -57,6 +58,7 @@ public final class NamedRecords {
         final UnsafeBuffer buffer = commands.buffer();
         final int offset = commands.offset(index);
         final int operation = CommandFrame.operation(buffer, offset);
+        firstPayment = null;
         if (Operation.namesRecord(operation)) {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset),
                 operation == LOOKUP ? RecordRows.CHAINED : RecordRows.MADE);
@@ -65,6 +67,11 @@ public final class NamedRecords {
         } else if (operation == REFERENCE && hasOrders) {
             visitAttempts(commands, index);
         }
+    }
+
+    /** Ids that the last frame has led to, until the next visit; null = it was no reference of a first payment. */
+    public AttemptIds firstPayment() {
+        return firstPayment;
     }
 
     /** Whether the batch names too many legs and earlier attempts, so that some were left out. */
@@ -81,6 +88,7 @@ public final class NamedRecords {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), Integer.MAX_VALUE);
         } else if (kind == 0 && command >= 0) { // the batch may not be checked yet
             final AttemptIds attempts = guesses.of(buffer, commands.offset(command), offset);
+            firstPayment = AttemptIds.isFirstPayment(buffer, commands.offset(command)) ? attempts : null;
             for (int which = 0; which < AttemptIds.COUNT; which++) {
                 visit(attempts.lo(which), attempts.hi(which), Integer.MAX_VALUE);
             }

@@ -58,6 +58,11 @@ public final class Recalls {
         history = value;
     }
 
+    /** Lets the ledger take the guessed ids of a ring's references from the places beside them. */
+    public void guessesOf(final UnsafeBuffer ring, final FrameGuesses places) {
+        guesses.ring(ring, places);
+    }
+
     /** Examines the batch that starts at a command. Returns the index after its last command. */
     public int examine(final FrameWindow commands, final int first) {
         final UnsafeBuffer buffer = commands.buffer();
@@ -155,10 +160,11 @@ public final class Recalls {
 
     /** Creates a list of ids for the ledger's thread. It shares derived ids with the rules. */
     public NamedRecords newList() {
+        guesses.beginCache();
         return new NamedRecords(guesses);
     }
 
-    /** Reads the memory that the searches for the ids of checked frames need first, so that the latencies overlap. Only a hint. */
+    /** Reads the memory that the searches for the ids of checked frames need first, so that the latencies overlap. Only a hint. After {@link #newList}. */
     public void readAhead(final FrameWindow commands, final int first, final int end) {
         final UnsafeBuffer buffer = commands.buffer();
         for (int i = first; i < end; i++) {
@@ -188,9 +194,9 @@ public final class Recalls {
     }
 
     private void touchAhead() {
-        long seen = 0;
+        long seen = history.touch(ahead, aheadWords);
         for (int at = 0; at < aheadWords; at += 2) {
-            seen += books.ids.touch(Mixing.mix(ahead[at], ahead[at + 1])) + history.touch(ahead[at], ahead[at + 1]);
+            seen += books.ids.touch(Mixing.mix(ahead[at], ahead[at + 1]));
         }
         ahead[0] = seen; // so that the compiler does not remove the reads
         aheadWords = 0;

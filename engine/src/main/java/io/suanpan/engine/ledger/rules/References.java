@@ -3,7 +3,6 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultCode;
@@ -71,12 +70,8 @@ public final class References {
 
     /** As {@link #takeLegs}, without a search: the legs of a {@code pay} take the nanoseconds up to its timestamp, in their order. */
     private void takePayment(final UnsafeBuffer buffer, final int command, final int legs, final int reference) {
-        final long lo = CommandFrame.idLo(buffer, command);
-        final long hi = CommandFrame.idHi(buffer, command);
-        for (int leg = 1; leg <= legs; leg++) {
-            log.append(CommandFrame.timestamp(buffer, command) - legs + leg, LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg), buffer,
-                reference + ReferenceFrames.TEXT);
-        }
+        log.appendLegs(CommandFrame.timestamp(buffer, command) - legs + 1, legs, CommandFrame.idLo(buffer, command),
+            CommandFrame.idHi(buffer, command), buffer, reference + ReferenceFrames.TEXT);
     }
 
     /** Takes the reference for each record that a command has made. */

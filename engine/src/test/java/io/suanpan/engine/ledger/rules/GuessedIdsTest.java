@@ -18,6 +18,10 @@ import org.junit.jupiter.api.Test;
 class GuessedIdsTest {
     private final GuessedIds guesses = new GuessedIds();
 
+    GuessedIdsTest() {
+        guesses.beginCache();
+    }
+
     @Test
     void shouldFindTheOtherFormAndTheNextAttemptOfMoreOrdersThanItKeeps() {
         for (int order = 0; order < 3_000; order++) {
@@ -38,6 +42,19 @@ class GuessedIdsTest {
             final String other = first.substring(0, at) + 'b' + first.substring(at + 1);
             assertEquals(ReferenceIds.id("transfer", other, 1), guess(id, other).get(0));
         }
+    }
+
+    @Test
+    void shouldTakeIdsFromBesideARingUntilTheirPlaceIsEmptied() {
+        final UnsafeBuffer ring = frames(id(0), "A-0");
+        final FrameGuesses places = new FrameGuesses(2);
+        final FrameGuesses sent = new FrameGuesses(2);
+        sent.put(0, guesses.of(frames(id(2), "A-2"), 0, CommandFrame.BYTES));
+        guesses.ring(ring, places);
+        places.replace(1, 2, sent);
+        assertEquals(ReferenceIds.id("entry", "A-2", 2).lo(), guesses.of(ring, 0, CommandFrame.BYTES).lo(AttemptIds.NEXT));
+        places.replace(1, 2, null);
+        assertEquals(ReferenceIds.id("entry", "A-0", 2).lo(), guesses.of(ring, 0, CommandFrame.BYTES).lo(AttemptIds.NEXT));
     }
 
     private static Id128 id(final int order) {

@@ -1,0 +1,95 @@
+package io.suanpan.engine.command;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.DigestException;
+import java.security.MessageDigest;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Calculator of the {@linkplain ReferenceIds ids that follow from a reference}. One thread; allocates nothing after construction. */
+public final class ReferenceHasher {
+    /** Answer of {@link #firstAttempt} that is the number of no operation. */
+    public static final int NOT_DERIVED = 0;
+    /** Number that stands for the form {@code entry}, whose ids {@code pay} has too. */
+    static final int ENTRY = Operation.PAY.number();
+    static final int TRANSFER = Operation.TRANSFER.number();
+
+    private static final int LAST = Operation.REVERSE.number();
+    private static final byte[][] NAMES = new byte[ENTRY + 1][];
+    private static final int MOST_PREFIX_BYTES = 16;
+    private static final int HASH_BYTES = 32;
+    private static final int DECIMAL = 10;
+
+    static {
+        for (int number = TRANSFER; number <= LAST; number++) {
+            NAMES[number] = Operation.ofNumber(number).text().getBytes(StandardCharsets.UTF_8);
+        }
+        NAMES[ENTRY] = ReferenceIds.ENTRY.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Halves of the id that was calculated last. */
+    long lo;
+    long hi;
+
+    private final MessageDigest sha256 = ReferenceIds.sha256();
+    /** The reference, with room for the operation and the attempt before it. */
+    private final byte[] lines = new byte[MOST_PREFIX_BYTES + ReferenceFrames.MAX_BYTES];
+    private final ByteBuffer hash = ByteBuffer.allocate(HASH_BYTES);
+
+    private int end;
+    /** Last operation that {@link #firstAttempt} has found. */
+    private int usual = ENTRY;
+
+    /** Number of the operation whose first attempt with a text has an id: {@code pay} for {@code entry}; or {@link #NOT_DERIVED}. */
+    public int firstAttempt(final byte[] text, final int at, final int length, final long idLo, final long idHi) {
+        if (!ReferenceIds.mayBeDerived(idHi, idLo)) {
+            return NOT_DERIVED;
+        }
+        end = MOST_PREFIX_BYTES + length;
+        System.arraycopy(text, at, lines, MOST_PREFIX_BYTES, length);
+        boolean isFound = isFirstAttempt(usual, idLo, idHi) || isFirstAttempt(ENTRY, idLo, idHi);
+        for (int number = TRANSFER; number <= LAST && !isFound; number++) {
+            isFound = isFirstAttempt(number, idLo, idHi);
+        }
+        return isFound ? usual : NOT_DERIVED;
+    }
+
+    /** Takes the text of a reference's frame, for the next calculations. */
+    void reference(final UnsafeBuffer buffer, final int frame) {
+        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, frame + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
+        buffer.getBytes(frame + ReferenceFrames.TEXT, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
+    }
+
+    /** Calculates an id, and compares it with another. */
+    boolean isId(final int operation, final int attempt, final long idLo, final long idHi) {
+        calculate(operation, attempt);
+        return lo == idLo && hi == idHi;
+    }
+
+    /** Calculates the id of an attempt, from 1. */
+    void calculate(final int operation, final int attempt) {
+        int start = MOST_PREFIX_BYTES;
+        lines[--start] = '\n';
+        for (int rest = attempt; rest > 0; rest /= DECIMAL) {
+            lines[--start] = (byte) ('0' + rest % DECIMAL);
+        }
+        lines[--start] = '\n';
+        final byte[] name = NAMES[operation];
+        start -= name.length;
+        System.arraycopy(name, 0, lines, start, name.length);
+        sha256.update(lines, start, end - start);
+        try {
+            sha256.digest(hash.array(), 0, HASH_BYTES);
+        } catch (final DigestException e) {
+            throw new IllegalStateException("a SHA-256 has " + HASH_BYTES + " bytes", e);
+        }
+        hi = ReferenceIds.hi(hash.getLong(0));
+        lo = ReferenceIds.lo(hash.getLong(Long.BYTES));
+    }
+
+    private boolean isFirstAttempt(final int operation, final long idLo, final long idHi) {
+        final boolean isFound = isId(operation, 1, idLo, idHi);
+        usual = isFound ? operation : usual;
+        return isFound;
+    }
+}
