@@ -36,7 +36,8 @@ final class BenchOptions {
     /** Defaults of the scenario {@code orders}. The node remembers as many records as by default, and filling them warms it too. */
     private static final int ORDERS_IN_FLIGHT = 8;
     private static final int ORDERS_RETAINED = 4_000_000;
-    private static final double ORDERS_WARMUP_SECONDS = 20;
+    private static final double ORDERS_WARMUP_SECONDS = 30;
+    private static final double RIVAL_WARMUP_SECONDS = 20;
     private static final double CLUSTER_WARMUP_SECONDS = 50;
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
@@ -131,8 +132,8 @@ final class BenchOptions {
     private Integer retained;
 
     @Option(names = "--warmup", paramLabel = "SECONDS", hidden = true,
-        description = "Longest warm-up; without --via it ends when the throughput is steady; 0 = none (default 40; 20 for "
-            + "orders, and 50 in a cluster).")
+        description = "Longest warm-up; without --via it ends when the throughput is steady; 0 = none (default 40; for orders "
+            + "30, in a cluster 50, and with another database 20).")
     private Double warmup;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "10",
@@ -212,7 +213,8 @@ final class BenchOptions {
     /** Members on one machine share its cores, so their compilers need longer. */
     private double warmup(final int members) {
         return Objects.requireNonNullElse(warmup,
-            !hasOrders() ? WARMUP_SECONDS : members > 1 ? CLUSTER_WARMUP_SECONDS : ORDERS_WARMUP_SECONDS);
+            !hasOrders() ? WARMUP_SECONDS : isRival() ? RIVAL_WARMUP_SECONDS : members > 1 ? CLUSTER_WARMUP_SECONDS
+                : ORDERS_WARMUP_SECONDS);
     }
 
     /** Commands of each payment. */

@@ -22,7 +22,7 @@ final class OrderOptions {
     private long preload;
 
     @Option(names = "--cluster-durability", paramLabel = "cluster|cluster+disk", hidden = true,
-        description = "With --members: what an answered order survives, as cluster.durability (default cluster).")
+        description = "With --members: what an answered order survives, as cluster.durability (default cluster+disk).")
     private String durability;
 
     @Option(names = "--echo", hidden = true,
@@ -52,7 +52,7 @@ final class OrderOptions {
         require(durability == null || durability.matches("cluster(\\+disk)?"), "--cluster-durability", "must be cluster or cluster+disk");
         require(members > 0 || (durability == null && !echo), "--cluster-durability and --echo", "need --members");
         require(config == null || Files.isRegularFile(config), "--config", config + " is no file");
-        return new OrderSettings(legs, byRule, preload, durability == null ? "cluster" : durability, echo,
+        return new OrderSettings(legs, byRule, preload, durability == null ? "cluster+disk" : durability, echo,
             program == null ? null : ReportOptions.launcher("--program", program), config);
     }
 }

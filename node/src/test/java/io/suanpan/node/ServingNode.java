@@ -26,6 +26,7 @@ final class ServingNode implements AutoCloseable {
     static final String SETTINGS = """
         ledger { accounts = 1000, transfers = 200000, holds = 1000 }
         history.filter-bytes = 16 MiB
+        cluster.durability = cluster
         journal { block-bytes = 4 MiB, ring-bytes = 5 MiB, roll-bytes = 16 MiB, touch-bytes = 256 KiB }
         """;
 

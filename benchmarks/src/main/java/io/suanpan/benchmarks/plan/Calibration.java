@@ -49,7 +49,7 @@ public record Calibration(Results source, Report engine, Report port, Report clu
             + (wish.p99Us() >= ROOMY_P99_US ? " --entry-interval 1ms" : "");
         final Map<String, List<String>> runs = new TreeMap<>(Map.of("engine", words(all), "port", words(search)));
         if (wish.isCluster()) {
-            runs.put("cluster", words(all + " --cluster-durability cluster+disk --members " + wish.members() + " --warmup " + 5 * seconds));
+            runs.put("cluster", words(all + " --members " + wish.members() + " --warmup " + 5 * seconds));
         }
         return runs;
     }

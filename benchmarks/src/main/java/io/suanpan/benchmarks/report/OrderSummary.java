@@ -42,7 +42,7 @@ public final class OrderSummary {
         compare("64 threads", "standalone-64-threads", faster("redis-64-threads", "postgresql-64-threads"));
         compare("10x accounts", "standalone-10x-accounts", "standalone");
         compare("cluster", "cluster", "standalone");
-        compare("cluster on disk", "cluster-disk", "cluster");
+        compare("cluster on disk", "cluster", "cluster-unforced");
         ratio("p99 at half rate", figure("cluster", "half_p99_us"), figure("cluster", "echo_p99_us"), Unit.MICROSECONDS,
             "p99 of cluster at half of its highest rate / p99 of an Aeron Cluster that only echoes");
         final Report summary = Report.of("summary", new Report(SCENARIO).members());

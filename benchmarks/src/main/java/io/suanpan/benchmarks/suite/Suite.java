@@ -63,7 +63,7 @@ public enum Suite {
         standalone-10x-accounts  --accounts TENFOLD
         cluster                  --members 3 --echo
         cluster-uuidv7           --members 3 --ids uuidv7
-        cluster-disk             --members 3 --cluster-durability cluster+disk
+        cluster-unforced         --members 3 --cluster-durability cluster
         """),
 
     /** The same, and other databases. They come first, so that one that is not installed shows at once. */

@@ -11,7 +11,7 @@ class OrderSummaryTest {
     private final List<Report> runs = List.of(run("redis", 10_000), postgres,
         run("standalone", 100_000).put("history_bytes_per_order", 180),
         run("standalone-uuidv7", 125_000).put("history_bytes_per_order", 135),
-        run("cluster", 40_000).put("half_p99_us", 3_000).put("echo_p99_us", 2_000), run("cluster-disk", 30_000));
+        run("cluster", 40_000).put("half_p99_us", 3_000).put("echo_p99_us", 2_000), run("cluster-unforced", 50_000));
 
     private static Report run(final String name, final double orders) {
         return Report.of(name, Map.of("valid", true, "scenario", "orders", "orders_per_s", orders));
@@ -21,7 +21,7 @@ class OrderSummaryTest {
     void shouldCompareWithTheFasterDatabase() {
         final Report summary = OrderSummary.of(runs);
         assertEquals("Orders a second: standalone 100,000, cluster 40,000, Redis 10,000, PostgreSQL 20,000", summary.headline());
-        assertEquals(Map.of("numbers", 0.8, "batches", 5.0, "cluster", 0.4, "cluster_on_disk", 0.75, "p99_at_half_rate", 1.5),
+        assertEquals(Map.of("numbers", 0.8, "batches", 5.0, "cluster", 0.4, "cluster_on_disk", 0.8, "p99_at_half_rate", 1.5),
             summary.numbers("ratios"));
         assertEquals(45, summary.number("history_bytes_per_number"));
     }

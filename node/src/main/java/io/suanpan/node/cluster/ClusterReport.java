@@ -85,6 +85,10 @@ public record ClusterReport(List<MemberReport> nodes) {
         if (waitingRules() != null) {
             text.append(waitingRules()).append(System.lineSeparator());
         }
+        if (nodes.stream().filter(node -> node.fault() == null).map(MemberReport::durability).distinct().count() > 1) {
+            text.append("The members differ in cluster.durability, so payments survive only what cluster promises. Set it on all of them")
+                .append(System.lineSeparator());
+        }
         if (fault() != null) {
             text.append("NOT WELL: ").append(fault()).append(System.lineSeparator());
         }

@@ -18,6 +18,7 @@ import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.replication.client.AeronSessions;
 import io.suanpan.replication.client.ClientState;
 import io.suanpan.replication.client.ClusterClient;
+import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.wire.EgressMessage;
@@ -114,6 +115,10 @@ public final class MemberNode extends WatchedNode {
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
                 .onOutOfReach(onFault::accept).journal(settings.journal().durability(Durability.PROCESS));
+            final ClusterDurability byDefault = DefaultDurability.note(directory);
+            if (!settings.hasClusterDurability()) {
+                context.durability(byDefault);
+            }
             context.service().ledger(ledger).keys(keys).history(history(settings, ledger, directory))
                 .copiedBytes(settings.snapshot().copiedBytes());
             return join(context, settings);

@@ -349,6 +349,11 @@ public final class NodeSettings {
         return new ClusterSettings(reader());
     }
 
+    /** Whether the file sets {@code cluster.durability}. Otherwise it depends on the member's directory. */
+    public boolean hasClusterDurability() {
+        return given.hasPath("cluster.durability");
+    }
+
     private void validate() {
         data();
         durability();

@@ -1,6 +1,7 @@
 package io.suanpan.node.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
@@ -53,6 +54,17 @@ class ClusterReportTest {
         assertTrue(report.json().contains("\"sequence\":1000,\"lag\":1233567,"), report.json());
         assertTrue(report.text().lines().anyMatch(
             line -> line.matches("0 +follower +3 +1,000 +1,233,567 +1,000 +1 +aa +http://127.0.0.1:8711")), report.text());
+    }
+
+    @Test
+    void shouldSayThatMembersDifferInTheirDurability() {
+        final ClusterReport same = report("follower 3 7 aa, leader 3 7 aa, -");
+        assertFalse(same.text().contains("durability"), same.text());
+        final MemberReport forcing = MemberReport.read(NODE, """
+            {"member":2,"role":"follower","term":3,"has_leader":true,"sequence":7,"digest":"aa","lag_bytes":0,"journal_sequence":7,\
+            "snapshots":1,"durability":"cluster+disk"}""");
+        final String text = new ClusterReport(List.of(same.nodes().get(0), same.nodes().get(1), forcing)).text();
+        assertTrue(text.contains("The members differ in cluster.durability"), text);
     }
 
     @Test

@@ -110,6 +110,7 @@ class RolesTest {
     private MemberNode member(final int id) throws IOException {
         final NodeSettings settings = settings("""
             cluster { members = ["localhost:%d", "localhost:%d", "localhost:%d"], member-id = %d, timeouts = patient }
+            cluster.durability = cluster
             node.max-days-ahead = %d
             """.formatted(BASE_PORT, BASE_PORT + 10, BASE_PORT + 20, id, 10 + 10 * id));
         final Path data = Files.createDirectories(home.resolve("member-" + id));

@@ -54,7 +54,7 @@ class ClusterSettingsTest {
     @Test
     void shouldSetEverything() throws IOException {
         final ClusterSettings settings = read(THREE + """
-            member-id = 2, durability = "cluster+disk", timeouts = fast, aeron-dir = /dev/shm/mine, embedded-driver = false
+            member-id = 2, durability = cluster, timeouts = fast, aeron-dir = /dev/shm/mine, embedded-driver = false
             threading-mode = shared-network
             mtu-bytes = 1408, term-bytes = 32 MiB, window-bytes = 1 MiB, log-flow-control = max, max-sessions = 7
             checkpoint-interval = 250 ms, local-reads = 9, forward = false, ready-lag-bytes = 1 KiB, segment-bytes = 64 MiB, purge = false
@@ -66,7 +66,7 @@ class ClusterSettingsTest {
         assertEquals(List.of(new MemberAddress("a", 9_100), new MemberAddress("b", 9_200), new MemberAddress("c", 9_100)),
             member.members());
         assertEquals(2, member.memberId());
-        assertEquals(ClusterDurability.CLUSTER_DISK, member.durability());
+        assertEquals(ClusterDurability.CLUSTER, member.durability());
         assertEquals(Timeouts.FAST, member.timeouts());
         assertEquals("/dev/shm/mine", member.network().aeronDirectory());
         assertFalse(member.network().embeddedDriver());
@@ -107,7 +107,7 @@ class ClusterSettingsTest {
         final ClusterMemberContext member = settings.member().conclude();
         final ClusterMemberContext itself = new ClusterMemberContext();
         assertNotSame(member.network(), settings.member().network());
-        assertEquals(itself.durability(), member.durability());
+        assertEquals(ClusterDurability.CLUSTER_DISK, member.durability());
         assertEquals(itself.timeouts(), member.timeouts());
         assertEquals(itself.maxSessions(), member.maxSessions());
         assertEquals(itself.service().localReads(), member.service().localReads());

@@ -1,0 +1,36 @@
+package io.suanpan.node.compose;
+
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.replication.member.ClusterDurability;
+import io.suanpan.replication.member.ClusterFiles;
+import io.suanpan.replication.member.MemberParts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Durability of a member whose settings name none. A new member forces its log. One that began with a released build goes on without,
+ * so that an upgrade does not slow its cluster down. A file in the member's directory tells them apart.
+ */
+final class DefaultDurability {
+    private static final String NOTE = "forces-by-default";
+
+    private DefaultDurability() {}
+
+    /** Default of a directory. Call it before each start, because it notes that a directory is new. */
+    static ClusterDurability note(final Path directory) {
+        final ClusterFiles files = new ClusterFiles(directory);
+        final Path note = directory.resolve(MemberParts.CLUSTER).resolve(NOTE);
+        if (!Files.exists(note) && (!files.exist() || files.isCopy())) {
+            try {
+                Files.createDirectories(note.getParent());
+                Files.write(note, new byte[0]);
+            } catch (final IOException e) {
+                throw new UncheckedIOException("cannot write " + note, e);
+            }
+            CycleFiles.forceDirectory(note.getParent());
+        }
+        return Files.exists(note) ? ClusterDurability.CLUSTER_DISK : ClusterDurability.CLUSTER;
+    }
+}
