@@ -73,7 +73,9 @@ public final class IsoSettings {
     public static IsoSettings read(final Path file) throws IOException {
         require(Files.isRegularFile(file), file + ": no such file");
         try {
-            return new IsoSettings(ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false)).resolve());
+            // Without a directory in the name, the library would ignore an include.
+            return new IsoSettings(ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
+                ConfigParseOptions.defaults().setAllowMissing(false).setOriginDescription(file.toString())).resolve());
         } catch (final ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

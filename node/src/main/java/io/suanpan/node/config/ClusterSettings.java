@@ -9,8 +9,12 @@ import io.suanpan.replication.member.DriverThreads;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.upkeep.UpkeepContext;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -72,8 +76,17 @@ public final class ClusterSettings {
         return Stream.concat(members().stream().map(MemberAddress::host), http).filter(ClusterSettings::isName).toList();
     }
 
+    /** Name of this machine or container. The kernel knows it, so that no name service is asked. */
+    static Optional<String> machineName() {
+        try {
+            return Optional.of(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip()).filter(ClusterSettings::isName);
+        } catch (final IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Whether a host is a name or an IPv4 address. */
-    static boolean isName(final String host) {
+    private static boolean isName(final String host) {
         return host.matches("[\\w.-]+");
     }
 

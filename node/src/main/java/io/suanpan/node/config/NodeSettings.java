@@ -25,7 +25,6 @@ import io.suanpan.tcp.TcpContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +71,9 @@ public final class NodeSettings {
         if (!Files.isRegularFile(file)) {
             throw new SettingsException(file + (Files.exists(file) ? ": is not a file" : ": no such file"), null);
         }
-        return checked(() -> ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false)));
+        // Without a directory in the name, the library would ignore an include.
+        return checked(() -> ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
+            ConfigParseOptions.defaults().setAllowMissing(false).setOriginDescription(file.toString())));
     }
 
     /** Reads a text in HOCON, as {@link #read} does with a file. */
@@ -271,6 +272,11 @@ public final class NodeSettings {
         return new KeyFile(file.isEmpty() ? directory.resolve("keys") : Path.of(file));
     }
 
+    /** Whether the settings name the file with the keys. */
+    public boolean namesKeys() {
+        return !reader().text("keys.file").isEmpty();
+    }
+
     /**
      * Reads the certificate of the ports.
      *
@@ -299,7 +305,7 @@ public final class NodeSettings {
         reader.texts("http.names", names -> names.forEach(http::name));
         reader.texts("http.origins", origins -> origins.forEach(http::origin));
         cluster().hostNames().forEach(http::name);
-        machineName().ifPresent(http::name);
+        ClusterSettings.machineName().ifPresent(http::name);
         reader.integer("http.port", http::port);
         reader.intBytes("http.body-bytes", http::bodyBytes);
         reader.intBytes("http.header-bytes", http::headerBytes);
@@ -333,15 +339,6 @@ public final class NodeSettings {
         reader.integer(section + ".threads", port::threads);
         reader.time(section + ".idle-timeout", TimeUnit.MILLISECONDS, port::idleTimeoutMs);
         reader.time(section + ".stop-timeout", TimeUnit.MILLISECONDS, port::stopTimeoutMs);
-    }
-
-    /** Name of this machine or container. The kernel knows it, so that no name service is asked. */
-    private static Optional<String> machineName() {
-        try {
-            return Optional.of(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip()).filter(ClusterSettings::isName);
-        } catch (final IOException e) {
-            return Optional.empty();
-        }
     }
 
     /** Settings of the cluster. */

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.reconcile.bill;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -81,7 +82,9 @@ public final class ColumnMap {
             throw new BadInputException(file + ": cannot be read");
         }
         try {
-            return new ColumnMap(file.toString(), ConfigFactory.parseFile(file.toFile()).resolve());
+            // Without a directory in the name, the library would ignore an include.
+            return new ColumnMap(file.toString(), ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
+                ConfigParseOptions.defaults().setOriginDescription(file.toString())).resolve());
         } catch (final ConfigException | IllegalArgumentException e) {
             throw new BadInputException(file + ": " + e.getMessage());
         }

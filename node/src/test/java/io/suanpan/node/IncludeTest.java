@@ -1,0 +1,29 @@
+package io.suanpan.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A file of settings that is named without a directory finds the files that it includes. */
+class IncludeTest {
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys list --config a.conf", "iso8583 --config a.conf",
+        "reconcile --ours b.conf --book-date 2026-11-24 --account 1 --format csv --map a.conf --bill b.conf"})
+    void shouldReadThem(final String line) throws Exception {
+        Files.writeString(home.resolve("a.conf"), "include \"b.conf\"\n");
+        Files.writeString(home.resolve("b.conf"), "only-in-b = 1\n");
+        final Process process = Program.process(line.split(" ", -1)).directory(home.toFile()).redirectErrorStream(true).start();
+        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(2, process.waitFor(), said);
+        assertTrue(said.contains("only-in-b"), said);
+    }
+}
