@@ -39,7 +39,7 @@ public final class Protection {
      * @throws IOException if a file cannot be read or is invalid
      */
     public Protection(final NodeSettings settings, final Path directory, final boolean insists) throws IOException {
-        this(new Keys(settings.keys(directory)), settings.tls(), insists || settings.insecure());
+        this(StartKeys.read(settings, directory), settings.tls(), insists || settings.insecure());
     }
 
     /** Uses keys and a certificate that were read before; the certificate may be null. */

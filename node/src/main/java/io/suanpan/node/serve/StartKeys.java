@@ -1,0 +1,68 @@
+package io.suanpan.node.serve;
+
+import io.suanpan.access.KeyFile;
+import io.suanpan.access.Keys;
+import io.suanpan.engine.log.Durability;
+import io.suanpan.node.compose.OpeningException;
+import io.suanpan.node.config.NodeSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keys with which a node starts. A node without keys lets everybody do everything, so a wrong name or a lost file must not lead there.
+ * A file in the data directory notes that the node has had keys.
+ */
+final class StartKeys {
+    private static final Logger LOG = LoggerFactory.getLogger(StartKeys.class);
+    private static final String NOTE = "keys-in-use";
+    /** The service's settings name this file, and the service starts before its first key exists. */
+    private static final Path OF_SERVICE = Path.of("/var/lib/suanpan/keys");
+
+    private StartKeys() {}
+
+    /**
+     * Reads the keys.
+     *
+     * @param directory data directory of the node
+     * @throws OpeningException if there are none, although there should be
+     */
+    static Keys read(final NodeSettings settings, final Path directory) throws IOException {
+        final KeyFile file = settings.keys(directory);
+        final Keys keys = new Keys(file);
+        final Path note = directory.resolve(NOTE);
+        if (keys.areNeeded()) {
+            if (settings.durability() != Durability.MEMORY || Files.isDirectory(directory)) {
+                write(note);
+            }
+            return keys;
+        }
+        final boolean exists = Files.exists(file.path());
+        final String fault = "keys.file: " + file.path() + (exists ? " has no key" : " does not exist");
+        if (Files.exists(note)) {
+            throw new OpeningException(fault + ", but this node has had keys. Put the file back, or correct the setting. To let all "
+                + "clients in without a key, delete " + note, null);
+        }
+        if (settings.namesKeys() && !exists && !file.path().equals(OF_SERVICE)) {
+            throw new OpeningException(fault + ". Correct the setting, or create a key with suanpan keys create. To let all clients in "
+                + "without a key, remove the setting", null);
+        }
+        if (settings.namesKeys()) {
+            LOG.warn("{}, so CLIENTS NEED NO KEY. Create one with suanpan keys create, then restart the node", fault);
+        }
+        return keys;
+    }
+
+    private static void write(final Path note) {
+        try {
+            if (!Files.exists(note)) {
+                Files.createDirectories(note.getParent());
+                Files.createFile(note);
+            }
+        } catch (final IOException e) { // a node must start on a full disk too
+            LOG.warn("Cannot write {}, so a start without the file of keys would not be refused: {}", note, e.toString());
+        }
+    }
+}

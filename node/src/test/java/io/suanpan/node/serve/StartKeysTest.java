@@ -1,0 +1,48 @@
+package io.suanpan.node.serve;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.access.KeyFile;
+import io.suanpan.access.Role;
+import io.suanpan.node.compose.OpeningException;
+import io.suanpan.node.config.NodeSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node never loses its locks without a word. */
+class StartKeysTest {
+    @TempDir
+    private Path home;
+
+    private boolean needsKeys(final String settings) throws IOException {
+        return StartKeys.read(NodeSettings.parse(settings), home.resolve("data")).areNeeded();
+    }
+
+    private String refusal(final String settings) {
+        return assertThrows(OpeningException.class, () -> needsKeys(settings)).getMessage();
+    }
+
+    @Test
+    void shouldRefuseANamedFileThatIsMissing() throws IOException {
+        assertTrue(refusal("keys.file = \"" + home.resolve("kyes") + '"').contains("kyes does not exist. Correct the setting"));
+        assertFalse(needsKeys(""));
+    }
+
+    @Test
+    void shouldRefuseToStartWithoutTheKeysThatItHasHad() throws IOException {
+        final Path file = home.resolve("keys");
+        final String named = "keys.file = \"" + file + '"';
+        new KeyFile(file).create("shop", Role.TRANSACT);
+        assertTrue(needsKeys(named));
+        assertTrue(refusal("").contains("does not exist, but this node has had keys"), "the setting was lost");
+        Files.writeString(file, "");
+        assertTrue(refusal(named).contains("has no key, but this node has had keys"));
+        Files.delete(home.resolve("data/keys-in-use"));
+        assertFalse(needsKeys(named));
+    }
+}
