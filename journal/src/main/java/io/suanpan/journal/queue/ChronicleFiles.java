@@ -20,6 +20,8 @@ final class ChronicleFiles {
      * older file to look for its mark, wait ten seconds for a file without a header, and then rename it.
      */
     private static final String MARKED_TO = "normalisedEOFsTo";
+    /** Name of the oldest file's cycle. A new appender looks for a file in every minute from the newest one back to it. */
+    private static final String OLDEST = "listing.lowestCycle";
     private static final int METADATA_BYTES = 128 * 1024;
 
     static {
@@ -48,6 +50,9 @@ final class ChronicleFiles {
             .blockSize(settings.blockBytes())
             .build();
         queue.tableStorePut(MARKED_TO, clock.cycle());
+        if (queue.lastCycle() >= 0) {
+            queue.tableStorePut(OLDEST, queue.lastCycle());
+        }
         return queue;
     }
 
