@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Page;
+import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
@@ -58,6 +60,23 @@ class SuanpanHistoryTest {
             assertEquals(List.of(ResultCode.RECALL_NEEDED, ResultCode.RECALL_NEEDED),
                 suanpan.execute(List.of(refund(timed(3), 7, 1), SuanpanTest.transfer(8))).stream().map(Result::code).toList());
             assertEquals(posted, posted(suanpan), "nothing of a refused batch is done");
+        }
+    }
+
+    @Test
+    void shouldBeginAStatementAfterAPostingWhoseStateIsLost() {
+        try (Suanpan suanpan = open(ThreadingMode.SHARED)) {
+            suanpan.execute(List.of(SuanpanTest.account(1), SuanpanTest.account(2)));
+            final List<Result> paid = suanpan.execute(LongStream.rangeClosed(1, 9).mapToObj(SuanpanTest::transfer).toList());
+            payOthers(suanpan, 1_000_000);
+            history.loseStateOf(paid.get(2).timestamp());
+            for (final int order : new int[] {0, PageFlags.REVERSED}) {
+                final Page page = suanpan.execute(Command.of(Operation.ACCOUNT_TRANSFERS).id(1).flags(PageFlags.DEBITS | order)
+                    .toTimestamp(paid.get(5).timestamp()).rowLimit(4).build()).page();
+                assertEquals(paid.get(2).timestamp() + 1, page.truncatedAt());
+                assertEquals(order == 0 ? List.of(4L, 5L, 6L) : List.of(6L, 5L, 4L),
+                    page.transfers().stream().map(row -> row.id().lo()).toList());
+            }
         }
     }
 

@@ -22,6 +22,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
+import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -58,9 +59,7 @@ final class BlockFiles implements AutoCloseable {
         settings = new RocksSettings(cacheBytes, isNew(directory));
         final List<ColumnFamilyHandle> families = new ArrayList<>();
         try {
-            database = RocksDB.open(settings.database, directory.toString(), List.of(
-                new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, settings.blocks),
-                new ColumnFamilyDescriptor(NOTES, settings.notes)), families);
+            database = open(families);
             notes = families.get(1);
         } catch (final RocksDBException e) {
             settings.close();
@@ -69,6 +68,21 @@ final class BlockFiles implements AutoCloseable {
         // not before the lock: they may belong to another process
         deleteUnfinished();
         needsVersions = !numbers(true).isEmpty();
+    }
+
+    /** Opens the database. After a power cut it ends where its log does; the ledger notices if that is too early. */
+    private RocksDB open(final List<ColumnFamilyHandle> families) throws RocksDBException {
+        final List<ColumnFamilyDescriptor> both = List.of(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, settings.blocks),
+            new ColumnFamilyDescriptor(NOTES, settings.notes));
+        try {
+            return RocksDB.open(settings.database, directory.toString(), both, families);
+        } catch (final RocksDBException e) {
+            if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Corruption || !RocksFaults.hasUnwrittenLog(directory)) {
+                throw e;
+            }
+            return RocksDB.open(settings.database.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery), directory.toString(), both,
+                families);
+        }
     }
 
     /**
@@ -356,7 +370,12 @@ final class BlockFiles implements AutoCloseable {
         return ByteBuffer.allocate(KEY_BYTES).putLong(number).putLong(hash).putLong(ordinal).array();
     }
 
+    /** Exception for damage. Throws another one if the cause is none. */
     DamagedHistoryException unreadable(final String reason, final Exception cause) {
+        if (RocksFaults.isShortage(cause)) {
+            throw new HistoryException("history in " + directory + " cannot be read now: " + reason + ". Raise the limits of this process",
+                cause);
+        }
         return new DamagedHistoryException("history in " + directory + " is damaged: " + reason, cause);
     }
 

@@ -213,7 +213,7 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public void refresh(final long[] row) {
+    public boolean refresh(final long[] row) {
         if (fault != null) {
             throw fault;
         }
@@ -221,10 +221,13 @@ public final class DiskHistory implements RecordHistory {
         final long timestamp = row[RecordTable.TIMESTAMP];
         if (NoteSearch.hasChanged(store, timestamp) || (older != null && NoteSearch.hasChanged(older, timestamp))) {
             final long[] newest = new long[ROW];
-            if (find(row[ID_LO], row[ID_HI], newest) > 0 && newest[RecordTable.TIMESTAMP] == timestamp) {
+            final long found = find(row[ID_LO], row[ID_HI], newest);
+            if (found > 0 && newest[RecordTable.TIMESTAMP] == timestamp) {
                 System.arraycopy(newest, 0, row, 0, RecordTable.ROW);
             }
+            return found != LOST;
         }
+        return true;
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
@@ -62,7 +61,7 @@ class HistorySoakTest {
             }
             assertTrue(memory[PARTS] < GROWTH * memory[SETTLED], () -> "bytes after each part: " + Arrays.toString(memory));
             for (long i = 0; i < SAMPLES; i++) {
-                final Command again = payment(1 + i * (paid / SAMPLES));
+                final Command again = Command.decode(add(new CommandBatch(1), 1 + i * (paid / SAMPLES)).buffer(), 0);
                 final Result result = suanpan.execute(again);
                 assertEquals(ResultCode.EXISTS, result.code(), again::toString);
             }
@@ -78,7 +77,7 @@ class HistorySoakTest {
         while (paid < to) {
             batch.clear();
             while (batch.count() < BATCH && paid < to) {
-                payment(++paid).encode(batch);
+                add(batch, ++paid);
             }
             room.acquireUninterruptibly();
             assertEquals(Submission.ACCEPTED, suanpan.submit(batch, new ResultHandler() {
@@ -102,12 +101,12 @@ class HistorySoakTest {
         return paid;
     }
 
-    /** Payment with an id that carries a time, as UUIDs of version 7 do. */
-    private static Command payment(final long number) {
+    /** Adds a payment with an id that carries a time, as UUIDs of version 7 do. */
+    private static CommandBatch add(final CommandBatch batch, final long number) {
         final long ms = 1_700_000_000_000L + number / 1_000;
-        return Command.of(Operation.TRANSFER).id(new Id128(ms << 16 | 0x7000 | number % 1_000, Long.MIN_VALUE | number))
-            .debitAccountId(1 + number % ACCOUNTS).creditAccountId(1 + (number + 1) % ACCOUNTS).amount(number % 100).ledger(156).code(1)
-            .build();
+        batch.transfer(Operation.TRANSFER).idHi(ms << 16 | 0x7000 | number % 1_000).idLo(Long.MIN_VALUE | number)
+            .debitAccountId(1 + number % ACCOUNTS).creditAccountId(1 + (number + 1) % ACCOUNTS).amount(number % 100).ledger(156).code(1);
+        return batch;
     }
 
     private static long residentBytes() throws IOException {

@@ -5,6 +5,9 @@ import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.state.StateException;
+import java.time.Instant;
+import java.util.stream.IntStream;
 
 /**
  * Passes new records to a history. The history reads them from the ring of records later, so the feed lets the ledger wait
@@ -39,6 +42,9 @@ final class HistoryFeed {
         fed = Math.max(memoryAfter, Math.min(history.durable(), records.inserted()));
         written = fed;
         words = records.words;
+        if (fed > memoryAfter) {
+            requireOwn(fed);
+        }
         if (history.durable() < memoryAfter) {
             history.beginAfter(memoryAfter);
         } else {
@@ -46,6 +52,22 @@ final class HistoryFeed {
         }
         passRules();
         history.references().continueAfter(records.inserted(), timestamp);
+    }
+
+    /**
+     * Compares a record that both have. Its time has nanoseconds, so no other ledger has it at the same place, and neither has a copy of
+     * this one that went another way before it.
+     */
+    private void requireOwn(final long ordinal) {
+        final long[] row = new long[RecordHistory.ROW];
+        final int at = records.at(records.rowOf(ordinal));
+        if (history.read(ordinal, row) && IntStream.of(RecordTable.ID_LO, RecordTable.ID_HI, RecordTable.TIMESTAMP, RecordTable.SEQUENCE)
+            .anyMatch(word -> row[word] != words[at + word])) {
+            throw new StateException("history: it belongs to other books. Its record " + ordinal + " is from "
+                + Instant.EPOCH.plusNanos(row[RecordTable.TIMESTAMP]) + ", that of this ledger from "
+                + Instant.EPOCH.plusNanos(words[at + RecordTable.TIMESTAMP]) + ". With it, retries would be paid again. Put this ledger's"
+                + " own directory history back. If it is lost, move this one away, and run suanpan history rebuild");
+        }
     }
 
     /** Notes that the history has the references of all records. */

@@ -97,8 +97,9 @@ public interface RecordHistory extends AutoCloseable {
      * Gives a row the newest state of its record. The balances stay. Any thread; reads the disk if the record has changed.
      *
      * @param row first row of a posting
+     * @return false = its newest state may be lost
      */
-    void refresh(long[] row);
+    boolean refresh(long[] row);
 
     /**
      * Finds a place in an account's chain of debits or credits from which on a reader can follow the links. Any thread;

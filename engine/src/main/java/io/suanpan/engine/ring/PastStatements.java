@@ -5,6 +5,7 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.Postings;
+import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
@@ -81,17 +82,29 @@ public final class PastStatements {
         return copy;
     }
 
+    /** A page begins after each posting whose present state is lost. Otherwise it could show a refunded payment as not refunded. */
     private UnsafeBuffer past(final PageResultDecoder page, final long[] truncatedAt, final int index) {
+        for (long from = page.fromTimestamp();; from = truncatedAt[index]) {
+            final List<long[]> records = postings(page, from, truncatedAt, index);
+            final UnsafeBuffer rows = new UnsafeBuffer(new byte[records.size() * RowMemory.ROW_BYTES]);
+            final long lostNs = write(records, page.accountOrdinal(), rows);
+            if (lostNs == 0) {
+                return rows;
+            }
+            truncatedAt[index] = Math.max(truncatedAt[index], lostNs + 1);
+        }
+    }
+
+    private List<long[]> postings(final PageResultDecoder page, final long from, final long[] truncatedAt, final int index) {
         final boolean isReversed = (page.flags() & PageFlags.REVERSED) != 0;
         final int most = page.rowLimit() - (isReversed ? page.rowCount() : 0);
         final long to = page.toTimestamp() == 0 ? Long.MAX_VALUE : page.toTimestamp();
-        final long from = page.fromTimestamp();
         final PastChain debits = new PastChain(history, page.accountOrdinal(), Postings.DEBIT, page.olderDebit(), page.truncatedAt());
         final PastChain credits = new PastChain(history, page.accountOrdinal(), Postings.CREDIT, page.olderCredit(), page.truncatedAt());
         final List<long[]> records = isReversed ? merge(debits.newest(from, to), credits.newest(from, to), OLDEST_FIRST.reversed(), most)
             : merge(debits.oldest(from, to), credits.oldest(from, to), OLDEST_FIRST, most);
-        truncatedAt[index] = Math.max(debits.truncatedAt(), credits.truncatedAt());
-        return rows(records, page.accountOrdinal());
+        truncatedAt[index] = Math.max(truncatedAt[index], Math.max(debits.truncatedAt(), credits.truncatedAt()));
+        return records;
     }
 
     /** Takes the first postings of two chains. Each can cost a read of the disk, so no chain is read beyond the page. */
@@ -112,18 +125,24 @@ public final class PastStatements {
         return records;
     }
 
-    private UnsafeBuffer rows(final List<long[]> records, final int account) {
-        final UnsafeBuffer rows = new UnsafeBuffer(new byte[records.size() * RowMemory.ROW_BYTES]);
+    /** Writes the rows with their present state. Returns 0, or the time of a posting whose state is lost. */
+    private long write(final List<long[]> records, final int account, final UnsafeBuffer rows) {
         for (int done = 0; done < records.size(); done += ROWS_A_TASK) {
             final List<long[]> next = records.subList(done, Math.min(records.size(), done + ROWS_A_TASK));
             final UnsafeBuffer target = new UnsafeBuffer(rows, done * RowMemory.ROW_BYTES, next.size() * RowMemory.ROW_BYTES);
             final boolean[] isPresent = new boolean[1];
             while (!isPresent[0]) {
                 final long upTo = history.written();
-                next.forEach(history::refresh);
+                long lostNs = 0;
+                for (final long[] record : next) {
+                    lostNs = history.refresh(record) ? lostNs : Math.max(lostNs, record[RecordTable.TIMESTAMP]);
+                }
+                if (lostNs > 0) {
+                    return lostNs;
+                }
                 onLedger.accept(ledger -> isPresent[0] = ledger.past(next, upTo, account, target));
             }
         }
-        return rows;
+        return 0;
     }
 }

@@ -49,12 +49,12 @@ class AccountAgeTest {
         @Override
         public boolean read(final long ordinal, final long[] row) {
             System.arraycopy(rows.getOrDefault(ordinal, new long[ROW]), 0, row, 0, ROW);
-            return true;
+            return ordinal != durable();
         }
 
         @Override
-        public void refresh(final long[] row) {
-            // nothing changes
+        public boolean refresh(final long[] row) {
+            return true; // nothing changes
         }
 
         @Override

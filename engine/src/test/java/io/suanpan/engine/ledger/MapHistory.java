@@ -27,6 +27,7 @@ public final class MapHistory implements RecordHistory {
     private long lost;
     private long found;
     private long keptSinceNs;
+    private long unreadableNs;
     private boolean hasLost;
     private volatile boolean isLedgerBusy;
     private volatile boolean wasLedgerBusy;
@@ -81,6 +82,11 @@ public final class MapHistory implements RecordHistory {
         hasLost = true;
     }
 
+    /** Loses the newest state of the record with a timestamp. */
+    public synchronized void loseStateOf(final long timestamp) {
+        unreadableNs = timestamp;
+    }
+
     /** Number of searches that found a row. */
     public synchronized long found() {
         return found;
@@ -123,11 +129,15 @@ public final class MapHistory implements RecordHistory {
     }
 
     @Override
-    public synchronized void refresh(final long[] row) {
+    public synchronized boolean refresh(final long[] row) {
+        if (row[RecordTable.TIMESTAMP] == unreadableNs) {
+            return false;
+        }
         final long[] newest = new long[ROW];
         if (find(row[ID_LO], row[ID_HI], newest) > 0) {
             System.arraycopy(newest, 0, row, 0, RecordTable.ROW);
         }
+        return true;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.suanpan.node.compose;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.Suanpan;
@@ -189,6 +190,31 @@ class NodeHistoryTest {
             assertNull(node.history().references().find("ORDER-1", 1));
             new HistoryRebuild(settings(home), JournalFiles.of(home.resolve("data")), (documents, sequence, bytes, all) -> {}).run();
             Await.until("the order is found", () -> List.of(order.id()).equals(node.history().references().find("ORDER-1", 1)));
+        }
+    }
+
+    /** The other ledger has paid more, so its history is long enough. */
+    @Test
+    void shouldRefuseTheHistoryOfOtherBooks() throws Exception {
+        final Path other = Files.createDirectory(home.resolve("other"));
+        for (final Path place : List.of(home, other)) {
+            try (NodeEngine node = open(place, false)) {
+                openAccounts(node.engine());
+                node.engine().execute(LongStream.rangeClosed(1, place.equals(home) ? 10 : 20).mapToObj(NodeHistoryTest::transfer).toList());
+                assertEquals(Kind.TAKEN, node.snapshotter().request().get().kind());
+            }
+        }
+        final Path history = home.resolve("data/history");
+        Files.move(history, home.resolve("own"));
+        Files.move(other.resolve("data/history"), history);
+        final String refusal = assertThrows(OpeningException.class, () -> open(home, false)).getMessage();
+        assertTrue(refusal.startsWith("history: it belongs to other books. Its record 10 is from "), refusal);
+        Files.move(history, other.resolve("data/history"));
+        Files.move(home.resolve("own"), history);
+        for (final Path place : List.of(home, other)) {
+            try (NodeEngine node = open(place, false)) {
+                assertEquals(List.of(), node.history().references().find("ORDER-1", 1), "nothing was changed");
+            }
         }
     }
 
