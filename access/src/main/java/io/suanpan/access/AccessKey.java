@@ -1,5 +1,6 @@
 package io.suanpan.access;
 
+import java.time.Instant;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Key of a client, as the ports use it: its role, whether it is still valid, and what it has done. Thread-safe. */
@@ -12,6 +13,7 @@ public final class AccessKey {
     private final LongAdder requests = new LongAdder();
     private final LongAdder refusals = new LongAdder();
     private volatile Refusal fault;
+    private volatile Instant expiresAt;
 
     AccessKey(final int number, final String name, final Role role, final int rate, final Refusal fault) {
         this.number = number;
@@ -52,6 +54,18 @@ public final class AccessKey {
 
     void fault(final Refusal value) {
         fault = value;
+    }
+
+    /** Time from which the key is refused; null = it never expires. */
+    public Instant expiresAt() {
+        return expiresAt;
+    }
+
+    /** Takes over whether the key is valid at a time. */
+    void follow(final KeyRow row, final Instant now) {
+        expiresAt = row.expiresAt();
+        final boolean hasExpired = row.expiresAt() != null && !now.isBefore(row.expiresAt());
+        fault = row.revokedAt() != null ? Refusal.KEY_REVOKED : hasExpired ? Refusal.KEY_EXPIRED : null;
     }
 
     /** Requests with this key since the start. */

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * enough: nobody can try them all.
  *
  * <pre>
- *  number name role created revoked hash [rate]
+ *  number name role created revoked hash [rate] [expires=time]
  * </pre>
  *
  * <p>Revoked keys stay in the file, so that no number is used twice. Each change replaces the whole file.
@@ -39,7 +39,7 @@ public final class KeyFile {
     private static final int MOST_KEYS = 65_535;
     private static final String HEADING = "# Change keys with `suanpan keys`. The journal has their numbers: delete no line.";
     private static final Pattern LINE = Pattern.compile(
-        "([1-9][0-9]{0,4}) ([A-Za-z0-9._-]{1,64}) ([a-z]+) (\\S+) (\\S+) ([0-9a-f]{64})(?: ([1-9][0-9]{0,9}))?");
+        "([1-9][0-9]{0,4}) ([A-Za-z0-9._-]{1,64}) ([a-z]+) (\\S+) (\\S+) ([0-9a-f]{64})(?: ([1-9][0-9]{0,9}))?(?: expires=(\\S+))?");
     private static final String VALID = "-";
     private static final HexFormat HEX = HexFormat.of();
 
@@ -72,7 +72,7 @@ public final class KeyFile {
                 final KeyRow row = row(text);
                 if (row == null || (!rows.isEmpty() && row.number() <= rows.get(rows.size() - 1).number())) {
                     throw new IOException(path + ", line " + line + ": must be a rising number, name, role, time of creation, time of "
-                        + "revocation or -, hash, and optionally a rate");
+                        + "revocation or -, hash, and optionally a rate and expires=TIME");
                 }
                 rows.add(row);
             }
@@ -85,8 +85,8 @@ public final class KeyFile {
         try {
             return !fields.matches() ? null : new KeyRow(Integer.parseInt(fields.group(1)), fields.group(2),
                 Role.valueOf(fields.group(3).toUpperCase(Locale.ROOT)), fields.group(7) == null ? 0 : Integer.parseInt(fields.group(7)),
-                Instant.parse(fields.group(4)),
-                fields.group(5).equals(VALID) ? null : Instant.parse(fields.group(5)), fields.group(6));
+                Instant.parse(fields.group(4)), fields.group(5).equals(VALID) ? null : Instant.parse(fields.group(5)),
+                fields.group(8) == null ? null : Instant.parse(fields.group(8)), fields.group(6));
         } catch (final IllegalArgumentException | DateTimeException e) {
             return null;
         }
@@ -97,20 +97,26 @@ public final class KeyFile {
         return create(name, role, 0);
     }
 
+    /** Creates a key that never expires. */
+    public String create(final String name, final Role role, final int rate) throws IOException {
+        return createUntil(name, role, rate, null);
+    }
+
     /**
      * Creates a key.
      *
-     * @param name letters, digits and {@code . _ -}; no valid key has it
-     * @param role what the key may do
-     * @param rate most commands a second; 0 = no limit
+     * @param name      letters, digits and {@code . _ -}; no valid key has it
+     * @param role      what the key may do
+     * @param rate      most commands a second; 0 = no limit
+     * @param expiresAt time from which it is refused; null = never
      * @return the key, which is stored nowhere: 64 hexadecimal digits
      * @throws IOException              if the file cannot be read or written
      * @throws IllegalArgumentException if the name cannot be used
      */
-    public String create(final String name, final Role role, final int rate) throws IOException {
+    public String createUntil(final String name, final Role role, final int rate, final Instant expiresAt) throws IOException {
         final byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
-        change(rows -> add(rows, name, role, rate, hash(key)));
+        change(rows -> add(rows, name, role, rate, expiresAt, hash(key)));
         return HEX.formatHex(key);
     }
 
@@ -120,7 +126,7 @@ public final class KeyFile {
      * @param certificate what the client shows; may be signed by itself
      */
     public void create(final String name, final Role role, final int rate, final X509Certificate certificate) throws IOException {
-        change(rows -> add(rows, name, role, rate, hash(encoded(certificate))));
+        change(rows -> add(rows, name, role, rate, null, hash(encoded(certificate))));
     }
 
     static byte[] encoded(final X509Certificate certificate) {
@@ -131,12 +137,13 @@ public final class KeyFile {
         }
     }
 
-    private static KeyRow add(final List<KeyRow> rows, final String name, final Role role, final int rate, final byte[] hash) {
+    private static KeyRow add(final List<KeyRow> rows, final String name, final Role role, final int rate, final Instant expiresAt,
+        final byte[] hash) {
         if (rate < 0) {
             throw new IllegalArgumentException("rate: must not be negative, is " + rate);
         }
         final int number = rows.isEmpty() ? 1 : rows.get(rows.size() - 1).number() + 1;
-        final KeyRow row = new KeyRow(number, name, role, rate, now(), null, HEX.formatHex(hash));
+        final KeyRow row = new KeyRow(number, name, role, rate, now(), null, expiresAt, HEX.formatHex(hash));
         if (row(text(row)) == null) {
             throw new IllegalArgumentException("name: must be 1 to 64 letters, digits, dots, dashes or underscores, is " + name);
         }
@@ -166,7 +173,7 @@ public final class KeyFile {
         for (int i = 0; i < rows.size(); i++) {
             final KeyRow row = rows.get(i);
             if (row.name().equals(name) && row.revokedAt() == null) {
-                rows.set(i, new KeyRow(row.number(), name, row.role(), row.rate(), row.createdAt(), now(), row.hash()));
+                rows.set(i, new KeyRow(row.number(), name, row.role(), row.rate(), row.createdAt(), now(), row.expiresAt(), row.hash()));
                 return row;
             }
         }
@@ -203,7 +210,7 @@ public final class KeyFile {
     private static String text(final KeyRow row) {
         return row.number() + " " + row.name() + ' ' + row.role().text() + ' ' + row.createdAt() + ' '
             + (row.revokedAt() == null ? VALID : row.revokedAt().toString()) + ' ' + row.hash()
-            + (row.rate() == 0 ? "" : " " + row.rate());
+            + (row.rate() == 0 ? "" : " " + row.rate()) + (row.expiresAt() == null ? "" : " expires=" + row.expiresAt());
     }
 
     static byte[] hash(final byte[] key) {

@@ -164,13 +164,14 @@ public final class Keys {
     }
 
     /**
-     * Reads the file again if it has changed. If it is missing or invalid, the keys stay as they are. Call it several
-     * times a second, always on the same thread.
+     * Lets keys expire, and reads the file again if it has changed. If it is missing or invalid, the keys stay as they are. Call it
+     * several times a second, always on the same thread.
      */
     public void look() {
         if (!areNeeded) {
             return;
         }
+        held.values().forEach(one -> one.key.follow(one.row, Instant.now()));
         try {
             final String now = version();
             if (now.equals(version)) {
@@ -202,7 +203,7 @@ public final class Keys {
             final boolean isSame = before != null && before.row.number() == row.number() && before.row.role() == row.role()
                 && before.row.rate() == row.rate();
             final AccessKey key = isSame ? before.key : new AccessKey(row.number(), row.name(), row.role(), row.rate(), null);
-            key.fault(row.revokedAt() == null ? null : Refusal.KEY_REVOKED);
+            key.follow(row, Instant.now());
             next.put(index, new Held(row, key));
         }
         held.forEach((index, before) -> {

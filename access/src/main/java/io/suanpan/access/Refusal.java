@@ -10,6 +10,8 @@ public enum Refusal {
     KEY_UNKNOWN("the node does not know this key"),
     /** The key was revoked. */
     KEY_REVOKED("this key was revoked"),
+    /** The key is past the time that was set at its creation. */
+    KEY_EXPIRED("this key has expired; create another one with: suanpan keys create"),
     /** The certificate of the client is not valid now. */
     CERTIFICATE_EXPIRED("the certificate of the client has expired, or is not valid yet"),
     /** The client speaks no TLS, or only versions that are too old. It sees the alert of TLS. */

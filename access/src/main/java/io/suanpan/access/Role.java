@@ -1,5 +1,6 @@
 package io.suanpan.access;
 
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OperationKind;
 import java.util.Locale;
 
@@ -11,6 +12,8 @@ public enum Role {
     AUDIT(READ.operations | OperationKind.AUDIT.operations()),
     /** Opens accounts and moves money. */
     TRANSACT(READ.operations | OperationKind.BOOKING.operations() | OperationKind.PART.operations()),
+    /** Cuts the day and takes snapshots, but moves no money. */
+    SCHEDULE(READ.operations | 1 << Operation.DAY_CUT.number()),
     /** Does everything. */
     OPERATE(AUDIT.operations | TRANSACT.operations | OperationKind.CONTROL.operations() | OperationKind.UPKEEP.operations());
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,22 @@ class KeysTest {
     void shouldNotKnowAnythingElse(final String text) throws IOException {
         file.create("gateway", Role.TRANSACT);
         assertEquals(Refusal.KEY_UNKNOWN, new Keys(file).find(text).fault());
+    }
+
+    @Test
+    void shouldLetAKeyExpireWhileItIsInUse() throws Exception {
+        final Instant end = Instant.now().plusMillis(300);
+        final String text = file.createUntil("gateway", Role.TRANSACT, 5, end);
+        final Keys keys = new Keys(file);
+        final AccessKey key = keys.find(text);
+        assertTrue(key.fault() == null || !Instant.now().isBefore(end));
+        while (keys.check(key, 0) == null) {
+            keys.look();
+        }
+        assertFalse(Instant.now().isBefore(end));
+        assertEquals(Refusal.KEY_EXPIRED, key.fault());
+        assertFalse(keys.isValid(key.number()), "a cluster ends its sessions");
+        assertEquals(end, file.revoke("gateway").expiresAt());
     }
 
     @Test

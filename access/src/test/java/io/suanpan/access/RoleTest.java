@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table of roles in {@code docs/operate/security.md}, compared with the code. */
 class RoleTest {
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `(read|audit|transact|operate)` \\|([^|]*)\\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `(read|audit|transact|schedule|operate)` \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`([a-z_]+)`");
 
     @Test

@@ -221,7 +221,7 @@ final class Connection {
         }
         if (refusal > OTHER_PROTOCOL) {
             throw new IOException(refusal == KEY_MISSING ? "the node needs a key, and the client has none"
-                : refusal == KEY_REVOKED ? "the key was revoked"
+                : refusal == KEY_REVOKED ? "the key was revoked, or has expired"
                 : refusal == CERTIFICATE_EXPIRED ? "the client's certificate has expired" : "the node does not know this key");
         }
         if (refusal != 0 || input.getShort(start + 4) != VERSION || input.getInt(start + 8) != Layout.COMMAND_BYTES

@@ -163,6 +163,10 @@ final class HttpMetrics {
             "reason"));
         keyed("suanpan_key_requests_total", "Requests with each key.", AccessKey::requests, keys);
         keyed("suanpan_key_refused_total", "Requests with each key that it does not allow.", AccessKey::refusals, keys);
+        register(Meter.gauges("suanpan_key_expires_timestamp_seconds", "Time at which each valid key expires, if it does.",
+            samples -> keys.all().stream().filter(key -> key.expiresAt() != null && key.fault() == null)
+                .forEach(key -> samples.add((double) key.expiresAt().getEpochSecond(), Integer.toString(key.number()), key.name())),
+            "key", "name"));
     }
 
     private void keyed(final String name, final String help, final ToLongFunction<AccessKey> count, final Keys keys) {

@@ -23,6 +23,7 @@ final class KeyCheck {
     private static final String SCHEME = "Bearer ";
     /** Paths with rows of all accounts. */
     private static final Set<String> LISTS = Set.of("/v1/accounts", "/v1/holds", Summaries.LEDGERS, Summaries.HOT_ACCOUNTS);
+    private static final String SNAPSHOTS = "/v1/snapshots";
     private static final String HISTORY = "/v1/cluster/history";
 
     private final Keys keys;
@@ -46,7 +47,7 @@ final class KeyCheck {
         exchange.key(key);
         final Role role = path.equals(Router.COMMANDS) ? Role.READ : role(path, exchange.method());
         final Problem refusal = explain(key, keys.check(key, role.operations()), role.operations());
-        if (refusal == null && role == Role.OPERATE && key.number() > 0) {
+        if (refusal == null && (role.operations() & Role.ACTS) != 0 && key.number() > 0) {
             LOG.info("Key {} ({}) asks for {} {}", key.number(), key.name(), exchange.method(), exchange.target());
         }
         return refusal;
@@ -55,7 +56,7 @@ final class KeyCheck {
     /** Role for a path. Commands and reads of the ledger are checked again when they are known. */
     private static Role role(final String path, final String method) {
         if (!method.equals("GET") && !method.equals("HEAD")) {
-            return Role.OPERATE;
+            return path.equals(SNAPSHOTS) ? Role.SCHEDULE : Role.OPERATE;
         }
         return LISTS.contains(path) || path.startsWith(HISTORY) ? Role.AUDIT : Role.READ;
     }

@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +105,31 @@ class HttpKeysTest {
         assertEquals(audit, send(line[0], line[1], body, texts.get(Role.AUDIT)).statusCode());
         assertEquals(transact, send(line[0], line[1], body, texts.get(Role.TRANSACT)).statusCode());
         assertEquals(operate, send(line[0], line[1], body, texts.get(Role.OPERATE)).statusCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', nullValues = "-", value = {
+        "POST /v1/snapshots     | -                                                                                   | 200",
+        "POST /v1/commands      | {'op':'day_cut','book_date':'2026-11-11'}                                           | 200",
+        "POST /v1/commands      | {'op':'freeze','account_id':1,'side':'both'}                                        | 403",
+        "POST /v1/commands      | [{'op':'day_cut','book_date':'2026-11-11'},{'op':'release','id':2,'hold_id':1}]     | 403",
+        "POST /v1/commands      | {'op':'transfer','id':1,'debit_account_id':1,'credit_account_id':2,'amount':1,'ledger':1,'code':1} | 403",
+        "POST /v1/sizes         | -                                                                                   | 403",
+        "GET  /v1/trial-balance | -                                                                                   | 403",
+    })
+    void shouldLetASchedulerCutTheDayButNotPay(final String request, final String body, final int status) {
+        final String[] line = request.split(" +", -1);
+        assertEquals(status, send(line[0], line[1], body, texts.get(Role.SCHEDULE)).statusCode());
+    }
+
+    @Test
+    void shouldRefuseAKeyThatHasExpired() throws IOException {
+        final String past = file.createUntil("past", Role.OPERATE, 0, Instant.EPOCH);
+        final String valid = file.createUntil("valid", Role.READ, 0, Instant.ofEpochSecond(4_000_000_000L));
+        keys.look();
+        assertRefused("key_expired", send("GET", "/metrics", null, past));
+        final String metrics = send("GET", "/metrics", null, valid).body();
+        assertTrue(metrics.contains("suanpan_key_expires_timestamp_seconds{key=\"7\",name=\"valid\"} 4.0E9"), metrics);
     }
 
     @Test

@@ -83,7 +83,7 @@ final class Wire {
     static int refusal(final Refusal refusal) {
         return refusal == null ? WELCOME : switch (refusal) {
             case KEY_MISSING -> KEY_MISSING;
-            case KEY_REVOKED -> KEY_REVOKED;
+            case KEY_REVOKED, KEY_EXPIRED -> KEY_REVOKED;
             case CERTIFICATE_EXPIRED -> CERTIFICATE_EXPIRED;
             case KEY_UNKNOWN, ROLE_TOO_LOW, RATE_EXCEEDED, TLS_FAILED -> KEY_UNKNOWN;
         };

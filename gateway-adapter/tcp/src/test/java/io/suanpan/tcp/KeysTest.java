@@ -101,7 +101,7 @@ class KeysTest {
             file.revoke("gateway");
             keys.look();
             Await.until("the client has connected again, in vain", () -> keys.refused(Refusal.KEY_REVOKED) > 0);
-            awaitRefusal(client, "the key was revoked");
+            awaitRefusal(client, "the key was revoked, or has expired");
             assertEquals(1, other.within(LONG).execute(Account.read(1)).id());
         }
     }

@@ -132,9 +132,9 @@ public final class MemberNode extends WatchedNode {
     /** A member sends the commands of all its clients to the leader, so its own key must allow everything. */
     private static void requireOwnKey(final Keys keys) {
         final AccessKey own = keys.find(NodeSettings.OWN_KEY);
-        if (own.fault() != null || own.role() != Role.OPERATE || own.rate() > 0) {
+        if (own.fault() != null || own.role() != Role.OPERATE || own.rate() > 0 || own.expiresAt() != null) {
             throw new OpeningException("this member has keys, so it needs one itself. Set SUANPAN_KEY to a valid key with the role operate"
-                + " and no rate limit (docs/operate/security.md)", null);
+                + ", no rate limit and no expiry (docs/operate/security.md)", null);
         }
     }
 

@@ -6,11 +6,14 @@ import io.suanpan.access.Role;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
+import io.suanpan.node.cli.VerbException;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -31,9 +34,14 @@ public final class KeysVerb extends Verb {
         private String name;
 
         @Option(names = "--role", paramLabel = "ROLE", required = true,
-            description = "read (single accounts and transfers), audit (reads everything), transact (also moves money) or operate "
-                + "(everything).")
+            description = "read (single accounts and transfers), audit (reads everything), transact (also moves money), "
+                + "schedule (cuts the day and takes snapshots) or operate (everything).")
         private Role role;
+
+        @Option(names = "--expires", paramLabel = "TIME",
+            description = "Refuse the key after this time, such as 90d or 12h, or from an instant on, such as 2027-01-01T00:00:00Z. "
+                + "Default: never.")
+        private String expires;
 
         @Option(names = "--rate", order = Verb.RARE, paramLabel = "N",
             description = "Most commands a second, on each node. Default: no limit.")
@@ -48,6 +56,9 @@ public final class KeysVerb extends Verb {
 
         @Override
         public Integer call() throws IOException {
+            if (certificate != null && expires != null) {
+                throw VerbException.badInput("--expires: is not possible with --certificate, which has its own end");
+            }
             if (certificate != null) {
                 file.change(keys -> {
                     keys.create(name, role, rate, PemFile.certificates(certificate)[0]);
@@ -55,10 +66,25 @@ public final class KeysVerb extends Verb {
                 });
                 return ExitCode.OK;
             }
-            final String key = file.change(keys -> keys.create(name, role, rate));
+            final Instant expiresAt = expires == null ? null : expiresAt();
+            final String key = file.change(keys -> keys.createUntil(name, role, rate, expiresAt));
             out().println(key);
             err().println("Nobody can read this key again: keep it in a safe place.");
             return ExitCode.OK;
+        }
+
+        private Instant expiresAt() {
+            final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            try {
+                final Instant end = !expires.matches("\\d{1,5}[dh]") ? Instant.parse(expires) : now.plus(
+                    Long.parseLong(expires.substring(0, expires.length() - 1)), expires.endsWith("d") ? ChronoUnit.DAYS : ChronoUnit.HOURS);
+                if (end.isAfter(now)) {
+                    return end;
+                }
+            } catch (final DateTimeException ignored) {
+                // The exception below names the rule.
+            }
+            throw VerbException.badInput("--expires: must be in the future, such as 90d, 12h or 2027-01-01T00:00:00Z; is " + expires);
         }
     }
 
@@ -96,9 +122,9 @@ public final class KeysVerb extends Verb {
             final PrintWriter out = out();
             switch (choice.format()) {
                 case TEXT -> {
-                    print(out, "key", "name", "role", "rate", "created", "revoked");
+                    print(out, "key", "name", "role", "rate", "created", "revoked", "expires");
                     keys.forEach(key -> print(out, key.number(), key.name(), key.role().text(), key.rate() == 0 ? "-" : key.rate(),
-                        key.createdAt(), text(key.revokedAt())));
+                        key.createdAt(), text(key.revokedAt()), text(key.expiresAt())));
                 }
                 case JSON -> out.println(json(keys));
             }
@@ -106,7 +132,7 @@ public final class KeysVerb extends Verb {
         }
 
         private static void print(final PrintWriter out, final Object... cells) {
-            out.println(String.format(Locale.ROOT, "%5s  %-20s  %-8s  %9s  %-20s  %s", cells));
+            out.println(String.format(Locale.ROOT, "%5s  %-20s  %-8s  %9s  %-20s  %-20s  %s", cells));
         }
 
         private static String text(final Instant time) {
@@ -120,6 +146,9 @@ public final class KeysVerb extends Verb {
                     .name("rate").plain(key.rate()).name("created").text(key.createdAt().toString());
                 if (key.revokedAt() != null) {
                     json.name("revoked").text(key.revokedAt().toString());
+                }
+                if (key.expiresAt() != null) {
+                    json.name("expires").text(key.expiresAt().toString());
                 }
                 json.endObject();
             }
