@@ -5,6 +5,7 @@ import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.logs.JsonLog;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.security.Security;
 import java.util.Set;
 
 /** Entry point of the program: {@code ./suanpan} starts it. */
@@ -26,6 +27,10 @@ public final class Main {
         }
         System.getProperties().putIfAbsent("logback.configurationFile", "io/suanpan/node/logback.xml");
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled"); // it takes 5 % of the TCP port's time
+        final String negativeTtl = System.getProperty("sun.net.inetaddr.negative.ttl");
+        if (negativeTtl != null) { // Java's own file of security settings would win over it
+            Security.setProperty("networkaddress.cache.negative.ttl", negativeTtl);
+        }
         final boolean isLogged = JsonLog.isOn() && args.length > 0 && SERVERS.contains(args[0]);
         final StandardOutput standardOutput = new StandardOutput();
         final PrintWriter out = new PrintWriter(isLogged ? JsonLog.info() : standardOutput, true, StandardCharsets.UTF_8);

@@ -52,6 +52,7 @@ public record DriverClock(NanoClock nanoClock, EpochClock epochClock, long silen
     /** Settings of a media driver in this process. Complete and launch it. */
     public MediaDriver.Context driver() {
         return new MediaDriver.Context()
+            .nameResolver(LastAddresses.OF_THIS_PROCESS)
             .nanoClock(nanoClock)
             .epochClock(epochClock)
             .clientLivenessTimeoutNs(silenceNs)

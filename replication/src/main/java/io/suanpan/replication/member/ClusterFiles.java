@@ -11,6 +11,7 @@ import io.suanpan.snapshot.file.SnapshotBytes;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,6 +65,25 @@ public final class ClusterFiles implements Recordings {
     private boolean isUnfinished(final long recordingId) {
         final SnapshotEnds.End end = new SnapshotEnds(clusterDirectory).of(recordingId);
         return end == SnapshotEnds.End.OPEN || end == SnapshotEnds.End.EARLY;
+    }
+
+    /**
+     * Checks the part of the log that a start replays. Call it before the archive starts.
+     *
+     * @throws DamagedRecordingException if the header of a frame is damaged
+     */
+    public void checkLog() {
+        final Path archive = directory.resolve(MemberParts.ARCHIVE);
+        if (!exist() || !Files.isDirectory(archive)) {
+            return;
+        }
+        try (RecordingLog log = new RecordingLog(clusterDirectory, false)) {
+            LogFrames.check(archive, log.findLastTermRecordingId(), log.entries().stream()
+                .filter(entry -> SnapshotEnds.isOfService(entry) && !isUnfinished(entry.recordingId))
+                .mapToLong(entry -> entry.logPosition).max().orElse(0));
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read the log in " + archive, e);
+        }
     }
 
     /** Lets the member start before its unfinished snapshots. Call it between the starts of archive and consensus module. */

@@ -77,6 +77,12 @@ public final class ClusterMember implements AutoCloseable {
     private void start() {
         lock = DirectoryLock.take(parts.part(MemberParts.CLUSTER));
         parts.clearMarks();
+        try {
+            new ClusterFiles(context.directory()).checkLog();
+        } catch (final DamagedRecordingException e) {
+            onDamage(e);
+            throw e;
+        }
         if (context.network().embeddedDriver()) {
             driver = MediaDriver.launch(parts.driver());
         }

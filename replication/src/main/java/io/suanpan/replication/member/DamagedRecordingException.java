@@ -15,7 +15,7 @@ public final class DamagedRecordingException extends RuntimeException {
     private static final Pattern DAMAGE = Pattern.compile("(?:CRC checksum mismatch|unexpected end of recording) at position=(\\d+)"
         + ".*recordingId=(\\d+),.*segmentFile=(\\S+)", Pattern.DOTALL);
 
-    private DamagedRecordingException(final long recordingId, final String position, final Path file, final ArchiveException cause) {
+    DamagedRecordingException(final long recordingId, final String position, final Path file, final ArchiveException cause) {
         super("recording " + recordingId + " is damaged at position " + position + ", in " + file
             + ". Check the disk of this member. Then empty the member's directory and start it again: the other members send the whole"
             + " log. If they have purged a part of it, seed the directory from a backup", cause);

@@ -251,7 +251,12 @@ public final class MemberParts {
      * @return the same settings
      */
     public AeronArchive.Context withConnection(final AeronArchive.Context client) {
-        return client.ownsAeronClient(true).aeron(Aeron.connect(driverClock.client(aeronDirectory, errorHandler)));
+        return client.ownsAeronClient(true).aeron(connect());
+    }
+
+    /** Opens a connection to the media driver, with the driver's clock. */
+    Aeron connect() {
+        return Aeron.connect(driverClock.client(aeronDirectory, errorHandler));
     }
 
     /**

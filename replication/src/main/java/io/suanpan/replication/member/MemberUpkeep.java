@@ -1,5 +1,6 @@
 package io.suanpan.replication.member;
 
+import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.NodeControl;
@@ -90,6 +91,11 @@ final class MemberUpkeep implements UpkeptMember {
     @Override
     public File clusterDirectory() {
         return parts.part(MemberParts.CLUSTER).toFile();
+    }
+
+    @Override
+    public Aeron connect() {
+        return parts.connect();
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.suanpan.engine.ring.PastStatements;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import io.suanpan.replication.wire.LogVersion;
+import io.suanpan.replication.wire.LoggedSettings;
 import io.suanpan.replication.wire.MessageRefusal;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -54,6 +55,7 @@ public final class CommandApplier {
     private final RowAnswers rowAnswers = new RowAnswers();
     private final ResultBatch withRows;
     private final OldRecords oldRecords;
+    private final LoggedSettings settings;
     private int operations;
     private long timestamp;
     private long positionAfter;
@@ -66,11 +68,19 @@ public final class CommandApplier {
      * @param progress publishes the progress before commands are answered
      */
     public CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress) {
-        this(ledger, applied, progress, new ResultCounts());
+        this(ledger, applied, progress, new ResultCounts(), null);
     }
 
-    /** Creates an applier that counts the results of its commands. */
-    public CommandApplier(final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress, final ResultCounts counts) {
+    /**
+     * Creates the applier of a node.
+     *
+     * @param counts   receives the results of the commands
+     * @param settings settings that the log must have; null = any
+     */
+    public CommandApplier(
+        final Ledger ledger, final AppliedHandler applied, final LedgerProgress progress, final ResultCounts counts,
+        final LoggedSettings settings) {
+        this.settings = settings;
         this.counts = counts;
         this.ledger = ledger;
         this.applied = applied;
@@ -96,6 +106,13 @@ public final class CommandApplier {
     public void onMessage(
         final DirectBuffer buffer, final int offset, final int length, final long timestampNs, final long logPosition,
         final MessageSender caller) {
+        if (caller.principal() == Principal.NODE && LoggedSettings.are(buffer, offset, length)) {
+            if (settings != null) {
+                settings.require(buffer, offset, length);
+            }
+            progress.publish(ledger, logPosition);
+            return;
+        }
         message.wrap(buffer, offset, length);
         final MessageRefusal refusal = receive(caller.principal());
         if (refusal == null && operations == UPGRADE && CommandFrame.idLo(commands, 0) <= ledger.rules().number()) {
@@ -189,7 +206,7 @@ public final class CommandApplier {
     private void apply(final long timestampNs, final long logPosition, final MessageSender caller) {
         final int count = message.count();
         if ((operations & Role.ACTS) != 0) {
-            complete(count, Principal.key(caller.principal()));
+            complete(count, caller.principal());
         }
         timestamp = timestampNs;
         positionAfter = logPosition;
@@ -223,11 +240,12 @@ public final class CommandApplier {
      * Writes the session's key into the commands of operators, unless a member's port has named its own client there.
      * Gives day-cuts the widest bound, because a client of the cluster writes none.
      */
-    private void complete(final int count, final int key) {
+    private void complete(final int count, final long principal) {
+        final boolean mayBeMember = Principal.allows(principal, Role.ACTS);
         for (int offset = 0; offset < count << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
             DayCuts.bound(commands, offset, DayCuts.MOST_DAYS_AHEAD, ledger.rules());
-            if (CommandFrame.key(commands, offset) == 0) {
-                CommandFrame.key(commands, offset, key);
+            if (CommandFrame.key(commands, offset) == 0 || !mayBeMember) {
+                CommandFrame.key(commands, offset, Principal.key(principal));
             }
         }
     }

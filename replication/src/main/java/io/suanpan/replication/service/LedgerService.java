@@ -20,6 +20,7 @@ import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.wire.DiskNotice;
+import io.suanpan.replication.wire.LoggedSettings;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -169,7 +170,7 @@ public final class LedgerService implements ClusteredService {
             host.start(ledger, history, cluster.logPosition());
             snapshots.start(ledger, history, cluster.logPosition());
             feed.start(ledger.sequence(), ledger.digest());
-            applier = new CommandApplier(ledger, feed, host.progress(), host.results());
+            applier = new CommandApplier(ledger, feed, host.progress(), host.results(), new LoggedSettings(context.ledger()));
             cluster.forEachClientSession(sessions::open);
         } catch (final RuntimeException | Error e) {
             stop("start at log position " + cluster.logPosition(), e);
@@ -266,7 +267,7 @@ public final class LedgerService implements ClusteredService {
     }
 
     private void offer(final UnsafeBuffer message) {
-        while (cluster.offer(message, 0, MemberMessage.BYTES) < 0) {
+        while (cluster.offer(message, 0, message.capacity()) < 0) {
             cluster.idleStrategy().idle();
         }
     }
@@ -304,6 +305,7 @@ public final class LedgerService implements ClusteredService {
         try {
             if (applier.onTerm(termBaseLogPosition, appVersion) && ledger.rules().has(RuleChange.VERSION_IN_STATE)) {
                 offer(own.upgrade(ledger.rules())); // stops members that know no versions
+                offer(new LoggedSettings(context.ledger()).message());
             }
         } catch (final UnknownRulesException e) {
             stop("first term of the cluster", e);

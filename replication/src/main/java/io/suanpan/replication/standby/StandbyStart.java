@@ -18,6 +18,7 @@ import io.suanpan.replication.service.HistoryExpiry;
 import io.suanpan.replication.service.HistoryOpening;
 import io.suanpan.replication.state.SnapshotHead;
 import io.suanpan.replication.state.StateStream;
+import io.suanpan.replication.wire.LoggedSettings;
 import io.suanpan.snapshot.format.Compression;
 import java.io.File;
 import java.nio.file.Path;
@@ -129,7 +130,8 @@ final class StandbyStart {
         final HistoryExpiry expiry = history == null || context.ledger().keepForS() == 0 ? null
             : new HistoryExpiry(history, ledger, position);
         feed.start(ledger.sequence(), ledger.digest());
-        return new Begun(new LogReader(new CommandApplier(ledger, feed, host.progress(), host.results()), principals), feed, expiry,
-            position);
+        final CommandApplier applier = new CommandApplier(ledger, feed, host.progress(), host.results(),
+            new LoggedSettings(context.ledger()));
+        return new Begun(new LogReader(applier, principals), feed, expiry, position);
     }
 }

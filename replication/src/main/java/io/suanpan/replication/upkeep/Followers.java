@@ -1,13 +1,9 @@
 package io.suanpan.replication.upkeep;
 
 import io.aeron.Aeron;
-import io.aeron.cluster.ClusterMember;
-import io.aeron.cluster.ClusterMembership;
-import io.aeron.cluster.ClusterTool;
 import io.aeron.exceptions.AeronException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +15,6 @@ import org.slf4j.LoggerFactory;
  */
 record Followers(long slowest, List<Integer> down) {
     private static final Logger LOG = LoggerFactory.getLogger(Followers.class);
-    private static final long WAIT_MS = TimeUnit.SECONDS.toMillis(5);
     private static final int ATTEMPTS = 5;
 
     /**
@@ -28,35 +23,34 @@ record Followers(long slowest, List<Integer> down) {
      */
     static Followers ask(final UpkeptMember leader) {
         for (int attempt = 0; attempt < ATTEMPTS && !Thread.currentThread().isInterrupted(); attempt++) {
-            final ClusterMembership membership = new ClusterMembership();
-            if (answers(membership, leader)) {
-                return membership.leaderMemberId == leader.id() ? of(membership, leader.silenceNs()) : null;
+            final MembersQuery.Answer answer = answer(leader);
+            if (answer != null) {
+                return answer.leader() == leader.id() ? of(answer, leader.silenceNs()) : null;
             }
         }
         return null;
     }
 
-    private static boolean answers(final ClusterMembership membership, final UpkeptMember leader) {
-        try {
-            return ClusterTool.listMembers(membership, leader.clusterDirectory(), WAIT_MS);
+    private static MembersQuery.Answer answer(final UpkeptMember leader) {
+        try (Aeron aeron = leader.connect()) {
+            return MembersQuery.ask(aeron);
         } catch (final AeronException e) {
             LOG.warn("The consensus module did not report the progress of the other members: {}", e.getMessage());
-            return false;
+            return null;
         }
     }
 
-    private static Followers of(final ClusterMembership membership, final long silenceNs) {
-        final long term = membership.activeMembers.stream().filter(member -> member.id() == membership.leaderMemberId)
-            .mapToLong(ClusterMember::leadershipTermId).findAny().orElse(Aeron.NULL_VALUE);
+    private static Followers of(final MembersQuery.Answer answer, final long silenceNs) {
+        final long term = answer.members().stream().filter(member -> member.id() == answer.leader())
+            .mapToLong(MembersQuery.Member::term).findAny().orElse(Aeron.NULL_VALUE);
         long slowest = Long.MAX_VALUE;
         final List<Integer> down = new ArrayList<>();
-        for (final ClusterMember member : membership.activeMembers) {
-            final boolean isSilent = membership.currentTimeNs - member.timeOfLastAppendPositionNs() > silenceNs;
+        for (final MembersQuery.Member member : answer.members()) {
             // A member may lose a part of the log that is from an earlier term. So it counts only after it has joined this term.
-            if (member.id() != membership.leaderMemberId && (isSilent || member.leadershipTermId() != term)) {
+            if (member.id() != answer.leader() && (member.silentNs() > silenceNs || member.term() != term)) {
                 down.add(member.id());
             } else {
-                slowest = Math.min(slowest, member.logPosition());
+                slowest = Math.min(slowest, member.position());
             }
         }
         return new Followers(slowest, down);

@@ -1,5 +1,6 @@
 package io.suanpan.replication.upkeep;
 
+import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import java.io.File;
 import java.util.List;
@@ -44,6 +45,9 @@ public interface UpkeptMember {
 
     /** Directory of the consensus module's terms and snapshots. */
     File clusterDirectory();
+
+    /** Opens a connection to this member's media driver. The caller must close it. */
+    Aeron connect();
 
     /** New settings for a client of this member's archive. */
     AeronArchive.Context archive();

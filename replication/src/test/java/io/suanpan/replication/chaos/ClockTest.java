@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Change of one machine's clock, by one hour forward and one hour back. It must have no effect: the leader stays the
- * leader, no session ends, and no command has an earlier time than the one before it. libfaketime, where it is
+ * leader and knows its followers, no session ends, and no command has an earlier time than the one before it. libfaketime, where it is
  * installed, changes the time that the operating system reports to the member's process.
  */
 class ClockTest {
@@ -55,6 +55,7 @@ class ClockTest {
                     Await.until("time", () -> System.nanoTime() - setNs > HEEDED_NS);
                     witness.awaitLoad();
                     assertEquals(leader, cluster.awaitLeader(), offset);
+                    cluster.member(leader).tell("may-step-down");
                 }
             }
             final ChaosOracle oracle = cluster.judge(List.of(client));

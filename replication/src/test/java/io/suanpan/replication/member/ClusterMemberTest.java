@@ -1,6 +1,7 @@
 package io.suanpan.replication.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -216,6 +217,28 @@ class ClusterMemberTest {
             ClusterRig.await("a fault", () -> !rig.faults().isEmpty());
             final String fault = rig.faults().get(0);
             assertTrue(fault.contains("this ledger has") && fault.contains("log position"), fault);
+        }
+    }
+
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldStopOnlyTheMemberWhoseSettingsDiffer() {
+        try (ClusterRig rig = new ClusterRig(directory, 3).withHistory().withCheckpoints()) {
+            rig.start(0);
+            rig.start(1);
+            try (PlainClient client = new PlainClient(rig.addresses())) {
+                client.ask(List.of(open(1), open(2)));
+                final ClusterMemberContext odd = rig.context(2);
+                odd.service().history(null).ledger().remembersAll(false);
+                try (ClusterMember member = ClusterMember.launch(odd)) {
+                    ClusterRig.await("a fault", () -> !rig.faults().isEmpty());
+                    assertTrue(rig.faults().get(0).matches("2: .*history.enabled is false here, but true in the cluster.*"),
+                        rig.faults()::toString);
+                    assertNotNull(member.host().fault());
+                }
+                assertEquals(List.of(ResultCode.OK.number()), codes(client.ask(List.of(transfer(1)))));
+                assertTrue(rig.faults().stream().allMatch(fault -> fault.startsWith("2: ")), rig.faults()::toString);
+            }
         }
     }
 

@@ -2,6 +2,8 @@ package io.suanpan.replication.member;
 
 import io.aeron.cluster.service.Cluster;
 import io.suanpan.access.Keys;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.log.Durability;
@@ -121,7 +123,7 @@ final class ClusterRig implements AutoCloseable {
         return histories.get(id);
     }
 
-    /** One member remembers fewer transfers than the others, which it must not. */
+    /** A defect changes the state of one member, after its first command. */
     ClusterRig oddMember(final int id) {
         oddMember = id;
         return this;
@@ -138,7 +140,10 @@ final class ClusterRig implements AutoCloseable {
         held.set(-1);
     }
 
-    private int betweenMessages(final int id) {
+    private int betweenMessages(final int id, final Ledger ledger) {
+        if (id == oddMember && ledger.sequence() > 0) {
+            ledger.rules(RulesVersion.V2);
+        }
         while (held.get() == id) {
             standing = id;
             members[id].host().poll();
@@ -172,14 +177,14 @@ final class ClusterRig implements AutoCloseable {
             .network(network.apply(id)).logVersion(logVersion)
             .upkeep(upkeep.get()).onOutOfReach(fault -> outOfReach.add(fault.getMessage()))
             .service(new LedgerServiceContext().keys(keys).faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
-                .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id))
+                .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id, ledger))
                 .history(remembersAll ? () -> histories.computeIfAbsent(id, member -> new MapHistory()) : null)
                 .ledger(ledger(id)))
             .journal(!journals ? null : journal().durability(Durability.PROCESS));
     }
 
     private LedgerContext ledger(final int id) {
-        final LedgerContext ledger = new LedgerContext().accounts(ACCOUNTS).transfers(id == oddMember ? 1 : TRANSFERS).holds(ACCOUNTS);
+        final LedgerContext ledger = new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS);
         if (remembersAll) {
             MapHistory.configure(ledger.keepForS(keepForS), 1);
         }

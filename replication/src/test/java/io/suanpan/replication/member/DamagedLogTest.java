@@ -1,8 +1,10 @@
 package io.suanpan.replication.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ring.LedgerProgress;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,48 @@ class DamagedLogTest {
             assertTrue(rig.faults().get(0).contains("recording 0 is damaged at position"), rig.faults()::toString);
             assertEquals("follower", rig.member(0).role());
         }
+    }
+
+    /** Aeron's checksum does not cover the header. Bits that leave the aligned length as it is show in the message instead. */
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldSayWhereTheLengthOrTheTypeOfAFrameIsDamaged() throws IOException {
+        try (ClusterRig rig = new ClusterRig(directory, 1).startAll()) {
+            try (PlainClient client = new PlainClient(rig.addresses())) {
+                write(client);
+            }
+            rig.stop(0);
+            final ClusterFiles files = new ClusterFiles(rig.memberDirectory(0));
+            try (FileChannel file = FileChannel.open(
+                rig.memberDirectory(0).resolve(MemberParts.ARCHIVE).resolve("0-0.rec"), StandardOpenOption.READ,
+                StandardOpenOption.WRITE)) {
+                final ByteBuffer log = file.map(FileChannel.MapMode.READ_WRITE, 0, 1 << 16).order(ByteOrder.LITTLE_ENDIAN);
+                int frames = 0;
+                for (int at = 0; log.getInt(at) > 0; at += BitUtil.align(log.getInt(at), 32), frames++) {
+                    requireNoticed(files, log, at);
+                }
+                assertTrue(frames > TRANSFERS);
+                files.checkLog();
+                log.putInt(0, log.getInt(0) ^ 1 << 20);
+            }
+            assertThrows(DamagedRecordingException.class, () -> rig.start(0));
+            assertTrue(rig.faults().remove(0).contains("recording 0 is damaged at position 0"), rig.faults()::toString);
+        }
+    }
+
+    private static void requireNoticed(final ClusterFiles files, final ByteBuffer log, final int at) {
+        final long whole = log.getLong(at);
+        for (final int bit : new int[] {5, 6, 7, 8, 9, 12, 15, 16, 24, 31, 49, 63}) {
+            log.putLong(at, whole ^ 1L << bit);
+            final int next = at + BitUtil.align(log.getInt(at), 32);
+            if (bit < 16 && next > at && next < log.capacity() - 32
+                && log.getInt(next + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET) == next) {
+                continue; // it leads to a later frame, so the replay compares the checksum
+            }
+            final String message = assertThrows(DamagedRecordingException.class, files::checkLog, "bit " + bit + " at " + at).getMessage();
+            assertTrue(message.contains("at position " + at + ','), message);
+        }
+        log.putLong(at, whole);
     }
 
     /** The leader has no need of the damaged part itself, and would give it to a member that begins with nothing. */

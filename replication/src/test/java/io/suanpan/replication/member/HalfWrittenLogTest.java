@@ -3,6 +3,7 @@ package io.suanpan.replication.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
@@ -120,7 +121,8 @@ class HalfWrittenLogTest {
             log = crashed();
         }
         final LastFragment last = LastFragment.of(log);
-        final ByteBuffer half = ByteBuffer.allocate(64).put(0, last.bytes, 0, 64).order(ByteOrder.LITTLE_ENDIAN).putInt(0, 2 * PAGE_BYTES);
+        final ByteBuffer half = ByteBuffer.allocate(64).put(0, last.bytes, 0, 64).order(ByteOrder.LITTLE_ENDIAN).putInt(0, 2 * PAGE_BYTES)
+            .putInt(DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, last.end());
         try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
             channel.write(half, last.end());
         }

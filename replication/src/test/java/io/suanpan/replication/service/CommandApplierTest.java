@@ -212,15 +212,15 @@ class CommandApplierTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 7", "3, 3"})
-    void shouldJournalTheKeyOfTheSessionUnlessAPortHasNamedAnother(final int named, final int journaled) {
+    @CsvSource({"OPERATE, 0, 7", "OPERATE, 3, 3", "SCHEDULE, 3, 7"})
+    void shouldJournalTheKeyOfTheSessionUnlessAPortHasNamedAnother(final Role role, final int named, final int journaled) {
         final List<Integer> keys = new ArrayList<>();
         final CommandApplier journaling = new CommandApplier(applier.ledger(),
             (frames, before, digest, date, position) -> keys.add(CommandFrame.key(frames.buffer(), frames.offset(0))),
             new LedgerProgress());
         final UnsafeBuffer cut = Messages.of(8, Command.of(Operation.DAY_CUT).bookDate(5).build());
         CommandFrame.key(cut, IngressMessage.HEADER_BYTES, named);
-        journaling.onMessage(cut, 0, cut.capacity(), 1, 4_096, new Hearing(Principal.of(7, Role.OPERATE)));
+        journaling.onMessage(cut, 0, cut.capacity(), 1, 4_096, new Hearing(Principal.of(7, role)));
         assertEquals(List.of(journaled), keys);
     }
 

@@ -1,0 +1,127 @@
+package io.suanpan.replication.member;
+
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.agrona.BitUtil;
+import org.agrona.IoUtil;
+
+/**
+ * Check of the frames' headers in a recorded log, before the archive starts. Aeron's checksums cover only the payloads. With a damaged
+ * length or type, its replay never ends, or its recovery cuts the log there. An end that a crash has left incomplete passes.
+ */
+final class LogFrames {
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+    private static final int ALIGNMENT = FrameDescriptor.FRAME_ALIGNMENT;
+    /** No packet is longer, and every term is a multiple of it. */
+    private static final int MOST_BYTES = 1 << 16;
+
+    private final long recordingId;
+    private final Path file;
+    private final long base;
+    private final ByteBuffer bytes;
+
+    private LogFrames(final long recordingId, final Path file, final ByteBuffer bytes) {
+        this.recordingId = recordingId;
+        this.file = file;
+        this.base = base(file);
+        this.bytes = bytes.order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * Checks a recording from the position of a frame on.
+     *
+     * @throws DamagedRecordingException at the first header that cannot be right
+     */
+    static void check(final Path archive, final long recordingId, final long from) throws IOException {
+        final List<Path> segments;
+        try (Stream<Path> files = Files.list(archive)) {
+            segments = files.filter(file -> file.getFileName().toString().matches(recordingId + "-\\d{1,18}\\.rec"))
+                .sorted(Comparator.comparingLong(LogFrames::base)).toList();
+        }
+        long position = from;
+        for (final Path file : segments) {
+            if (position >= base(file) && position < base(file) + Files.size(file)) {
+                final MappedByteBuffer mapped = IoUtil.mapExistingFile(file.toFile(), FileChannel.MapMode.READ_ONLY, "log");
+                try {
+                    position = new LogFrames(recordingId, file, mapped).walk(position);
+                } finally {
+                    IoUtil.unmap(mapped);
+                }
+            }
+        }
+    }
+
+    private static long base(final Path file) {
+        final String name = file.getFileName().toString();
+        return Long.parseLong(name.substring(name.indexOf('-') + 1, name.indexOf('.')));
+    }
+
+    /** Returns the position after the last frame of this file. */
+    private long walk(final long from) {
+        int at = (int) (from - base);
+        int before = -1;
+        while (at <= bytes.capacity() - HEADER && !isEmpty(at)) {
+            if (!isHeader(at)) {
+                throw damaged(before >= 0 && hasOtherLength(before) ? before : at);
+            }
+            before = at;
+            at += BitUtil.align(bytes.getInt(at), ALIGNMENT);
+        }
+        if (before >= 0 && hasOtherLength(before)) { // a wrong length can lead to zeros, which look like the end
+            throw damaged(before);
+        }
+        return base + at;
+    }
+
+    private boolean isEmpty(final int at) {
+        long bits = 0;
+        for (int i = 0; i < HEADER; i += Long.BYTES) {
+            bits |= bytes.getLong(at + i);
+        }
+        return bits == 0;
+    }
+
+    private boolean isHeader(final int at) {
+        final int length = bytes.getInt(at);
+        final int most = isData(at) ? MOST_BYTES : type(at) == HeaderFlyweight.HDR_TYPE_PAD ? Integer.MAX_VALUE - at - ALIGNMENT : 0;
+        return length >= HEADER && length <= most
+            && (base + at - bytes.getInt(at + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET)) % MOST_BYTES == 0;
+    }
+
+    private boolean isData(final int at) {
+        return type(at) == HeaderFlyweight.HDR_TYPE_DATA;
+    }
+
+    private int type(final int at) {
+        return bytes.getChar(at + HeaderFlyweight.TYPE_FIELD_OFFSET);
+    }
+
+    /** Whether the checksum of a frame fits another length than its own. The archive stores it in place of the session id. */
+    private boolean hasOtherLength(final int at) {
+        final int own = BitUtil.align(bytes.getInt(at), ALIGNMENT);
+        final CRC32C checksum = new CRC32C();
+        for (int length = HEADER + ALIGNMENT; isData(at) && length <= Math.min(MOST_BYTES, bytes.capacity() - at); length += ALIGNMENT) {
+            checksum.update(bytes.slice(at + length - ALIGNMENT, ALIGNMENT));
+            if ((int) checksum.getValue() == bytes.getInt(at + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)) {
+                return length != own;
+            }
+        }
+        return false;
+    }
+
+    private DamagedRecordingException damaged(final int at) {
+        return new DamagedRecordingException(recordingId, Long.toString(base + at), file, null);
+    }
+}
