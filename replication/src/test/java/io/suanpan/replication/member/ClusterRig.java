@@ -179,11 +179,11 @@ final class ClusterRig implements AutoCloseable {
             .service(new LedgerServiceContext().keys(keys).faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
                 .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id, ledger))
                 .history(remembersAll ? () -> histories.computeIfAbsent(id, member -> new MapHistory()) : null)
-                .ledger(ledger(id)))
+                .ledger(ledger()))
             .journal(!journals ? null : journal().durability(Durability.PROCESS));
     }
 
-    private LedgerContext ledger(final int id) {
+    private LedgerContext ledger() {
         final LedgerContext ledger = new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS);
         if (remembersAll) {
             MapHistory.configure(ledger.keepForS(keepForS), 1);

@@ -164,7 +164,10 @@ public final class Recalls {
         return new NamedRecords(guesses);
     }
 
-    /** Reads the memory that the searches for the ids of checked frames need first, so that the latencies overlap. Only a hint. After {@link #newList}. */
+    /**
+     * Reads the memory that the searches for the ids of checked frames need first, so that the latencies overlap. Only a hint.
+     * Call {@link #newList} first.
+     */
     public void readAhead(final FrameWindow commands, final int first, final int end) {
         final UnsafeBuffer buffer = commands.buffer();
         for (int i = first; i < end; i++) {
