@@ -14,6 +14,7 @@ import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.log.RecordHistory;
@@ -203,13 +204,23 @@ class StandbyTest {
     @Test
     void shouldStopWhereItDiffersFromTheMembers() {
         try (ClusterRig rig = new ClusterRig(directory, 1).withCheckpoints().startAll();
-            PlainClient client = new PlainClient(rig.addresses()); Standby standby = standby(rig, "standby", 1)) {
+            PlainClient client = new PlainClient(rig.addresses()); Standby standby = standby(rig, "standby", 100_000)) {
             client.ask(List.of(open(1), open(2)));
+            ClusterRig.await("the accounts", () -> standby.host().progress().read().sequence() >= 2);
+            standby.host().onLedger(ledger -> ledger.rules(RulesVersion.V2)); // as a defect would change its state
             client.ask(transfers(1, 3));
-            client.ask(transfers(1, 1));
             ClusterRig.await("a fault", () -> !faults.isEmpty());
             assertFalse(standby.isOpen());
             assertTrue(faults.get(0).contains("this ledger has"), faults.get(0));
+        }
+    }
+
+    @Test
+    void shouldNameASettingThatDiffers() {
+        try (ClusterRig rig = new ClusterRig(directory, 1).startAll(); Standby standby = standby(rig, "standby", 1)) {
+            ClusterRig.await("a fault", () -> !faults.isEmpty());
+            assertFalse(standby.isOpen());
+            assertTrue(faults.get(0).contains("ledger.transfers is 1 here, but 100000 in the cluster"), faults.get(0));
         }
     }
 }
