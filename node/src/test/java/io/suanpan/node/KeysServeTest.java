@@ -69,7 +69,7 @@ class KeysServeTest {
             assertTrue(dump.contains("\"op\":\"act\",\"act\":\"" + act.replace(" ", "\",\"key\":") + "}"), dump);
         }
         final String list = new Program(home).run("keys", "list", "--data", data).out();
-        assertTrue(list.matches("(?s) *key .*\n *1  ops  .*  operate .* -\n *2  auditor  .*  audit .*Z\n"), list);
+        assertTrue(list.matches("(?s) *key .*\n *1  ops  .*  operate .* -  +-\n *2  auditor  .*  audit .*Z  -\n"), list);
     }
 
     @Test
