@@ -213,7 +213,13 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public boolean refresh(final long[] row) {
+    public void refresh(final long[] row) {
+        tryRefresh(row);
+    }
+
+    @Override
+    @Internal
+    public boolean tryRefresh(final long[] row) {
         if (fault != null) {
             throw fault;
         }

@@ -97,9 +97,14 @@ public interface RecordHistory extends AutoCloseable {
      * Gives a row the newest state of its record. The balances stay. Any thread; reads the disk if the record has changed.
      *
      * @param row first row of a posting
-     * @return false = its newest state may be lost
      */
-    boolean refresh(long[] row);
+    void refresh(long[] row);
+
+    /** As {@link #refresh}. Returns false if the newest state may be lost. */
+    default boolean tryRefresh(final long[] row) {
+        refresh(row);
+        return true;
+    }
 
     /**
      * Finds a place in an account's chain of debits or credits from which on a reader can follow the links. Any thread;

@@ -135,7 +135,7 @@ public final class PastStatements {
                 final long upTo = history.written();
                 long lostNs = 0;
                 for (final long[] record : next) {
-                    lostNs = history.refresh(record) ? lostNs : Math.max(lostNs, record[RecordTable.TIMESTAMP]);
+                    lostNs = history.tryRefresh(record) ? lostNs : Math.max(lostNs, record[RecordTable.TIMESTAMP]);
                 }
                 if (lostNs > 0) {
                     return lostNs;

@@ -53,8 +53,8 @@ class AccountAgeTest {
         }
 
         @Override
-        public boolean refresh(final long[] row) {
-            return true; // nothing changes
+        public void refresh(final long[] row) {
+            // nothing changes
         }
 
         @Override

@@ -129,15 +129,17 @@ public final class MapHistory implements RecordHistory {
     }
 
     @Override
-    public synchronized boolean refresh(final long[] row) {
-        if (row[RecordTable.TIMESTAMP] == unreadableNs) {
-            return false;
-        }
+    public synchronized boolean tryRefresh(final long[] row) {
+        refresh(row);
+        return row[RecordTable.TIMESTAMP] != unreadableNs;
+    }
+
+    @Override
+    public synchronized void refresh(final long[] row) {
         final long[] newest = new long[ROW];
         if (find(row[ID_LO], row[ID_HI], newest) > 0) {
             System.arraycopy(newest, 0, row, 0, RecordTable.ROW);
         }
-        return true;
     }
 
     @Override
