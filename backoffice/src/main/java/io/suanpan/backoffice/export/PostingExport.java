@@ -1,14 +1,13 @@
 package io.suanpan.backoffice.export;
 
-import io.suanpan.backoffice.postings.BalanceChain;
 import io.suanpan.backoffice.postings.BrokenChainException;
+import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.backoffice.postings.PostingReplay;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.state.StateException;
@@ -53,9 +52,7 @@ public final class PostingExport {
     private final JournalProgress progress;
     private final Set<Long> unopened;
     private final SortedMap<Integer, LedgerTotal> totals = new TreeMap<>(Integer::compareUnsigned);
-    private final HoldReferences references = new HoldReferences();
     private Ledger replayed;
-    private BalanceChain balances;
     private LineWriter lines;
     private long postings;
     private long lineCount;
@@ -111,18 +108,16 @@ public final class PostingExport {
             throw new ExportFailedException("the journal begins at sequence " + reader.firstSequence()
                 + ". Add the earlier files with --archive", null);
         }
-        final Ledger ledger = new Ledger(LedgerContext.of(JournaledParameters.read(files)), this::onPosting);
+        final PostingReplay replay = new PostingReplay(LedgerContext.of(JournaledParameters.read(files)), empty -> {}, this::onMovement);
+        final Ledger ledger = replay.ledger();
         replayed = ledger;
-        final AccountWalk accountsOf = new AccountWalk(ledger);
-        balances = new BalanceChain(id -> accountsOf.find(id) ? accountsOf.ordinal() : 0);
-        final LedgerReplay replay = new LedgerReplay(ledger);
         while (!isOver(ledger) && reader.next()) {
             final EntryView entry = reader.entry();
             final FrameWindow frames = entry.frames();
             selection.onEntry(frames);
             noteOpenings(frames);
             try {
-                replay.onEntry(frames, entry.digestSequence(), entry.digest(), entry.bookDate());
+                replay.apply(entry, frames);
             } catch (final ReplayException | StateException e) {
                 throw new ExportFailedException(e.getMessage() + " (" + reader.place() + ")", e);
             }
@@ -153,27 +148,27 @@ public final class PostingExport {
         }
     }
 
-    private void onPosting(final Posting posting) {
-        balances.follow(posting);
-        final String reference = references.of(posting);
+    private void onMovement(final Movement movement) {
+        final Posting posting = movement.posting();
         if (!selection.includes(posting)) {
             return;
         }
         try {
             final long before = lineCount;
-            write(posting, reference, true, posting.debit().accountId());
-            write(posting, reference, false, posting.credit().accountId());
+            write(movement, true, posting.debit().accountId());
+            write(movement, false, posting.credit().accountId());
             postings += lineCount > before ? 1 : 0;
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void write(final Posting posting, final String reference, final boolean debit, final long accountId) throws IOException {
+    private void write(final Movement movement, final boolean debit, final long accountId) throws IOException {
+        final Posting posting = movement.posting();
         if (accounts.isEmpty() || accounts.contains(accountId)) {
-            PostingLine.write(posting, reference, PostingNames.of(posting, replayed), debit, lines);
+            PostingLine.write(posting, movement.reference(), PostingNames.of(posting, replayed), debit, lines);
             totals.computeIfAbsent(posting.ledger(), ledger -> new LedgerTotal())
-                .add(debit, posting.amount(), balances.pending(), balances.posted());
+                .add(debit, posting.amount(), movement.pending(), movement.posted());
             lineCount++;
             lastSequence = posting.sequence();
         }

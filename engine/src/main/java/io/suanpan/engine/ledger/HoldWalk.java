@@ -28,6 +28,11 @@ public final class HoldWalk {
         live = holds.slots.used();
     }
 
+    /** Time at which the next hold of a ledger is due, in nanoseconds since 1970; {@link Long#MAX_VALUE} = none will expire. */
+    public static long nextExpiryNs(final Ledger ledger) {
+        return ledger.books.expiries.nextNs();
+    }
+
     /** Moves to the next hold; false = there is no further hold. */
     public boolean next() {
         slot = live.nextSetBit(slot + 1);
@@ -41,6 +46,11 @@ public final class HoldWalk {
     /** The hold's id, a copy. */
     public Id128 id() {
         return new Id128(records.words[at + RecordTable.ID_HI], records.words[at + RecordTable.ID_LO]);
+    }
+
+    /** Sequence of the command that has placed the hold. */
+    public long sequence() {
+        return records.words[at + RecordTable.SEQUENCE];
     }
 
     /** Amount that is still held, in minor units. */

@@ -60,6 +60,11 @@ public final class ExpiryQueue {
         return queues > 0 && nextExpiry <= now;
     }
 
+    /** Time of the first expiry; {@link Long#MAX_VALUE} = there is none. */
+    public long nextNs() {
+        return queues > 0 ? nextExpiry : Long.MAX_VALUE;
+    }
+
     /** Slot of the hold that expires first. There must be one. */
     public int first() {
         return headOfQueue[heap[0]];

@@ -1,4 +1,4 @@
-package io.suanpan.backoffice.export;
+package io.suanpan.backoffice.postings;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
@@ -14,6 +14,11 @@ final class HoldReferences {
     private final Map<Id128, String> holds = new HashMap<>();
     private Id128 lastPayment = Id128.ZERO;
     private String ofLastPayment;
+
+    /** References of the open holds, by their ids. */
+    Map<Id128, String> open() {
+        return holds;
+    }
 
     /** Reference of the next posting; null = it has none. */
     String of(final Posting posting) {

@@ -1,0 +1,16 @@
+package io.suanpan.backoffice.events;
+
+/** Event in the books. Every replay of the same commands gives the same events, in the order of sequence and index. */
+public sealed interface BookEvent permits PaymentEvent, ExpiryEvent, DeclineEvent, ChangeEvent, DayCutEvent {
+    /** Sequence of the first command. An expiry has that of the first command at or after its time. */
+    long sequence();
+
+    /** Number among the events with this sequence, from 1. */
+    int index();
+
+    /** Nanoseconds since 1970. */
+    long timestamp();
+
+    /** Epoch day; 0 = before the first day-cut. */
+    int bookDate();
+}

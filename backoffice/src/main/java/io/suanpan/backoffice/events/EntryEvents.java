@@ -1,0 +1,187 @@
+package io.suanpan.backoffice.events;
+
+import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Figures;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.Ledger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Events of one journal entry, from its commands, their results and their postings. For one use. */
+final class EntryEvents {
+    private final Ledger ledger;
+    private final FrameWindow commands;
+    private final ResultBatch results;
+    private final List<Movement> movements;
+    private final List<BookEvent> events = new ArrayList<>();
+
+    private int bookDate;
+    /** Number of movements that are in events. */
+    private int taken;
+    private Map<Long, String> references;
+
+    /**
+     * Prepares the events of the entry that a ledger has applied last.
+     *
+     * @param bookDate book date before the entry
+     */
+    EntryEvents(
+        final Ledger ledger, final int bookDate, final FrameWindow commands, final ResultBatch results, final List<Movement> movements) {
+        this.ledger = ledger;
+        this.bookDate = bookDate;
+        this.commands = commands;
+        this.results = results;
+        this.movements = movements;
+    }
+
+    List<BookEvent> list() {
+        int next = 0;
+        while (next < commands.count()) {
+            next += add(next);
+        }
+        if (taken != movements.size()) {
+            throw new IllegalStateException("no command has made " + movements.get(taken));
+        }
+        return events;
+    }
+
+    /** Adds the events that begin at a command. Returns the number of commands that they cover. */
+    private int add(final int first) {
+        final long sequence = sequence(first);
+        while (hasMovementUpTo(sequence) && movements.get(taken).posting().expired()) {
+            addExpiry(movements.get(taken++), false);
+        }
+        final Operation operation = Operation.ofNumber(CommandFrame.operation(commands.buffer(), commands.offset(first)));
+        if (operation.isRead() || operation.isOfNodes()
+            || (ResultFrame.marks(results.frames().buffer(), results.frames().offset(first)) & ResultFrame.DRY_RUN) != 0) {
+            return 1;
+        }
+        final boolean isDone = results.resultCode(first) == ResultCode.OK.number();
+        if (operation.layout() != Operation.Layout.TRANSFER) {
+            if (isDone) {
+                addChange(first, operation);
+            }
+            return 1;
+        }
+        final int legs = legs(first);
+        if (isDone) {
+            addPayment(first, legs, operation);
+        } else {
+            addDecline(first, legs);
+        }
+        return legs;
+    }
+
+    /** Commands of the payment that begins at a command. One that its batch has cut off ends there. */
+    private int legs(final int first) {
+        final int most = ReferenceFrames.commands(commands, first);
+        int legs = 1;
+        while (legs < most
+            && (CommandFrame.control(commands.buffer(), commands.offset(first + legs - 1)) & CommandFrame.END_OF_BATCH) == 0) {
+            legs++;
+        }
+        return legs;
+    }
+
+    private void addExpiry(final Movement movement, final boolean isInPayment) {
+        final long sequence = movement.posting().sequence();
+        events.add(new ExpiryEvent(sequence, nextIndex(sequence), movement, isInPayment));
+    }
+
+    private void addPayment(final int first, final int legs, final Operation operation) {
+        final int from = taken;
+        final long sequence = sequence(first);
+        while (hasMovementUpTo(sequence + legs - 1)) {
+            taken++;
+        }
+        if (taken == from) {
+            return; // a reversal that has left only a tombstone
+        }
+        final List<Movement> own = movements.subList(from, taken);
+        final int offset = commands.offset(first);
+        final Id128 id = new Id128(CommandFrame.idHi(commands.buffer(), offset), CommandFrame.idLo(commands.buffer(), offset));
+        events.add(new PaymentEvent(sequence, nextIndex(sequence), operation, id, legs > 1, own));
+        for (int i = 1; i < own.size(); i++) {
+            if (own.get(i).posting().expired()) {
+                addExpiry(own.get(i), true);
+            }
+        }
+    }
+
+    private void addDecline(final int first, final int legs) {
+        int declined = first;
+        for (int i = first + legs - 1; i >= first; i--) {
+            declined = results.resultCode(i) == ResultCode.LINKED_EVENT_FAILED.number() ? declined : i;
+        }
+        final ResultCode code = ResultCode.ofNumber(results.resultCode(declined));
+        if (code == ResultCode.EXISTS || code == ResultCode.ID_ALREADY_FAILED || code == ResultCode.RECALL_NEEDED) {
+            return;
+        }
+        if (references == null) {
+            references = ReferenceFrames.bySequence(commands);
+        }
+        final long sequence = sequence(first);
+        final Command command = command(first).toBuilder().merchantReference(references.getOrDefault(sequence, "")).build();
+        final int leg = legs == 1 ? ResultFrame.leg(results.frames().buffer(), results.frames().offset(first))
+            : code == ResultCode.LINKED_EVENT_FAILED ? 0 : declined - first + 1;
+        final Figures figures = results.isDeclineByAmount(declined)
+            ? new Figures(results.decline(declined).available(), results.decline(declined).ruleLimit()) : null;
+        events.add(new DeclineEvent(sequence, nextIndex(sequence), timestamp(first), bookDate, command, legs > 1, code, leg, figures));
+    }
+
+    private void addChange(final int at, final Operation operation) {
+        final long sequence = sequence(at);
+        final Command command = operation == Operation.SET_RULE ? rule(at) : command(at);
+        if (operation == Operation.DAY_CUT) {
+            events.add(new DayCutEvent(sequence, nextIndex(sequence), timestamp(at), command.bookDate(), bookDate,
+                CutTotals.of(ledger, bookDate, movements.subList(taken, movements.size()))));
+            bookDate = command.bookDate();
+        } else {
+            events.add(new ChangeEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, command));
+        }
+    }
+
+    private Command rule(final int at) {
+        final List<Fee> fees = new ArrayList<>();
+        for (int i = at + 1; i < commands.count(); i++) {
+            final int offset = commands.offset(i);
+            if (CommandFrame.operation(commands.buffer(), offset) == Operation.REFERENCE.number()
+                && i - ReferenceFrames.distance(commands.buffer(), offset) == at) {
+                DetailFrames.read(commands.buffer(), offset, fees);
+            }
+        }
+        return command(at).toBuilder().fees(fees).ruleVersion((int) results.posting(at).amount()).build();
+    }
+
+    private boolean hasMovementUpTo(final long sequence) {
+        return taken < movements.size() && movements.get(taken).posting().sequence() <= sequence;
+    }
+
+    private int nextIndex(final long sequence) {
+        final BookEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
+        return last != null && last.sequence() == sequence ? last.index() + 1 : 1;
+    }
+
+    private Command command(final int at) {
+        return Command.decode(commands.buffer(), commands.offset(at));
+    }
+
+    private long sequence(final int at) {
+        return CommandFrame.sequence(commands.buffer(), commands.offset(at));
+    }
+
+    private long timestamp(final int at) {
+        return CommandFrame.timestamp(commands.buffer(), commands.offset(at));
+    }
+}

@@ -1,0 +1,20 @@
+package io.suanpan.backoffice.events;
+
+import io.suanpan.backoffice.postings.Movement;
+
+/**
+ * Hold that has expired.
+ *
+ * @param isInPayment whether it has expired between two legs of the payment before it, which has its movement too
+ */
+public record ExpiryEvent(long sequence, int index, Movement movement, boolean isInPayment) implements BookEvent {
+    @Override
+    public long timestamp() {
+        return movement.posting().timestamp();
+    }
+
+    @Override
+    public int bookDate() {
+        return movement.posting().bookDate();
+    }
+}

@@ -1,0 +1,37 @@
+package io.suanpan.backoffice.events;
+
+import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
+import java.util.List;
+
+/**
+ * Command or entry that has moved or reserved money, with all its legs.
+ *
+ * @param operation operation of its first command
+ * @param isEntry   whether its legs were commands of their own
+ * @param movements its legs in the order in which they were posted, and the holds that have expired between two of them
+ */
+public record PaymentEvent(long sequence, int index, Operation operation, Id128 id, boolean isEntry, List<Movement> movements)
+    implements BookEvent {
+
+    /** Its own legs, in the order in which they were posted. A refund or reversal posts leg 1 last. */
+    public List<Movement> legs() {
+        return isEntry ? movements.stream().filter(movement -> !movement.posting().expired()).toList() : movements;
+    }
+
+    /** Leg 1, which has the id and the rule. */
+    public Movement first() {
+        return movements.get(movements.get(0).posting().id().equals(id) ? 0 : movements.size() - 1);
+    }
+
+    @Override
+    public long timestamp() {
+        return first().posting().timestamp();
+    }
+
+    @Override
+    public int bookDate() {
+        return first().posting().bookDate();
+    }
+}
