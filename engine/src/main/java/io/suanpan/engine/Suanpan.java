@@ -1,5 +1,6 @@
 package io.suanpan.engine;
 
+import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -22,11 +23,13 @@ import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.NoLog;
 import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.OperatorLists;
+import io.suanpan.engine.ring.Resend;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Ring;
 import io.suanpan.engine.ring.RingSettings;
 import io.suanpan.engine.ring.SteadyClock;
 import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.ring.Submitter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -156,7 +159,7 @@ public final class Suanpan implements AutoCloseable {
      * @return result of the command
      * @throws IllegalArgumentException if the command is malformed; names the field and the rule
      * @throws OverloadedException      if the ring is full; the command was not applied
-     * @throws ReadOnlyException        if the engine is that of a node whose disk is almost full; the command was not applied
+     * @throws ReadOnlyException        if a node's disk is almost full, or the books await their opening; the command was not applied
      * @throws StoppedException         if the engine is closed or stopped; the command was not applied
      * @throws UnknownOutcomeException  if the engine stopped before it answered
      */
@@ -171,11 +174,15 @@ public final class Suanpan implements AutoCloseable {
      * @return one result for each command
      */
     public List<Result> execute(final List<Command> commands) {
+        return execute(host, commands);
+    }
+
+    private List<Result> execute(final Submitter target, final List<Command> commands) {
         if (commands.isEmpty()) {
             return List.of();
         }
         final AwaitedAnswer answer = new AwaitedAnswer();
-        final Submission submission = host.submit(encode(commands), answer);
+        final Submission submission = target.submit(encode(commands), answer);
         if (submission != Submission.ACCEPTED) {
             throw refusal(submission);
         }
@@ -230,6 +237,31 @@ public final class Suanpan implements AutoCloseable {
         }
         if (status.ledger().rules() != RulesVersion.NEWEST) {
             execute(Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number()).build());
+        }
+    }
+
+    /** Whether the books were restored from a backup, and refuse changes until {@link #openBooks}. */
+    public boolean isAwaitingOpening() {
+        return host.lineage().isClosed();
+    }
+
+    /**
+     * Executes commands that a restore has lost, also while the books refuse all other changes. Otherwise as {@link #execute(List)}.
+     *
+     * @param commands one batch, with fewer than {@link CommandBatch#MAX_COMMANDS} commands and references
+     * @return one result for each command
+     */
+    public List<Result> resend(final List<Command> commands) {
+        if (commands.stream().mapToInt(Command::frames).sum() >= CommandBatch.MAX_COMMANDS) {
+            throw new IllegalArgumentException(Resend.SIZE_RULE);
+        }
+        return execute(Resend.through(host, 0), commands);
+    }
+
+    /** Lets restored books take changes again. Throws the same exceptions as {@link #execute(Command)}. */
+    public void openBooks() {
+        if (isAwaitingOpening()) {
+            execute(Act.OPENED.command());
         }
     }
 
@@ -305,7 +337,7 @@ public final class Suanpan implements AutoCloseable {
         return switch (submission) {
             case OVERLOADED -> new OverloadedException();
             case STOPPED -> new StoppedException(ring.fault());
-            case READ_ONLY -> new ReadOnlyException();
+            case READ_ONLY -> isAwaitingOpening() ? new ReadOnlyException(Resend.CLOSED) : new ReadOnlyException();
             case ACCEPTED, MALFORMED -> new IllegalStateException("submission: " + submission);
         };
     }

@@ -7,6 +7,7 @@ import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.log.ReferenceLog;
 import io.suanpan.engine.ring.ThreadEnd;
+import io.suanpan.engine.state.Lineage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,6 +169,18 @@ public final class DiskHistory implements RecordHistory {
         if (value.has(RuleChange.PACKED_REFERENCES)) {
             references.pack();
         }
+    }
+
+    @Override
+    @Internal
+    public Lineage lineage() {
+        return OwnerNote.read(store);
+    }
+
+    @Override
+    @Internal
+    public void lineage(final Lineage value) {
+        OwnerNote.write(store, value);
     }
 
     @Override

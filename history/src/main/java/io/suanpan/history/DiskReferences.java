@@ -84,9 +84,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
             if (isWhole && note != null && ByteBuffer.wrap(note).getLong() <= ordinal) {
                 missed = ByteBuffer.wrap(note).getLong();
             } else {
-                missed = beginsWithNone ? 0 : ordinal;
-                rows.files().writeNote(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING,
-                    ByteBuffer.allocate(Long.BYTES).putLong(missed).array());
+                miss(beginsWithNone ? 0 : ordinal);
             }
         } catch (final DamagedHistoryException e) {
             rows.report(e);
@@ -94,6 +92,22 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
             throw rows.unwritable(e);
         } finally {
             writing.unlock();
+        }
+    }
+
+    private void miss(final long ordinal) throws RocksDBException {
+        missed = ordinal;
+        rows.files().writeNote(ReferenceNotes.TEXTS, ReferenceNotes.BEGINNING, ByteBuffer.allocate(Long.BYTES).putLong(ordinal).array());
+    }
+
+    @Override
+    public void requireNewest(final long timestamp) {
+        try {
+            if (missed < covered.get() && of(timestamp) == null) {
+                miss(covered.get());
+            }
+        } catch (final RocksDBException e) {
+            throw rows.unwritable(e);
         }
     }
 

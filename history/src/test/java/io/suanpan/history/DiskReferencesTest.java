@@ -1,16 +1,22 @@
 package io.suanpan.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.log.ReferenceLog;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +73,35 @@ class DiskReferencesTest {
             append(history.references(), 5, 50, "ORDER-1");
             assertNull(history.references().find("ORDER-1", MOST));
             assertEquals("ORDER-1", history.references().of(5));
+        }
+    }
+
+    /** RocksDB opens a log that was cut, and has less. The ledger knows which reference was the last. */
+    @Test
+    void shouldNotAnswerWhenTheEndOfItsLogIsCut() throws IOException {
+        final Path file;
+        final long length;
+        try (DiskHistory history = opened(); Stream<Path> files = Files.list(directory)) {
+            history.references().continueAfter(0, 0);
+            append(history.references(), 5, 50, "ORDER-1");
+            history.references().force();
+            file = files.filter(each -> each.toString().endsWith(".log")).findFirst().orElseThrow();
+            length = Files.size(file);
+            append(history.references(), 6, 60, "ORDER-2");
+        }
+        try (FileChannel log = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            log.truncate(length + 10);
+        }
+        try (DiskHistory history = opened()) {
+            history.references().continueAfter(2, 6);
+            history.references().requireNewest(5);
+            assertFalse(history.lacksReferences());
+            history.references().requireNewest(6);
+            assertNull(history.references().find("ORDER-2", MOST));
+        }
+        try (DiskHistory history = opened()) {
+            history.references().continueAfter(2, 6);
+            assertTrue(history.lacksReferences());
         }
     }
 

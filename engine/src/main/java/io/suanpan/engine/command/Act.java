@@ -1,6 +1,7 @@
 package io.suanpan.engine.command;
 
 import java.util.Locale;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Act of an operator that is not a command to the ledger. The journal has it as an {@link Operation#ACT}, whose id is the
@@ -22,7 +23,17 @@ public enum Act {
     /** The key has asked to release a hold. The command follows; it has no room for a key. */
     RELEASE(7),
     /** The key has asked for newer rules. */
-    UPGRADE(8);
+    UPGRADE(8),
+    /** The books may have lost commands. A new epoch begins, and they are closed. */
+    RESTORED(9),
+    /** The books take changes again. */
+    OPENED(10),
+    /** The key sends the rest of this batch again, so closed books take it. */
+    RESEND(11),
+    /** The key has asked to open the books. */
+    OPEN(12),
+    /** The key has asked to close the books. */
+    CLOSE(13);
 
     private final int number;
 
@@ -33,6 +44,16 @@ public enum Act {
     /** Appends this act of a key to a batch. */
     public void encode(final int key, final CommandBatch batch) {
         batch.lookup(Operation.ACT).idLo(number).idHi(key);
+    }
+
+    /** This act of the node itself. */
+    public Command command() {
+        return Command.of(Operation.ACT).id(number).build();
+    }
+
+    /** Whether a frame is this act. */
+    public boolean isAt(final UnsafeBuffer buffer, final int offset) {
+        return CommandFrame.operation(buffer, offset) == Operation.ACT.number() && CommandFrame.idLo(buffer, offset) == number;
     }
 
     /** Name of an act in the text format; its number if this version does not know it. */

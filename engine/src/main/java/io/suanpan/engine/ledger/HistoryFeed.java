@@ -1,10 +1,13 @@
 package io.suanpan.engine.ledger;
 
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.state.StateException;
 import java.time.Instant;
 import java.util.stream.IntStream;
@@ -16,8 +19,11 @@ import java.util.stream.IntStream;
 final class HistoryFeed {
     /** Half of the rows that the ring has beyond the newest records. */
     private static final int MOST_LATE_UNWRITTEN = 1 << 15;
+    private static final String CURE = ". With it, retries would be paid again. Put this ledger's own directory history back. If it is"
+        + " lost, move this one away, and run suanpan history rebuild";
 
     private final Books books;
+    private final Timeline timeline;
     private final RecordTable records;
     private final Retention retention;
     final RecordHistory history;
@@ -31,9 +37,13 @@ final class HistoryFeed {
     private boolean wasLate;
     /** Rules that the history has received; null = none. */
     private RulesVersion rules;
+    /** Lineage that the history has received. */
+    private Lineage lineage = Lineage.NONE;
 
     /** Begins with the records that the history does not have. Records that have already left memory are lost for it. */
-    HistoryFeed(final Books books, final RecordHistory history, final long timestamp) {
+    HistoryFeed(final Books books, final Timeline timeline, final RecordHistory history, final long timestamp) {
+        requireSame(history.lineage(), timeline.lineage());
+        this.timeline = timeline;
         this.books = books;
         this.records = books.records;
         this.retention = books.retention;
@@ -52,6 +62,26 @@ final class HistoryFeed {
         }
         passRules();
         history.references().continueAfter(records.inserted(), timestamp);
+        if (books.rules().has(RuleChange.HISTORY) && !books.rules().has(RuleChange.PACKED_REFERENCES)) {
+            requireNewestReference();
+        }
+    }
+
+    private static void requireSame(final Lineage stored, final Lineage own) {
+        if (own.isForeign(stored.identity())) {
+            throw new StateException("history: it belongs to other books: to " + stored.describe() + ", not to " + own.describe() + CURE);
+        }
+    }
+
+    /** References that are not packed do not say how far they reach. But a log loses only its end. */
+    private void requireNewestReference() {
+        for (int younger = 0; younger < records.size(); younger++) {
+            final int at = records.at(records.rowOf(records.inserted() - younger));
+            if ((records.flags(at) & TransferFlags.HAS_REFERENCE) != 0 && !RecordTable.isAgain(words, at) && !records.isBare(at)) {
+                history.references().requireNewest(words[at + RecordTable.TIMESTAMP]);
+                return;
+            }
+        }
     }
 
     /**
@@ -65,13 +95,17 @@ final class HistoryFeed {
             .anyMatch(word -> row[word] != words[at + word])) {
             throw new StateException("history: it belongs to other books. Its record " + ordinal + " is from "
                 + Instant.EPOCH.plusNanos(row[RecordTable.TIMESTAMP]) + ", that of this ledger from "
-                + Instant.EPOCH.plusNanos(words[at + RecordTable.TIMESTAMP]) + ". With it, retries would be paid again. Put this ledger's"
-                + " own directory history back. If it is lost, move this one away, and run suanpan history rebuild");
+                + Instant.EPOCH.plusNanos(words[at + RecordTable.TIMESTAMP]) + CURE);
         }
     }
 
     /** Notes that the history has the references of all records. */
+    @SuppressWarnings("ReferenceEquality") // every change makes a new lineage
     void endEntry() {
+        if (lineage != timeline.lineage()) {
+            lineage = timeline.lineage();
+            history.lineage(lineage);
+        }
         history.references().endEntry(records.inserted());
     }
 

@@ -82,6 +82,7 @@ final class Judge {
     private final ResultWriter writer;
     private final Reads reads;
     private final Checkpoints checkpoints;
+    final Timeline timeline;
     private final Ruling ruling = new Ruling();
     private final RowMemory rows;
     private long declined;
@@ -116,6 +117,7 @@ final class Judge {
         legRows = new LegRows(books, writer, recalls);
         reads = new Reads(books, walk, writer, legRows);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
+        timeline = new Timeline(books);
     }
 
     /** Sets the entry that is applied now. */
@@ -257,9 +259,11 @@ final class Judge {
                 books.formatOne.end(commands, command);
             }
             books.rules(RulesVersion.of(Math.max(books.rules().number(), wanted)));
+            timeline.onRules(CommandFrame.timestamp(commands, command));
             return answer(commands, command, results, result, ResultCode.OK);
         }
         if (operation == ACT) {
+            timeline.onAct(commands, command);
             return answer(commands, command, results, result, ResultCode.OK);
         }
         if (Operation.isRead(operation)) {

@@ -14,6 +14,7 @@ import io.suanpan.engine.ledger.rules.FrameGuesses;
 import io.suanpan.engine.ledger.rules.Lookahead;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.state.StateCapture;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.engine.state.StateScalars;
@@ -43,11 +44,7 @@ public final class Ledger {
     private long sequence;
     private long timestamp;
 
-    /**
-     * Allocates all memory.
-     *
-     * @param context capacity of the ledger, and its rules for remembering ids
-     */
+    /** Allocates all memory, for the capacity in a context. */
     public Ledger(final LedgerContext context) {
         this(context, null);
     }
@@ -66,7 +63,7 @@ public final class Ledger {
         judge = new Judge(books, lookahead, rows, context.toleratedDivergence());
         chains = new Chains(books, lookahead, judge, rows);
         checkpoints = judge.checkpoints();
-        state = new LedgerState(books, checkpoints);
+        state = new LedgerState(books, checkpoints, judge.timeline);
         if (context.beginsInFormatOne()) {
             books.rules(RulesVersion.V1);
         }
@@ -85,6 +82,7 @@ public final class Ledger {
         final int count = commands.count();
         books.feed.startEntry(commands);
         judge.startEntry(commands, results);
+        judge.timeline.startEntry(commands, timestamp);
         int done = 0;
         int batchEnd = books.retention.remembersAll() ? 0 : count;
         while (done < count) {
@@ -141,7 +139,7 @@ public final class Ledger {
      * @param target history of this ledger
      */
     public void history(final RecordHistory target) {
-        history = new HistoryFeed(books, target, timestamp);
+        history = new HistoryFeed(books, judge.timeline, target, timestamp);
         judge.recalls().history(target);
         judge.references().history(target);
         judge.reads().history(target);
@@ -252,11 +250,7 @@ public final class Ledger {
         return rows;
     }
 
-    /**
-     * Hash of all state after the last applied command: the same however the state was reached.
-     *
-     * @return hash as in docs/reference/state-digest.md
-     */
+    /** Hash of all state after the last applied command, however the state was reached: see docs/reference/state-digest.md. */
     public long digest() {
         return books.digest(sequence, timestamp);
     }
@@ -271,11 +265,7 @@ public final class Ledger {
         return timestamp;
     }
 
-    /**
-     * Time up to which an id may need the history, see {@link io.suanpan.engine.ledger.books.Retention#mayBePast}.
-     *
-     * @return nanoseconds since 1970; -1 = none does
-     */
+    /** Time up to which an id may need the history; -1 = none. See {@link io.suanpan.engine.ledger.books.Retention#mayBePast}. */
     public long pastNs() {
         return books.retention.pastNs();
     }
@@ -301,6 +291,16 @@ public final class Ledger {
      */
     public void rules(final RulesVersion value) {
         books.rules(value);
+    }
+
+    /** Identity of the ledger, and its last restore. */
+    public Lineage lineage() {
+        return judge.timeline.lineage();
+    }
+
+    /** Samples of the ledger's past. */
+    public Timeline timeline() {
+        return judge.timeline;
     }
 
     /** Sizes of the tables. They can grow, see {@link io.suanpan.engine.command.Operation#GROW}. */

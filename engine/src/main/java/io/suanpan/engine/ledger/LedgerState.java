@@ -31,10 +31,12 @@ final class LedgerState {
 
     private final Books books;
     private final Checkpoints checkpoints;
+    private final Timeline timeline;
     private final boolean beganWithoutHistory;
     private final long[] record = new long[RecordTable.ROW];
 
-    LedgerState(final Books books, final Checkpoints checkpoints) {
+    LedgerState(final Books books, final Checkpoints checkpoints, final Timeline timeline) {
+        this.timeline = timeline;
         this.books = books;
         this.checkpoints = checkpoints;
         beganWithoutHistory = !books.retention.remembersAll();
@@ -59,6 +61,7 @@ final class LedgerState {
         tables.add(books.accounts.indexState);
         books.feeRules.list(tables);
         books.names.addTo(tables);
+        timeline.addTo(tables);
         return tables;
     }
 
@@ -88,6 +91,7 @@ final class LedgerState {
         books.feeRules.note(scalars);
         books.names.note(scalars);
         checkpoints.note(scalars);
+        timeline.note(scalars);
         if (beganWithoutHistory && books.retention.remembersAll()) {
             scalars.put(LATE_HISTORY, 1);
         }
@@ -113,6 +117,7 @@ final class LedgerState {
         books.retention.restore(scalars);
         books.recordBooks.restore(scalars);
         checkpoints.restore(scalars);
+        timeline.restore(scalars);
         final BitSet live = books.holds.slots.used();
         books.expiries.restore(live);
         requireSums();

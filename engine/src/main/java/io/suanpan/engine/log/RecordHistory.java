@@ -2,6 +2,7 @@ package io.suanpan.engine.log;
 
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.state.Lineage;
 import java.util.function.Consumer;
 
 /**
@@ -45,6 +46,14 @@ public interface RecordHistory extends AutoCloseable {
 
     /** Notes the rules that the ledger follows from now on: they decide the format of the files. The ledger's thread only. */
     default void rules(final RulesVersion value) {}
+
+    /** Identity and epoch of the ledger that has written this history; {@link Lineage#NONE} = unknown. */
+    default Lineage lineage() {
+        return Lineage.NONE;
+    }
+
+    /** Stores identity and epoch of the ledger. Waits for the disk if they are new. The ledger's thread only. */
+    default void lineage(final Lineage value) {}
 
     /**
      * Passes on the first fault that stops the writing of rows or references; at once if it has already happened. The handler runs on

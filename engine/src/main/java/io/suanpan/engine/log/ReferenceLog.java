@@ -20,6 +20,13 @@ public interface ReferenceLog {
     void continueAfter(long ordinal, long timestamp);
 
     /**
+     * Checks that the log has the newest reference of the ledger's records. If not, its end was lost. After {@link #continueAfter}.
+     *
+     * @param timestamp of the record with that reference
+     */
+    default void requireNewest(final long timestamp) {}
+
+    /**
      * Appends the reference of a record. Copies it. Waits while the disk cannot keep up. The ledger's thread only.
      *
      * <p>Commands come in their order. The legs of one command come in theirs, and have neighbouring timestamps, which may fall. A

@@ -14,6 +14,7 @@ import io.suanpan.engine.command.Unacceptable;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.metrics.ResultCounts;
+import io.suanpan.engine.state.Lineage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,6 +34,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final LedgerProgress progress = new LedgerProgress();
+    private final BooksCheck booksCheck = new BooksCheck(progress);
     private final ResultCounts results = new ResultCounts();
     private final AtomicReference<Throwable> fault = new AtomicReference<>();
     /** Everybody who may use the history is inside. */
@@ -124,6 +126,9 @@ public final class LedgerHost implements Submitter, AutoCloseable {
             return Submission.MALFORMED;
         }
         final CommandSource order = source;
+        if (progress.lineage().isClosed() && order.isOpen() && Resend.isNeeded(batch.buffer(), batch.operations())) {
+            return Submission.READ_ONLY;
+        }
         if (isReadOnly.getAsBoolean() && order.isOpen()) {
             if ((batch.operations() & Operation.BOOKINGS) != 0) {
                 return Submission.READ_ONLY;
@@ -227,6 +232,16 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     /** Progress of the ledger; all 0 before the start. The thread that applies commands publishes it. */
     public LedgerProgress progress() {
         return progress;
+    }
+
+    /** Identity of the ledger, and its last restore. */
+    public Lineage lineage() {
+        return progress.lineage();
+    }
+
+    /** Comparison of the ledger with what clients have seen. */
+    public BooksCheck booksCheck() {
+        return booksCheck;
     }
 
     /** Names of ledgers and codes, as they were a moment ago. */

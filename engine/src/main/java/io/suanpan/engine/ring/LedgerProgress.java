@@ -8,6 +8,8 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.ledger.LedgerNames;
+import io.suanpan.engine.ledger.Timeline;
+import io.suanpan.engine.state.Lineage;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +29,8 @@ public final class LedgerProgress {
     public static final int BOOK_DATE = 2;
     /** Index of {@link Ledger#pastNs} in a copy. */
     static final int PAST_NS = 12;
+    /** Index of the last timestamp in a copy. */
+    static final int TIMESTAMP = 9;
 
     private static final int LOG_POSITION = 3;
     private static final int CHECKPOINT = 4;
@@ -34,7 +38,6 @@ public final class LedgerProgress {
     private static final int TRANSFERS = 6;
     private static final int HOLDS = 7;
     private static final int DECLINED = 8;
-    private static final int TIMESTAMP = 9;
     private static final int CHECKED_SEQUENCE = 10;
     private static final int CHECKED_TIMESTAMP = 11;
     private static final int GROUPS = 13;
@@ -61,6 +64,8 @@ public final class LedgerProgress {
     private volatile CodeNames codeNames = CodeNames.NONE;
     private volatile int accountNames;
     private volatile RulesVersion rules = RulesVersion.NEWEST;
+    private volatile Lineage lineage = Lineage.NONE;
+    private volatile Timeline timeline;
     @SuppressWarnings("unused") // through VERSION
     private long version;
 
@@ -130,7 +135,12 @@ public final class LedgerProgress {
      * @param ledger      ledger after a journal entry
      * @param logPosition position in the cluster's log; 0 = a standalone node
      */
+    @SuppressWarnings("ReferenceEquality") // every change makes a new lineage
     public void publish(final Ledger ledger, final long logPosition) {
+        if (lineage != ledger.lineage() || timeline != ledger.timeline()) {
+            timeline = ledger.timeline();
+            lineage = ledger.lineage();
+        }
         if (rules != ledger.rules()) { // first, so that no reader sees a later sequence with earlier rules
             rules = ledger.rules();
         }
@@ -202,6 +212,16 @@ public final class LedgerProgress {
     /** Version of the rules, as it was a moment ago. Any thread; allocates nothing. */
     RulesVersion rules() {
         return rules;
+    }
+
+    /** Lineage of the ledger; never older than the published sequence. Any thread. */
+    Lineage lineage() {
+        return lineage;
+    }
+
+    /** Timeline of the ledger; null before the first publication. Any thread. */
+    Timeline timeline() {
+        return timeline;
     }
 
     /** Names of ledgers and codes, as they were a moment ago. Any thread. */

@@ -41,7 +41,7 @@ final class Recaller {
     }
 
     /** Handler of a batch that was submitted with records before it. It passes on only the results of the batch. */
-    private record Behind(int frames, ResultHandler handler) implements ResultHandler {
+    record Behind(int frames, ResultHandler handler) implements ResultHandler {
         @Override
         public void onResults(final ResultBatch results) {
             results.frames().skip(frames);
@@ -119,7 +119,8 @@ final class Recaller {
                 CommandFrame.control(commands.buffer(), (commands.count() - 1) << CommandFrame.SHIFT, 0);
             }
         }
-        final ResultHandler client = handler instanceof Behind behind ? behind.handler : handler;
+        final boolean hasRecall = CommandFrame.operation(memory.commands, memory.commandOffset(first)) == RECALL;
+        final ResultHandler client = hasRecall && handler instanceof Behind behind ? behind.handler : handler;
         if (!reader.run(() -> repeat(commands, client))) {
             client.onUnknown(HistoryReader.closed());
         }

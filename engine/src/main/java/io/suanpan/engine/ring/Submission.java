@@ -9,8 +9,8 @@ public enum Submission {
     /** The node is closed, or a fault stopped it. The batch was not applied. */
     STOPPED,
     /**
-     * A disk is almost full, and the batch opens accounts or moves money. It was not applied. The ledger has not looked at its ids,
-     * so an earlier attempt may have been applied.
+     * A disk is almost full, and the batch opens accounts or moves money; or the books are closed after a restore. The batch was not
+     * applied. The ledger has not looked at its ids, so an earlier attempt may have been applied.
      */
     READ_ONLY,
     /** The batch is empty, or a frame is malformed. The batch was not applied. */

@@ -1,5 +1,6 @@
 package io.suanpan.journal.archive;
 
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.entry.JournalPoint;
@@ -8,6 +9,7 @@ import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
+import io.suanpan.journal.file.LineageNote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,9 +60,14 @@ public final class JournalArchiver {
             final DirectoryLock lock = DirectoryLock.take(settings.target());
             try {
                 clear();
+                final Lineage lineage = LineageNote.read(settings.queueDirectory());
+                requireSameBooks(lineage);
                 final List<Path> files = CycleFiles.list(settings.queueDirectory());
                 for (int i = 0; i < files.size() - 1 && archive(files.get(i), files.get(i + 1)); i++) {
                     // oldest first, up to the first file that stays
+                }
+                if (!outcomes.isEmpty() && !lineage.equals(Lineage.NONE)) {
+                    LineageNote.write(settings.target(), lineage);
                 }
             } finally {
                 lock.close();
@@ -74,6 +81,16 @@ public final class JournalArchiver {
     private void requireOutside() throws IOException {
         if (FileTree.realPath(settings.target()).startsWith(settings.queueDirectory().toRealPath())) {
             throw new IllegalArgumentException(settings.target() + ": must not be inside the journal's directory");
+        }
+    }
+
+    private void requireSameBooks(final Lineage lineage) {
+        final ArchiveEnd end = ArchiveEnd.of(settings.target());
+        final String fault = end.foreignTo(lineage) != null || !end.isAheadOf(lineage) ? end.foreignTo(lineage)
+            : "the archive has the commands up to sequence " + end.sequence() + ", but a restore has kept only those up to "
+                + lineage.keptSequence() + ". Keep this archive, and name a new directory";
+        if (fault != null) {
+            throw new DamagedJournalException(new JournalPlace(settings.target(), 0, 0, end.sequence()), fault);
         }
     }
 

@@ -1,0 +1,147 @@
+package io.suanpan.engine.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.command.Act;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Numbering;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ring.BooksCheck;
+import io.suanpan.engine.ring.BooksMark;
+import io.suanpan.engine.ring.BooksVerdict;
+import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.engine.state.StateScalars;
+import io.suanpan.engine.state.StateTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Identity, epoch, and the comparison of a ledger with what a client has seen. */
+class TimelineTest {
+    private static final long START_NS = 1_700_000_000_000_000_000L;
+    private static final long MS = 1_000_000;
+    private static final long MINUTE = 60_000 * MS;
+    private static final Command READ = Command.of(Operation.LOOKUP_ACCOUNT).id(1).build();
+
+    private final CommandBatch batch = new CommandBatch(8);
+    private final UnsafeBuffer results = new UnsafeBuffer(new byte[8 * ResultFrame.BYTES]);
+
+    private static Ledger empty() {
+        return new Ledger(new LedgerContext().accounts(10).transfers(10).holds(10));
+    }
+
+    /** Applies one entry, and returns what a client sees of its last command. */
+    private BooksMark apply(final Ledger ledger, final long timeNs, final Command... commands) {
+        batch.clear();
+        List.of(commands).forEach(command -> command.encode(batch));
+        final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count());
+        Numbering.number(frames, timeNs, ledger.sequence(), ledger.timestamp(), ledger.rules());
+        ledger.apply(frames, new FrameWindow(ResultFrame.BYTES).wrap(results, batch.count()));
+        return new BooksMark(ledger.lineage().identity(), ledger.sequence(), ledger.timestamp());
+    }
+
+    private static Ledger copy(final Ledger ledger) {
+        final StateScalars scalars = new StateScalars();
+        new LedgerState(ledger.books, ledger.checkpoints(), ledger.timeline()).note(scalars);
+        final Ledger copy = empty();
+        copy.size(scalars);
+        for (final StateTable table : ledger.tables().list()) {
+            if (table.name().equals("timeline")) { // these books have nothing else
+                final long[] words = new long[table.words()];
+                table.copy(0, words, 0, words.length);
+                copy.tables().list().get(table.number()).write(0, words, 0, words.length);
+            }
+        }
+        copy.restore(ledger.sequence(), ledger.timestamp(), ledger.digest(), scalars);
+        return copy;
+    }
+
+    private static BooksVerdict judge(final Ledger ledger, final BooksMark seen, final long newest) {
+        final LedgerProgress progress = new LedgerProgress();
+        progress.publish(ledger, 0);
+        return new BooksCheck(progress).judge(seen, newest);
+    }
+
+    @Test
+    void shouldGetAnIdentityWithItsFirstCommandOrItsUpgrade() {
+        final Ledger fresh = empty();
+        assertEquals(Lineage.NONE, fresh.lineage());
+        final long identity = apply(fresh, START_NS, READ).identity();
+        assertNotEquals(0, identity);
+        assertEquals(identity, apply(copy(fresh), START_NS + MS, READ).identity());
+
+        final Ledger old = empty();
+        old.rules(RulesVersion.V2);
+        assertEquals(0, apply(old, START_NS, READ).identity());
+        assertTrue(old.tables().list().stream().noneMatch(table -> table.name().equals("timeline")), "a released build must load it");
+        assertTrue(old.lineage().equals(Lineage.NONE) && fresh.lineage().isForeign(
+            apply(old, START_NS + MS, Command.of(Operation.UPGRADE).id(RulesVersion.V3.number()).build()).identity()));
+    }
+
+    @Test
+    void shouldBeginAnEpochWithEachRestore() {
+        final Ledger ledger = empty();
+        final BooksMark last = apply(ledger, START_NS, READ, READ);
+        final Ledger other = copy(ledger);
+        apply(ledger, START_NS + MS, Act.RESTORED.command());
+        apply(other, START_NS + MINUTE, READ, Act.RESTORED.command());
+        assertEquals(new Lineage(last.identity(), START_NS + MS, 2, last.timestamp(), true), copy(ledger).lineage());
+        assertEquals(new Lineage(last.identity(), START_NS + MINUTE + 1, 3, START_NS + MINUTE, true), other.lineage());
+
+        apply(ledger, START_NS + MINUTE, Act.OPENED.command());
+        assertFalse(copy(ledger).lineage().isClosed());
+        assertEquals(START_NS + MS, ledger.lineage().epoch());
+    }
+
+    @Test
+    void shouldTellALaggingNodeFromBooksThatAreForeignOrHaveGoneBack() {
+        final Ledger ledger = empty();
+        final BooksMark first = apply(ledger, START_NS, READ);
+        final Ledger earlier = copy(ledger);
+        final BooksMark seen = apply(ledger, START_NS + MINUTE, READ, READ);
+        final Ledger foreign = empty();
+        apply(foreign, START_NS + 1, READ, READ, READ, READ);
+
+        assertEquals(BooksVerdict.SAME, judge(earlier, first, 0));
+        assertEquals(BooksVerdict.BEHIND, judge(earlier, seen, Long.MAX_VALUE));
+        assertEquals(BooksVerdict.BEHIND, judge(empty(), seen, Long.MAX_VALUE));
+        assertEquals(BooksVerdict.BEHIND, judge(earlier, seen, seen.sequence()));
+        assertEquals(BooksVerdict.GONE_BACK, judge(earlier, seen, seen.sequence() - 1));
+        assertEquals(BooksVerdict.GONE_BACK, judge(earlier, seen, 0));
+        assertEquals(BooksVerdict.FOREIGN, judge(empty(), seen, 0));
+        assertEquals(BooksVerdict.FOREIGN, judge(foreign, seen, Long.MAX_VALUE));
+        assertEquals(BooksVerdict.GONE_BACK, judge(foreign, new BooksMark(0, seen.sequence(), seen.timestamp()), 0));
+    }
+
+    /** The machine's snapshot has its memory too, so the node's clock continues from there, or has been set meanwhile. */
+    @ParameterizedTest
+    @ValueSource(longs = {MS, 10 * MINUTE})
+    void shouldKnowALostCommandLongAfterOthersHaveTakenItsSequence(final long pauseNs) {
+        final Random random = new Random(pauseNs);
+        final Ledger ledger = empty();
+        final List<BooksMark> kept = new ArrayList<>(List.of(apply(ledger, START_NS, READ)));
+        final Ledger resumed = copy(ledger);
+        final BooksMark lost = apply(ledger, START_NS + 5 * MINUTE, READ, READ, READ);
+
+        long now = START_NS + pauseNs;
+        for (int i = 0; i < 20_000; i++, now += random.nextInt(i % 7 == 0 ? 3_000 : 20) * MS) {
+            kept.add(apply(resumed, now, READ, READ));
+        }
+        final Ledger restarted = copy(resumed);
+        assertEquals(BooksVerdict.GONE_BACK, judge(restarted, lost, 0));
+        kept.forEach(seen -> assertFalse(restarted.timeline().contradicts(seen.sequence(), seen.timestamp()), seen::text));
+    }
+}

@@ -1,0 +1,39 @@
+package io.suanpan.journal.archive;
+
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.entry.JournalPoint;
+import io.suanpan.journal.file.LineageNote;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Owner and last command of an archive.
+ *
+ * @param lineage   its note; {@link Lineage#NONE} = it has none
+ * @param sequence  last command; 0 = the archive is empty or missing
+ * @param timestamp timestamp of that command
+ */
+public record ArchiveEnd(Path directory, Lineage lineage, long sequence, long timestamp) {
+    /**
+     * Reads the note and the newest manifest.
+     *
+     * @throws DamagedJournalException if that manifest is damaged
+     */
+    public static ArchiveEnd of(final Path directory) {
+        final JournalPoint end = ArchivedFile.list(directory).stream().filter(file -> Files.exists(file.manifest()))
+            .reduce((older, newer) -> newer).map(file -> new ArchiveCheck(null).manifest(file).end()).orElse(new JournalPoint(1, 0, 0));
+        return new ArchiveEnd(directory, LineageNote.read(directory), end.nextSequence() - 1, end.lastTimestamp());
+    }
+
+    /** Whether the archive has commands that the last restore of a ledger has lost. */
+    public boolean isAheadOf(final Lineage ledger) {
+        return lineage.epoch() < ledger.epoch() && sequence > ledger.keptSequence();
+    }
+
+    /** Reason why the archive is not that of a ledger; null = it may be. */
+    public String foreignTo(final Lineage ledger) {
+        return !lineage.isForeign(ledger.identity()) ? null : "the archive " + directory + " belongs to other books: to "
+            + lineage.describe() + ", not to " + ledger.describe() + ". Name this ledger's own archive, or a new directory";
+    }
+}
