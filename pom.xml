@@ -73,6 +73,7 @@
         <errorprone.version>2.42.0</errorprone.version>
         <externalsort.version>0.6.2</externalsort.version>
         <fastcsv.version>4.1.0</fastcsv.version>
+        <fastexcel.version>0.20.2</fastexcel.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <j8583.version>2.0.0</j8583.version>
         <jackson.version>2.22.1</jackson.version>
@@ -335,6 +336,11 @@
 
             <!-- the back office -->
             <dependency>
+                <groupId>org.dhatim</groupId>
+                <artifactId>fastexcel</artifactId>
+                <version>${fastexcel.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>de.siegmar</groupId>
                 <artifactId>fastcsv</artifactId>
                 <version>${fastcsv.version}</version>
@@ -358,6 +364,24 @@
             </dependency>
 
             <!-- tests -->
+            <dependency>
+                <groupId>com.prowidesoftware</groupId>
+                <artifactId>pw-iso20022</artifactId>
+                <version>SRU2025-10.3.4</version>
+                <scope>test</scope>
+            </dependency>
+            <dependency>
+                <groupId>com.prowidesoftware</groupId>
+                <artifactId>pw-swift-core</artifactId>
+                <version>SRU2025-10.3.14</version>
+                <scope>test</scope>
+            </dependency>
+            <dependency>
+                <groupId>com.sun.xml.bind</groupId>
+                <artifactId>jaxb-impl</artifactId>
+                <version>4.0.5</version>
+                <scope>test</scope>
+            </dependency>
             <dependency>
                 <groupId>org.junit.jupiter</groupId>
                 <artifactId>junit-jupiter-api</artifactId>

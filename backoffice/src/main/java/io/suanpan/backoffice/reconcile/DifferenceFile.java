@@ -1,27 +1,25 @@
 package io.suanpan.backoffice.reconcile;
 
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.LineDelimiter;
+import io.suanpan.backoffice.sheet.Sheet;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.command.Id128;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
-/** Writes every match that a person should check, as one CSV record each. */
+/** Writes every match that a person should check, as one row each. */
 final class DifferenceFile implements Match.Listener {
-    private static final int BUFFER_BYTES = 1 << 16;
+    private static final List<String> COLUMNS = List.of("outcome", "kind", "duplicate", "key", "number", "channel_no", "our_amount",
+        "their_amount", "difference", "our_status", "their_status", "transfer_id", "sequence", "our_timestamp", "their_time", "bill_line");
 
-    private final CsvWriter csv;
+    private final Sheet sheet;
 
     /** Writes the header. The stream is not closed. */
-    DifferenceFile(final OutputStream out) {
-        csv = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF)
-            .build(new BufferedOutputStream(out, BUFFER_BYTES), StandardCharsets.UTF_8);
-        csv.writeRecord("outcome", "kind", "duplicate", "key", "number", "channel_no", "our_amount", "their_amount", "difference",
-            "our_status", "their_status", "transfer_id", "sequence", "our_timestamp", "their_time", "bill_line");
+    DifferenceFile(final OutputStream out, final SheetFormat format) throws IOException {
+        sheet = format.open(out, "differences", COLUMNS);
     }
 
     @Override
@@ -32,21 +30,36 @@ final class DifferenceFile implements Match.Listener {
         final Row ours = match.ours();
         final Row theirs = match.theirs();
         final Id128 key = match.either().carried();
-        csv.writeRecord(match.outcome().text(), match.kind().name().toLowerCase(Locale.ROOT), match.duplicate() ? "yes" : "no",
-            key.equals(Id128.ZERO) ? "" : key.toString(), theirs == null ? ours.number() : theirs.number(),
-            theirs == null ? "" : theirs.reference(), amount(ours), amount(theirs),
-            BigInteger.valueOf(match.theirAmount()).subtract(BigInteger.valueOf(match.ourAmount())).toString(),
-            ours == null ? "" : ours.status().text(), theirs == null ? "" : theirs.status().text(),
-            ours == null ? "" : ours.reference(), ours == null ? "" : Long.toString(ours.place()), ours == null ? "" : ours.time(),
-            theirs == null ? "" : theirs.time(), theirs == null ? "" : Long.toString(theirs.place()));
+        sheet.text(match.outcome().text()).text(match.kind().name().toLowerCase(Locale.ROOT)).text(match.duplicate() ? "yes" : "no")
+            .text(key.equals(Id128.ZERO) ? "" : key.toString()).text(theirs == null ? ours.number() : theirs.number());
+        text(theirs, Row::reference);
+        number(ours, Row::amount);
+        number(theirs, Row::amount);
+        sheet.number(match.theirAmount() - match.ourAmount()); // neither is negative
+        text(ours, row -> row.status().text());
+        text(theirs, row -> row.status().text());
+        text(ours, Row::reference);
+        number(ours, Row::place);
+        text(ours, Row::time);
+        text(theirs, Row::time);
+        number(theirs, Row::place);
+        sheet.endRow();
     }
 
-    private static String amount(final Row row) {
-        return row == null ? "" : Long.toString(row.amount());
+    private void text(final Row row, final Function<Row, String> cell) {
+        sheet.text(row == null ? "" : cell.apply(row));
+    }
+
+    private void number(final Row row, final ToLongFunction<Row> cell) {
+        if (row == null) {
+            sheet.text("");
+        } else {
+            sheet.number(cell.applyAsLong(row));
+        }
     }
 
     @Override
     public void flush() throws IOException {
-        csv.flush();
+        sheet.finish();
     }
 }

@@ -2,7 +2,7 @@ package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.export.Sha256;
-import io.suanpan.backoffice.reconcile.bill.BadInputException;
+import io.suanpan.backoffice.input.BadInputException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

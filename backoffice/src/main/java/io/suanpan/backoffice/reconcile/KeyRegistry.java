@@ -1,10 +1,8 @@
 package io.suanpan.backoffice.reconcile;
 
-import de.siegmar.fastcsv.reader.CommentStrategy;
-import io.suanpan.backoffice.reconcile.bill.BadInputException;
-import io.suanpan.backoffice.reconcile.bill.BillText;
-import io.suanpan.backoffice.reconcile.bill.Cells;
-import io.suanpan.backoffice.reconcile.bill.CsvRecords;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.CsvTable;
+import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.engine.command.Id128;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,7 +15,8 @@ import java.util.List;
  * one transfer are refused.
  */
 final class KeyRegistry implements Closeable {
-    private static final List<String> COLUMNS = List.of("transfer_id", "merchant_order_no");
+    private static final String TRANSFER = "transfer_id";
+    private static final String NUMBER = "merchant_order_no";
     private static final char TAB = '\t';
 
     private final ReconcileSettings context;
@@ -55,20 +54,16 @@ final class KeyRegistry implements Closeable {
     }
 
     private void read(final ReconcileProgress progress) throws IOException {
-        try (BillText text = BillText.open(context.keys().registry(), StandardCharsets.UTF_8);
-            CsvRecords records = CsvRecords.open(text, ',', '"', CommentStrategy.NONE)) {
-            final Cells cells = new Cells(text.name(), COLUMNS);
-            if (!records.next()) {
-                throw new BadInputException(text.name() + ": has no header");
-            }
-            cells.requireHeader(1, records.record().getFields());
-            for (long rows = 0; records.next(); rows++) {
-                cells.at(records.record().getStartingLineNumber(), records.record().getFields());
-                final Id128 id = OrderNumber.ofText(cells.text(0));
+        try (InputFile text = InputFile.open(context.keys().registry(), StandardCharsets.UTF_8)) {
+            final CsvTable table = CsvTable.open(text, List.of(TRANSFER, NUMBER));
+            final int transfer = table.column(TRANSFER);
+            final int number = table.column(NUMBER);
+            for (long rows = 0; table.next(); rows++) {
+                final Id128 id = OrderNumber.ofText(table.cells().text(transfer));
                 if (id == null) {
-                    throw cells.bad(0, "must be the id of a transfer");
+                    throw table.cells().bad(transfer, "must be the id of a transfer");
                 }
-                lines.add(OrderNumber.hex(id) + TAB + cells.requiredNumber(1));
+                lines.add(OrderNumber.hex(id) + TAB + table.cells().requiredNumber(number));
                 progress.onProgress("reading the registry", rows, text.bytes(), text.totalBytes());
             }
         }

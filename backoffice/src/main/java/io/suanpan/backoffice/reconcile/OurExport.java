@@ -3,10 +3,10 @@ package io.suanpan.backoffice.reconcile;
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import io.suanpan.backoffice.export.PostingLine;
-import io.suanpan.backoffice.reconcile.bill.BadInputException;
-import io.suanpan.backoffice.reconcile.bill.BillText;
-import io.suanpan.backoffice.reconcile.bill.Cells;
-import io.suanpan.backoffice.reconcile.bill.CsvRecords;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.Cells;
+import io.suanpan.backoffice.input.CsvRecords;
+import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
@@ -40,7 +40,7 @@ final class OurExport {
     private final ReconcileSettings context;
     private final Listener listener;
     private final Cells cells;
-    private final BillText text;
+    private final InputFile text;
     private final boolean usesReferences;
     private long notCompared;
 
@@ -50,7 +50,7 @@ final class OurExport {
         void onRow(Id128 transferId, Row row) throws IOException;
     }
 
-    private OurExport(final ReconcileSettings context, final BillText text, final List<String> header, final Listener listener) {
+    private OurExport(final ReconcileSettings context, final InputFile text, final List<String> header, final Listener listener) {
         this.context = context;
         this.listener = listener;
         this.text = text;
@@ -66,7 +66,7 @@ final class OurExport {
     /** Reads an export to its end. Returns how many lines of the account were left out. */
     static long read(final ReconcileSettings context, final Path file, final ReconcileProgress progress, final Listener listener)
         throws IOException {
-        try (BillText text = BillText.open(file, StandardCharsets.UTF_8);
+        try (InputFile text = InputFile.open(file, StandardCharsets.UTF_8);
             CsvRecords records = CsvRecords.open(text, ',', '"', CommentStrategy.SKIP)) {
             if (!records.next()) {
                 throw new BadInputException(text.name() + ": has no header");

@@ -1,10 +1,11 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.BadInputException;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.BillRow;
-import io.suanpan.backoffice.reconcile.bill.BillText;
 import io.suanpan.backoffice.reconcile.bill.BillTotals;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -35,9 +36,9 @@ public final class Reconciliation {
         this.progress = progress;
     }
 
-    /** Also writes the differences, as CSV with a header. The stream is not closed. */
-    public Reconciliation differences(final OutputStream out) {
-        listeners.add(new DifferenceFile(out));
+    /** Also writes the differences, as a table with a header. The stream is not closed. */
+    public Reconciliation differences(final OutputStream out, final SheetFormat format) throws IOException {
+        listeners.add(new DifferenceFile(out, format));
         return this;
     }
 
@@ -94,25 +95,25 @@ public final class Reconciliation {
     }
 
     private BillTotals readTheirs(final Bill bill, final Path billFile, final SortedLines theirs) throws IOException {
-        try (BillText text = bill.open(billFile)) {
+        try (InputFile text = bill.open(billFile)) {
             return bill.read(text, row -> addTheirs(row, text, theirs));
         } catch (final UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private void addTheirs(final BillRow row, final BillText text, final SortedLines theirs) {
+    private void addTheirs(final BillRow row, final InputFile text, final SortedLines theirs) {
         try {
-            theirs.add(Row.of(row, context.keys().keyOf(number(row))).line());
+            theirs.add(Row.of(row, context.keys().keyOf(number(row, text))).line());
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
         progress.onProgress("reading the bill", theirs.count(), text.bytes(), text.totalBytes());
     }
 
-    private String number(final BillRow row) {
+    private String number(final BillRow row, final InputFile text) {
         if (context.keys().byChannelNo() && row.channelNo().isEmpty()) {
-            throw new BadInputException("line " + row.line() + " of the bill: the channel's number is empty");
+            throw new BadInputException(text.name(), row.line(), "the channel's number is empty; match by the merchant's number");
         }
         return context.keys().byChannelNo() ? row.channelNo() : row.merchantNo();
     }

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.BadInputException;
+import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
 

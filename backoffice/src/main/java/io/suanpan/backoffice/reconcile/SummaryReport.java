@@ -23,6 +23,9 @@ public record SummaryReport(ReconcileSettings context, Summary summary) {
             summary.bill().rows(), summary.duplicates());
         out.printf(Locale.ROOT, "not compared: %,d lines that are never in a bill, %,d holds that moved no money%n", summary.notCompared(),
             summary.unsettled());
+        if (summary.bill().ignored() > 0) {
+            out.printf(Locale.ROOT, "not compared: %,d rows of the bill that are neither payment nor refund%n", summary.bill().ignored());
+        }
         if (summary.bill().fees() != null) {
             out.printf(Locale.ROOT, "fees of the bill: %s, in major units%n", summary.bill().fees().toPlainString());
         }
@@ -42,6 +45,7 @@ public record SummaryReport(ReconcileSettings context, Summary summary) {
             .name("their_rows").plain(summary.bill().rows())
             .name("duplicates").plain(summary.duplicates())
             .name("not_compared").plain(summary.notCompared())
+            .name("their_not_compared").plain(summary.bill().ignored())
             .name("unsettled").plain(summary.unsettled())
             .name("their_fees").text(summary.bill().fees() == null ? null : summary.bill().fees().toPlainString())
             .name("outcomes").startObject();

@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.backoffice.export.PostingLine;
+import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileSettings.Keys;
-import io.suanpan.backoffice.reconcile.bill.BadInputException;
 import io.suanpan.backoffice.reconcile.bill.BillWriter;
 import io.suanpan.backoffice.reconcile.bill.ColumnMap;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.MappedBill;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -171,7 +172,8 @@ class ReconciliationTest {
     private Summary run(final Path export, final List<String> rows) throws IOException {
         final Path bill = BillWriter.write(directory.resolve("bill.csv"), "no,ref,fen,kind,status\n" + String.join("\n", rows));
         final ColumnMap map = ColumnMap.read(Files.writeString(directory.resolve("map.conf"), MAP));
-        final Summary summary = new Reconciliation(settings(), (task, done, part, whole) -> {}).differences(differences)
+        final Summary summary = new Reconciliation(settings(), (task, done, part, whole) -> {})
+            .differences(differences, SheetFormat.PLAIN)
             .corrections(SUSPENSE, corrections).run(export, new MappedBill(map, "CNY"), bill);
         equalCount = summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT).count() + summary.tally(MatchOutcome.EQUAL, Kind.REFUND).count();
         return summary;

@@ -8,6 +8,7 @@ import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.WeChatBill;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.benchmarks.report.Report;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -78,7 +79,8 @@ public final class ReconcileRun {
     private Summary reconcile(final ReconcileSettings context, final Path files, final Path export, final Path bill) throws IOException {
         try (OutputStream differences = Files.newOutputStream(files.resolve("differences.csv"));
             OutputStream corrections = Files.newOutputStream(files.resolve("corrections.ndjson"))) {
-            return new Reconciliation(context, (task, done, part, whole) -> onProgress(task)).differences(differences)
+            return new Reconciliation(context, (task, done, part, whole) -> onProgress(task))
+                .differences(differences, SheetFormat.CSV)
                 .corrections(1, corrections).run(export, new WeChatBill("CNY", Bill.AmountChoice.SETTLED), bill);
         }
     }

@@ -2,6 +2,11 @@ package io.suanpan.backoffice.reconcile.bill;
 
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import io.suanpan.backoffice.input.AmountForm;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.Cells;
+import io.suanpan.backoffice.input.CsvRecords;
+import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -57,12 +62,12 @@ public final class AlipayBill implements Bill {
     }
 
     @Override
-    public BillText open(final Path file) throws IOException {
-        return BillText.open(file, GBK);
+    public InputFile open(final Path file) throws IOException {
+        return InputFile.open(file, GBK);
     }
 
     @Override
-    public BillTotals read(final BillText text, final Consumer<BillRow> rows) throws IOException {
+    public BillTotals read(final InputFile text, final Consumer<BillRow> rows) throws IOException {
         final Cells cells = new Cells(text.name(), COLUMNS);
         boolean headed = false;
         try (CsvRecords records = CsvRecords.open(text, ',', '"', CommentStrategy.READ)) {
@@ -81,7 +86,7 @@ public final class AlipayBill implements Bill {
             }
         }
         requireWhole(text.name());
-        return new BillTotals(payments.rows + refunds.rows, BigDecimal.valueOf(fees, DECIMALS).stripTrailingZeros());
+        return new BillTotals(payments.rows + refunds.rows, BigDecimal.valueOf(fees, DECIMALS).negate().stripTrailingZeros(), 0);
     }
 
     private BillRow row(final Cells cells) {
@@ -155,7 +160,7 @@ public final class AlipayBill implements Bill {
             told = true;
             final BigDecimal exact = BigDecimal.valueOf(sum, DECIMALS);
             try {
-                if (Decimals.parse(matcher.group(1), 0) == rows && Decimals.parse(matcher.group(2), DECIMALS) == sum) {
+                if (AmountForm.PLAIN.parse(matcher.group(1), 0) == rows && AmountForm.PLAIN.parse(matcher.group(2), DECIMALS) == sum) {
                     return;
                 }
             } catch (final NumberFormatException e) {

@@ -1,5 +1,7 @@
 package io.suanpan.backoffice.reconcile.bill;
 
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -12,7 +14,7 @@ public interface Bill {
      * @throws IOException       if it cannot be read
      * @throws BadInputException if the file has another format
      */
-    BillText open(Path file) throws IOException;
+    InputFile open(Path file) throws IOException;
 
     /**
      * Reads a bill to its end.
@@ -23,7 +25,12 @@ public interface Bill {
      * @throws IOException       if it cannot be read
      * @throws BadInputException if it cannot be parsed, or contradicts itself
      */
-    BillTotals read(BillText text, Consumer<BillRow> rows) throws IOException;
+    BillTotals read(InputFile text, Consumer<BillRow> rows) throws IOException;
+
+    /** Days that the bill states for itself, after it was read; null = it states none. */
+    default BillDays days() {
+        return null;
+    }
 
     /** Amount of a bill row that is compared. */
     enum AmountChoice {

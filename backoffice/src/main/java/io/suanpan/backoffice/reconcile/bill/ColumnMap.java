@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
+import io.suanpan.backoffice.input.BadInputException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,10 @@ package io.suanpan.backoffice.reconcile.bill;
 
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.Cells;
+import io.suanpan.backoffice.input.CsvRecords;
+import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -32,12 +36,12 @@ public final class MappedBill implements Bill {
     }
 
     @Override
-    public BillText open(final Path file) throws IOException {
-        return BillText.open(file, map.charset);
+    public InputFile open(final Path file) throws IOException {
+        return InputFile.open(file, map.charset);
     }
 
     @Override
-    public BillTotals read(final BillText text, final Consumer<BillRow> rows) throws IOException {
+    public BillTotals read(final InputFile text, final Consumer<BillRow> rows) throws IOException {
         Cells cells = null;
         int skipped = 0;
         try (CsvRecords records = CsvRecords.open(text, map.delimiter, map.quote,
@@ -59,7 +63,7 @@ public final class MappedBill implements Bill {
         if (cells == null) {
             throw new BadInputException(text.name() + ": has no header");
         }
-        return new BillTotals(rowCount, has(ColumnMap.FEE) ? BigDecimal.valueOf(fees, map.decimals).stripTrailingZeros() : null);
+        return new BillTotals(rowCount, has(ColumnMap.FEE) ? BigDecimal.valueOf(fees, map.decimals).stripTrailingZeros() : null, 0);
     }
 
     private BillRow row(final Cells cells) {

@@ -1,5 +1,8 @@
 package io.suanpan.backoffice.reconcile.bill;
 
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.Cells;
+import io.suanpan.backoffice.input.InputFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -69,12 +72,12 @@ public final class WeChatBill implements Bill {
     }
 
     @Override
-    public BillText open(final Path file) throws IOException {
-        return BillText.open(file, StandardCharsets.UTF_8);
+    public InputFile open(final Path file) throws IOException {
+        return InputFile.open(file, StandardCharsets.UTF_8);
     }
 
     @Override
-    public BillTotals read(final BillText text, final Consumer<BillRow> rows) throws IOException {
+    public BillTotals read(final InputFile text, final Consumer<BillRow> rows) throws IOException {
         final BufferedReader lines = new BufferedReader(text.reader());
         final Cells cells = new Cells(text.name(), COLUMNS);
         String next = nextLine(lines);
@@ -95,7 +98,7 @@ public final class WeChatBill implements Bill {
                 throw new BadInputException(text.name(), line, "there must be nothing after the summary");
             }
         }
-        return new BillTotals(rowCount, BigDecimal.valueOf(sums[3], FEE_DECIMALS).stripTrailingZeros());
+        return new BillTotals(rowCount, BigDecimal.valueOf(sums[3], FEE_DECIMALS).stripTrailingZeros(), 0);
     }
 
     private String nextLine(final BufferedReader lines) throws IOException {

@@ -1,11 +1,9 @@
 package io.suanpan.backoffice.reconcile.bill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +45,7 @@ class AlipayBillTest extends BillContract {
             new BillRow(Kind.PAYMENT, Status.SUCCESS, 1, "A2", "20261124220014A2", "2026-11-24 10:00:05", 7),
             new BillRow(Kind.REFUND, Status.SUCCESS, 5_000, "R1", "R1", "2026-11-24 11:00:05", 8),
             new BillRow(Kind.REFUND, Status.SUCCESS, 1, "A2", "20261124220014A2", "2026-11-24 11:00:05", 9)), rows);
-        assertEquals(new BillTotals(4, new BigDecimal("-0.6")), totals);
+        assertEquals(new BillTotals(4, new BigDecimal("0.6"), 0), totals);
     }
 
     @Test
@@ -90,11 +88,8 @@ class AlipayBillTest extends BillContract {
     }
 
     @Test
-    void shouldRefuseAnotherCharset() throws IOException {
-        final Path file = directory.resolve("utf8.csv");
-        Files.write(file, ("#支付宝业务明细查\r\n" + String.join(",", AlipayBill.COLUMNS)).getBytes(StandardCharsets.UTF_8));
-        final String message = refusal(file);
-        assertTrue(message.contains("bytes that are not GBK") || message.contains("column 1 must be"), message);
+    void shouldReadAFileThatWasSavedAsUtf8() throws IOException {
+        assertEquals(4, read(BillWriter.write(directory.resolve("utf8.csv"), wholeText()), new ArrayList<>()).rows());
     }
 
     @Test
@@ -103,8 +98,9 @@ class AlipayBillTest extends BillContract {
         BillWriter.zip(file, "", OVERVIEW);
         assertRefusedAs(file, "must contain exactly one CSV file, not counting overviews; contains []");
         BillWriter.zip(file, "", "a.csv", "b.csv");
-        assertRefusedAs(file, "must contain exactly one CSV file, not counting overviews; contains [a.csv, b.csv]");
-        Files.writeString(file, "PK and no archive");
+        assertRefusedAs(file, "must contain exactly one CSV file, not counting overviews; contains [a.csv, b.csv]. Unpack it, and name"
+            + " the right file");
+        Files.writeString(file, "PK\3\4 and no archive");
         assertRefused(file, "is not a complete ZIP archive: ");
     }
 }

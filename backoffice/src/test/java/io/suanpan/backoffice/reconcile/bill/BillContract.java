@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -66,7 +68,7 @@ abstract class BillContract {
     }
 
     static BillTotals read(final Bill bill, final Path file, final List<BillRow> rows) throws IOException {
-        try (BillText text = bill.open(file)) {
+        try (InputFile text = bill.open(file)) {
             return bill.read(text, rows::add);
         }
     }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -52,7 +54,7 @@ class MappedBillTest {
             new BillRow(Kind.PAYMENT, Status.SUCCESS, 1_500, "A1", "X1", "10:00", 4),
             new BillRow(Kind.REFUND, Status.PENDING, 250, "R1", "X2", "11 00", 5),
             new BillRow(Kind.PAYMENT, Status.FAILED, 2_000, "A;2", "", "", 7)), rows);
-        assertEquals(new BillTotals(3, new BigDecimal("0.02")), totals);
+        assertEquals(new BillTotals(3, new BigDecimal("0.02"), 0), totals);
     }
 
     @Test
@@ -69,7 +71,7 @@ class MappedBillTest {
         "1.5;A1;;X1;pay;OK;;KWD          | line 3: must have 9 columns; has 8",
         "1.5;A1;;X1;pay;OK;;CNY;0        | line 3: cur: must be KWD; is 'CNY'",
         "1.5;A1;;X1;pays;OK;;KWD;0       | line 3: type: must be one of back, pay; is 'pays'",
-        "1.5;A1;;X1;pay;ok;;KWD;0        | line 3: state: must be one of KO, OK, wait a bit; is 'ok'",
+        "1.5;A1;;X1;pay;no;;KWD;0        | line 3: state: must be one of KO, OK, wait a bit; is 'no'",
         "1.5555;A1;;X1;pay;OK;;KWD;0     | line 3: sum: must have at most 3 decimals; is '1.5555'",
         "-1.5;A1;;X1;pay;OK;;KWD;0       | line 3: sum: must not be negative; is '-1.5'",
         "1.5;;;X1;pay;OK;;KWD;0          | line 3: order: is empty; is ''",
@@ -128,7 +130,7 @@ class MappedBillTest {
     private BillTotals read(final String map, final String content, final List<BillRow> rows) throws IOException {
         final Path file = Files.write(directory.resolve("bill.csv"), content.getBytes(Charset.forName("GBK")));
         final Bill bill = new MappedBill(ColumnMap.read(Files.writeString(directory.resolve("map.conf"), map)), "KWD");
-        try (BillText text = bill.open(file)) {
+        try (InputFile text = bill.open(file)) {
             return bill.read(text, rows::add);
         }
     }

@@ -51,7 +51,7 @@ class WeChatBillTest extends BillContract {
             new BillRow(Kind.REFUND, Status.PENDING, 1, "R2", "5030000R2", "2026-11-24 11:00:00", 5),
             new BillRow(Kind.REFUND, Status.FAILED, 0, "R3", "5030000R3", "2026-11-24 11:00:00", 6),
             new BillRow(Kind.REFUND, Status.SUCCESS, 300, "A3", "42000000A3", "2026-11-24 11:00:00", 7)), rows);
-        assertEquals(new BillTotals(6, new BigDecimal("0.60006")), totals);
+        assertEquals(new BillTotals(6, new BigDecimal("0.60006"), 0), totals);
     }
 
     @Test

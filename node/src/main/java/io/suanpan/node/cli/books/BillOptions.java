@@ -1,13 +1,13 @@
 package io.suanpan.node.cli.books;
 
-import io.suanpan.backoffice.reconcile.bill.AlipayBill;
 import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.ColumnMap;
-import io.suanpan.backoffice.reconcile.bill.MappedBill;
-import io.suanpan.backoffice.reconcile.bill.WeChatBill;
+import io.suanpan.backoffice.reconcile.bill.BillChoice;
+import io.suanpan.backoffice.reconcile.bill.BillFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.LocalDate;
 import picocli.CommandLine.Option;
 
 /** Options for the bill that {@code reconcile} reads, for {@code @Mixin}. */
@@ -17,45 +17,36 @@ final class BillOptions {
 
     @Option(names = "--format", required = true, paramLabel = "wechat|alipay|csv",
         description = "wechat: trade bill of type ALL; alipay: business detail; csv: as --map says.")
-    private Format format;
+    private BillFormat format;
 
     @Option(names = "--map", paramLabel = "FILE", description = "With csv: HOCON file with the meaning of each column.")
     private Path map;
+
+    @Option(names = "--bill-date", order = Verb.RARE, paramLabel = "D|any",
+        description = "Day of which the bill must be (default: the book date).")
+    private String date;
 
     @Option(names = "--amount", order = Verb.RARE, paramLabel = "settled|ordered", defaultValue = "settled",
         description = "With wechat and alipay: compare the amount that the channel pays out (default), or that of the order.")
     private Bill.AmountChoice amount;
 
-    /** Formats of bills. */
-    enum Format {
-        /** WeChat Pay. */
-        WECHAT,
-        /** Alipay. */
-        ALIPAY,
-        /** Any, by a map. */
-        CSV
-    }
-
     Path file() {
         return file;
     }
 
-    /** A reader of the bill, whose rows are of the currency. */
-    Bill bill(final String currency) {
-        if ((format == Format.CSV) != (map != null)) {
-            throw VerbException.badInput("--format csv needs --map, and --map needs --format csv");
-        }
-        return switch (format) {
-            case WECHAT -> new WeChatBill(currency, amount);
-            case ALIPAY -> alipay(currency);
-            case CSV -> new MappedBill(ColumnMap.read(map), currency);
-        };
+    /** A reader of the bill, whose rows are of the currency. The book date is null before the first day-cut. */
+    Bill bill(final String currency, final LocalDate bookDate) {
+        return new BillChoice(format, map, amount).bill(currency, date(bookDate));
     }
 
-    private Bill alipay(final String currency) {
-        if (!currency.equals(AlipayBill.CURRENCY)) {
-            throw VerbException.badInput("--ledger: bills of Alipay are in " + AlipayBill.CURRENCY + ", not in " + currency);
+    private LocalDate date(final LocalDate bookDate) {
+        if (date == null) {
+            return bookDate;
         }
-        return new AlipayBill(amount);
+        try {
+            return date.equalsIgnoreCase("any") ? null : LocalDate.parse(date);
+        } catch (final DateTimeException e) {
+            throw VerbException.badInput("--bill-date: must be YYYY-MM-DD or any; is " + date);
+        }
     }
 }

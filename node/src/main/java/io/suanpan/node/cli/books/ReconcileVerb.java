@@ -9,6 +9,7 @@ import io.suanpan.backoffice.reconcile.Reconciliation;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.SummaryReport;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
@@ -43,8 +44,12 @@ public final class ReconcileVerb extends Verb {
     @Mixin
     private MatchOptions matching;
 
-    @Option(names = "--differences", paramLabel = "FILE", description = "Write all differences to this CSV file.")
+    @Option(names = "--differences", paramLabel = "FILE", description = "Write all differences to this file: .xlsx, or else CSV.")
     private Path differences;
+
+    @Option(names = "--differences-format", order = Verb.RARE, paramLabel = "xlsx|spreadsheet|csv",
+        description = "spreadsheet: CSV in which text stays text (default); csv: exact, for programs (default with --output json).")
+    private TableFormat differencesFormat;
 
     @Option(names = "--corrections", paramLabel = "FILE",
         description = "Write commands to this file that book the differences to --suspense, one in each line.")
@@ -59,6 +64,16 @@ public final class ReconcileVerb extends Verb {
 
     @Option(names = "--output", paramLabel = "text|json", defaultValue = "text", description = "Format of the summary (default: text).")
     private OutputFormat output;
+
+    /** Formats of the differences, named as those of an export. */
+    enum TableFormat {
+        /** Workbook. */
+        XLSX,
+        /** CSV for spreadsheets. */
+        SPREADSHEET,
+        /** Exact CSV. */
+        CSV
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -75,6 +90,18 @@ public final class ReconcileVerb extends Verb {
             }
             return summary.isEqual() ? ExitCode.OK : ExitCode.FAILED;
         }
+    }
+
+    private SheetFormat sheetFormat() {
+        if (differencesFormat == null) {
+            final SheetFormat named = SheetFormat.of(differences);
+            return named == SheetFormat.CSV && output == OutputFormat.JSON ? SheetFormat.PLAIN : named;
+        }
+        return switch (differencesFormat) {
+            case XLSX -> SheetFormat.XLSX;
+            case SPREADSHEET -> SheetFormat.CSV;
+            case CSV -> SheetFormat.PLAIN;
+        };
     }
 
     private Path export(final Path file) throws IOException {
@@ -94,12 +121,12 @@ public final class ReconcileVerb extends Verb {
             WholeFile correctionFile = corrections == null ? null : new WholeFile(corrections)) {
             final Reconciliation reconciliation = new Reconciliation(context, progress);
             if (differenceFile != null) {
-                reconciliation.differences(differenceFile.stream());
+                reconciliation.differences(differenceFile.stream(), sheetFormat());
             }
             if (correctionFile != null) {
                 reconciliation.corrections(suspense, correctionFile.stream());
             }
-            final Summary summary = reconciliation.run(export, bill.bill(matching.currency()), bill.file());
+            final Summary summary = reconciliation.run(export, bill.bill(matching.currency(), context.bookDate()), bill.file());
             if (correctionFile != null && !summary.isComplete()) {
                 throw VerbException.badInput("--corrections: book date " + matching.bookDate() + " is still open");
             }

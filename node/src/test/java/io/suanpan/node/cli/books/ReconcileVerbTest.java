@@ -74,7 +74,8 @@ class ReconcileVerbTest {
         assertEquals(1, run("--bill", EXAMPLE.resolve("wechat.csv").toString(), "--format", "wechat", "--differences",
             differences.toString(), "--corrections", corrections.toString(), "--suspense", "29010001"));
         assertShown(out.toString());
-        assertShown(Files.readString(differences).replace("\r\n", "\n"));
+        assertTrue(Files.readString(differences).startsWith("\uFEFFoutcome,"));
+        assertShown(Files.readString(differences).replaceAll("[\uFEFF\"\t\r]", ""));
         assertShown(Files.readString(corrections));
         assertEquals("", err.toString());
         assertNothingIsLeft();
@@ -156,8 +157,10 @@ class ReconcileVerbTest {
         "--bill WECHAT --format wechat --suspense 1       | --corrections needs --suspense, and --suspense needs --corrections",
         "--bill WECHAT --format wechat --book-date x      | --book-date: must be YYYY-MM-DD",
         "--bill WECHAT --format wechat --book-date 2026-11-11 | book date 2026-11-11: there was no day_cut that began it",
+        "--bill WECHAT --format wechat --book-date 2026-11-25 | line 2: is of '2026-11-24 10:00:00', and 6 of 6 rows are not of 2026-11-25",
+        "--bill WECHAT --format wechat --bill-date today  | --bill-date: must be YYYY-MM-DD or any",
         "--bill WECHAT --format wechat --account 9        | account 9: was never opened",
-        "--bill WECHAT --format wechat --book-date 2026-11-25 --suspense 29010001 | --corrections: book date 2026-11-25 is still open",
+        "--bill WECHAT --format wechat --book-date 2026-11-25 --bill-date any --suspense 29010001 | --corrections: book date 2026-11-25 is still open",
     })
     void shouldRefuse(final String line, final String expected) throws IOException {
         final Path file = directory.resolve("refused");

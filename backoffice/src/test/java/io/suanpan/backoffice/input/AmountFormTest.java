@@ -1,4 +1,4 @@
-package io.suanpan.backoffice.reconcile.bill;
+package io.suanpan.backoffice.input;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Decimal numbers and their value in minor units. */
-class DecimalsTest {
+class AmountFormTest {
     @ParameterizedTest
     @CsvSource({
         "0, 2, 0",
@@ -18,11 +18,14 @@ class DecimalsTest {
         "-0.27000, 5, -27000",
         "-12.3, 2, -1230",
         "007, 0, 7",
+        "45.0, 0, 45",
+        "-.5, 2, -50",
+        "+1, 2, 100",
         "92233720368547758.07, 2, 9223372036854775807",
         "9223372036854775807, 0, 9223372036854775807",
     })
     void shouldReadExactly(final String text, final int decimals, final long expected) {
-        assertEquals(expected, Decimals.parse(text, decimals));
+        assertEquals(expected, AmountForm.PLAIN.parse(text, decimals));
     }
 
     @ParameterizedTest
@@ -31,22 +34,19 @@ class DecimalsTest {
         "-, 2, must be a plain decimal number",
         "., 2, must be a plain decimal number",
         "1., 2, must be a plain decimal number",
-        ".5, 2, must be a plain decimal number",
-        "-.5, 2, must be a plain decimal number",
         "1.2.3, 2, must be a plain decimal number",
-        "+1, 2, must be a plain decimal number",
         "1e2, 2, must be a plain decimal number",
         "1E+27, 2, must be a plain decimal number",
         "\"1,000.00\", 2, must be a plain decimal number",
         "１, 2, must be a plain decimal number",
         "0x10, 2, must be a plain decimal number",
         "1.001, 2, must have at most 2 decimals",
-        "1.0, 0, must have at most 0 decimals",
+        "1.5, 0, must have at most 0 decimals",
         "92233720368547758.08, 2, is larger than 2^63-1 minor units",
         "92233720368547759, 2, is larger than 2^63-1 minor units",
         "99999999999999999999999999, 0, is larger than 2^63-1 minor units",
     })
     void shouldRefuse(final String text, final int decimals, final String expected) {
-        assertEquals(expected, assertThrows(NumberFormatException.class, () -> Decimals.parse(text, decimals)).getMessage());
+        assertEquals(expected, assertThrows(NumberFormatException.class, () -> AmountForm.PLAIN.parse(text, decimals)).getMessage());
     }
 }

@@ -1,0 +1,19 @@
+package io.suanpan.backoffice.camt;
+
+import java.time.LocalDate;
+
+/**
+ * Statement of one bank account. Amounts are signed minor units; positive = the bank owes the account's owner.
+ *
+ * @param id       the bank's number of the statement
+ * @param account  IBAN or other number of the account
+ * @param currency letters of ISO 4217
+ * @param firstDay first day that it covers
+ * @param date     day of the closing balance
+ * @param opening  booked balance at the start
+ * @param closing  booked balance at the end
+ * @param entries  number of its entries, each of which can have many transactions
+ * @param line     line in which it begins
+ */
+public record BankStatement(
+    String id, String account, String currency, LocalDate firstDay, LocalDate date, long opening, long closing, long entries, long line) {}

@@ -1,0 +1,199 @@
+package io.suanpan.backoffice.camt;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.InputLimits;
+import io.suanpan.backoffice.input.XmlElement;
+import io.suanpan.backoffice.input.XmlFile;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Reader of ISO 20022 {@code camt.053}, the bank's statement to its customer, in all versions from 02. Verifies that the
+ * opening balance and the booked entries give the closing balance, and all counts and sums that the file states.
+ */
+public final class CamtFile {
+    private final XmlFile xml;
+    private final Consumer<BankEntry> listener;
+    private final Map<String, XmlElement> balances = new HashMap<>();
+    /** Count and sum of all entries, and of the booked ones. */
+    private final Tally all = new Tally();
+    private final Tally booked = new Tally();
+    private String id = "";
+    private XmlElement account;
+    private XmlElement period;
+    private XmlElement summary;
+    private CamtAccount money;
+
+    private CamtFile(final XmlFile xml, final Consumer<BankEntry> listener) {
+        this.xml = xml;
+        this.listener = listener;
+    }
+
+    /**
+     * Reads a file: plain, or in an archive.
+     *
+     * @param entries receives each movement. They are verified only when this method returns
+     * @return its statements, at least one
+     * @throws BadInputException if the file is not valid, or contradicts itself
+     */
+    public static List<BankStatement> read(final Path file, final Consumer<BankEntry> entries) throws IOException {
+        try (InputFile text = InputFile.openXml(file)) {
+            return read(text, entries);
+        }
+    }
+
+    /** Reads a file that was opened with {@link InputFile#openXml}. */
+    public static List<BankStatement> read(final InputFile text, final Consumer<BankEntry> entries) throws IOException {
+        final XmlFile xml = XmlFile.open(text, "camt.053");
+        final List<BankStatement> statements = new ArrayList<>();
+        while (xml.nextChild()) {
+            while (xml.nextChild()) {
+                switch (xml.name()) {
+                    case "GrpHdr" -> requireOnePage(xml.element().child("MsgPgntn"));
+                    case "Stmt" -> statements.add(new CamtFile(xml, entries).statement());
+                    default -> xml.skip();
+                }
+                if (statements.size() > InputLimits.XML_NAMES) {
+                    throw xml.bad("is beyond the limit of " + InputLimits.XML_NAMES + " statements; ask the bank for smaller files");
+                }
+            }
+        }
+        if (statements.isEmpty()) {
+            throw new BadInputException(text.name() + ": has no statement (Stmt); ask the bank for camt.053");
+        }
+        return statements;
+    }
+
+    private static void requireOnePage(final XmlElement pages) {
+        if (pages != null && (pages.required("PgNb").count() > 1 || !CamtAccount.isTrue(pages.text("LastPgInd")))) {
+            throw pages.bad("this is one page of a longer statement; ask the bank for the statement in one file");
+        }
+    }
+
+    private BankStatement statement() {
+        final long line = xml.line();
+        while (xml.nextChild()) {
+            switch (xml.name()) {
+                case "Id" -> id = xml.element().text();
+                case "StmtPgntn" -> requireOnePage(xml.element());
+                case "FrToDt" -> period = xml.element();
+                case "Acct" -> account = xml.element();
+                case "Bal" -> onBalance(xml.element());
+                case "TxsSummry" -> summary = xml.element();
+                case "Ntry" -> onEntry(new CamtEntry(xml, money(), listener).read());
+                default -> xml.skip();
+            }
+        }
+        final XmlElement last = closing();
+        final XmlElement first = balances.getOrDefault("OPBD", balances.get("PRCD"));
+        if (first == null) {
+            throw xml.bad("the statement has no opening balance (OPBD or PRCD); ask the bank to include it");
+        }
+        final long opening = money().signed(first);
+        final long closing = money().signed(last);
+        final BigInteger expected = booked.net().add(BigInteger.valueOf(opening));
+        if (!expected.equals(BigInteger.valueOf(closing))) {
+            throw last.required("Amt").bad("the opening balance and the booked entries add up to " + money.text(expected)
+                + ", so the statement is incomplete or was changed. Download it again");
+        }
+        // Banks differ in whether the summary counts pending entries.
+        if (summary != null && booked.fault(summary, money) != null && all.fault(summary, money) != null) {
+            throw all.fault(summary, money);
+        }
+        final LocalDate date = CamtAccount.date(last.required("Dt"));
+        final LocalDate firstDay = period != null ? CamtAccount.date(period.required("FrDtTm")) : CamtAccount.date(first.required("Dt"));
+        return new BankStatement(id, money.id(), money.currency(), firstDay.isAfter(date) ? date : firstDay, date, opening, closing,
+            all.credits + all.debits, line);
+    }
+
+    private void onBalance(final XmlElement balance) {
+        final String code = balance.text("Tp/CdOrPrtry/Cd").toUpperCase(Locale.ROOT);
+        if (List.of("OPBD", "PRCD", "CLBD").contains(code) && balances.put(code, balance) != null) {
+            throw balance.bad("the statement has two balances " + code + "; ask the bank for one statement for each account and currency");
+        }
+    }
+
+    private XmlElement closing() {
+        if (!balances.containsKey("CLBD")) {
+            throw xml.bad("the statement has no closing booked balance (CLBD); ask the bank for the statement of the whole day");
+        }
+        return balances.get("CLBD");
+    }
+
+    private CamtAccount money() {
+        if (money == null) {
+            if (account == null) {
+                throw xml.bad("the statement has no account (Acct) before its entries");
+            }
+            money = CamtAccount.of(account, closing().required("Amt"));
+        }
+        return money;
+    }
+
+    private void onEntry(final CamtEntry entry) {
+        all.add(entry);
+        if (entry.isBooked()) {
+            booked.add(entry);
+        }
+    }
+
+    /** Counts and sums of entries. */
+    private static final class Tally {
+        private long credits;
+        private long debits;
+        private BigInteger credited = BigInteger.ZERO;
+        private BigInteger debited = BigInteger.ZERO;
+
+        void add(final CamtEntry entry) {
+            if (entry.isCredit()) {
+                credits++;
+                credited = credited.add(BigInteger.valueOf(entry.amount()));
+            } else {
+                debits++;
+                debited = debited.subtract(BigInteger.valueOf(entry.amount()));
+            }
+        }
+
+        BigInteger net() {
+            return credited.subtract(debited);
+        }
+
+        /** First figure of the summary that differs; null = none. */
+        BadInputException fault(final XmlElement summary, final CamtAccount money) {
+            final Map<String, BigInteger> figures = new LinkedHashMap<>();
+            figures.put("TtlNtries/NbOfNtries", BigInteger.valueOf(credits + debits));
+            figures.put("TtlCdtNtries/NbOfNtries", BigInteger.valueOf(credits));
+            figures.put("TtlDbtNtries/NbOfNtries", BigInteger.valueOf(debits));
+            figures.put("TtlNtries/Sum", credited.add(debited));
+            figures.put("TtlCdtNtries/Sum", credited);
+            figures.put("TtlDbtNtries/Sum", debited);
+            figures.put("TtlNtries/TtlNetNtryAmt", net().abs());
+            figures.put("TtlNtries/TtlNetNtry/Amt", net().abs());
+            for (final Map.Entry<String, BigInteger> figure : figures.entrySet()) {
+                final XmlElement stated = summary.child(figure.getKey());
+                final boolean isCount = figure.getKey().endsWith("NbOfNtries");
+                if (stated != null && !figure.getValue().equals(BigInteger.valueOf(stated.amount(isCount ? 0 : money.decimals())))) {
+                    return stated.bad(isCount ? "the statement has " + figure.getValue() + " such entries"
+                        : "the entries add up to " + money.text(figure.getValue()));
+                }
+            }
+            for (final String path : List.of("TtlNtries/CdtDbtInd", "TtlNtries/TtlNetNtry/CdtDbtInd")) {
+                final XmlElement side = summary.child(path);
+                if (side != null && net().signum() == (CamtAccount.isCredit(side) ? -1 : 1)) {
+                    return side.bad("the entries add up to " + money.text(net()));
+                }
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Reader of bank statements in ISO 20022 {@code camt.053}, for reconciliation and the proof of funds. Streams; one thread. */
+@Internal
+package io.suanpan.backoffice.camt;
+
+import io.suanpan.engine.api.Internal;

@@ -1,0 +1,137 @@
+package io.suanpan.backoffice.input;
+
+import de.siegmar.fastcsv.reader.CommentStrategy;
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecordHandler;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.Iterator;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Records of a CSV file, one after the other. Invalid CSV is refused with its line. Empty lines are skipped. */
+public final class CsvRecords implements Closeable {
+    /** Line that is added behind the text. The library takes an open quote as closed at the end; it then swallows this line. */
+    private static final String END = "\uffff";
+    private static final Pattern LINE = Pattern.compile("started in line (\\d+)");
+    private static final String QUOTE_CURE = "; put the cell between quotes, and double each quote in it";
+
+    private final String file;
+    private final CsvReader<CsvRecord> reader;
+    private final Iterator<CsvRecord> records;
+    private CsvRecord record;
+
+    private CsvRecords(final String file, final CsvReader<CsvRecord> reader) {
+        this.file = file;
+        this.reader = reader;
+        this.records = reader.iterator();
+    }
+
+    /**
+     * Opens the records of a text.
+     *
+     * @param text      text, which is closed together with the records
+     * @param separator separator of fields
+     * @param quote     quotation mark around fields
+     * @param comments  treatment of lines that begin with {@code #}
+     * @return the records, which the caller must close
+     */
+    public static CsvRecords open(final InputFile text, final char separator, final char quote, final CommentStrategy comments) {
+        final CsvRecordHandler handler = CsvRecordHandler.of(limits -> limits.maxFields(InputLimits.COLUMNS)
+            .maxFieldSize(InputLimits.CELL_CHARACTERS).maxRecordSize(InputLimits.LINE_CHARACTERS));
+        return new CsvRecords(text.name(), CsvReader.builder().fieldSeparator(separator).quoteCharacter(quote)
+            .commentStrategy(comments).allowExtraFields(true).allowMissingFields(true).allowExtraCharsAfterClosingQuote(false)
+            .maxBufferSize(2 * InputLimits.LINE_CHARACTERS).build(handler, new Ended(text.reader())));
+    }
+
+    /**
+     * Moves to the next record.
+     *
+     * @return false = the end
+     * @throws IOException       if it cannot be read
+     * @throws BadInputException if the record is invalid
+     */
+    public boolean next() throws IOException {
+        try {
+            if (!records.hasNext()) {
+                return false;
+            }
+            record = records.next();
+            final String last = record.getField(record.getFieldCount() - 1);
+            if (!last.endsWith(END) || records.hasNext()) {
+                return true;
+            }
+            if (!last.equals(END)) {
+                throw new BadInputException(file, record.getStartingLineNumber(),
+                    "a quote is opened and never closed, so the file is incomplete or the quote belongs to the text" + QUOTE_CURE);
+            }
+            return false;
+        } catch (final UncheckedIOException e) {
+            throw e.getCause();
+        } catch (final CsvParseException e) {
+            throw refusal(e);
+        }
+    }
+
+    private BadInputException refusal(final CsvParseException fault) {
+        if (fault.getCause() instanceof BadInputException known) {
+            return known;
+        }
+        final Matcher line = LINE.matcher(fault.getMessage());
+        final String cause = String.valueOf(fault.getCause());
+        final String what;
+        if (cause.contains("closing quote")) {
+            what = "a quote is not closed, or text follows the closing quote" + QUOTE_CURE;
+        } else if (cause.contains(" fields")) {
+            what = String.format(Locale.ROOT, "has more than the limit of %,d columns; check that this is the right file",
+                InputLimits.COLUMNS);
+        } else {
+            what = String.format(Locale.ROOT, "a cell is longer than the limit of %,d characters, or the row than %,d; look for a quote"
+                + " that is not closed", InputLimits.CELL_CHARACTERS, InputLimits.LINE_CHARACTERS);
+        }
+        return new BadInputException(file, line.find() ? Long.parseLong(line.group(1)) : 1, what);
+    }
+
+    /** Record to which {@link #next()} moved. */
+    public CsvRecord record() {
+        return record;
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+
+    /** Text with the line {@link #END} behind it. */
+    private static final class Ended extends Reader {
+        private final Reader text;
+        private Reader end;
+
+        Ended(final Reader text) {
+            this.text = text;
+        }
+
+        @Override
+        public int read(final char[] target, final int offset, final int length) throws IOException {
+            if (end == null) {
+                final int read = text.read(target, offset, length);
+                if (read >= 0) {
+                    return read;
+                }
+                end = new StringReader("\n" + END);
+            }
+            return end.read(target, offset, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            text.close();
+        }
+    }
+}

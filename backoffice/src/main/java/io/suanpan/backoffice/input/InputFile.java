@@ -1,0 +1,161 @@
+package io.suanpan.backoffice.input;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Text of a user's file: plain, compressed with gzip, or in a ZIP archive. Checksums are verified when the end is read, so
+ * nothing may be done with the content before that. Counts the bytes that were read, for progress reports.
+ */
+public final class InputFile implements Closeable {
+    /** Charset of Chinese files. It includes GBK and GB2312. */
+    public static final Charset CHINESE = Charset.forName("GB18030");
+
+    private static final Pattern DECLARATION = Pattern.compile("\\s*<\\?xml[^>]{0,100}encoding\\s*=\\s*[\"']([^\"'>]{1,40})");
+    private static final Pattern FOREIGN_LINE = Pattern.compile("[\\x80-\\xff][^\\r\\n]*+");
+    private static final char FIRST_OF_THREE_BYTES = 0x800;
+    private static final int TAR_MAGIC_OFFSET = 257;
+    private static final Map<String, String> NO_TEXT = Map.of(
+        "\u00d0\u00cf\u0011\u00e0", "a document of a spreadsheet or office program; use the original file, or save it as CSV",
+        "%PDF-", "a PDF document; download the file as CSV or XML",
+        "Rar!\u001a", "a RAR archive; unpack it first",
+        "7z\u00bc\u00af", "a 7z archive; unpack it first",
+        "\u00fd7zXZ", "an xz archive; unpack it first",
+        "BZh91AY", "a bzip2 archive; unpack it first");
+
+    private final Unpacked bytes;
+    private final BufferedReader reader;
+
+    private InputFile(final Unpacked bytes, final Reader reader) {
+        this.bytes = bytes;
+        this.reader = new BufferedReader(reader);
+    }
+
+    /**
+     * Opens a text with lines. The caller must close it.
+     *
+     * @param charset charset of the text, unless it is plainly UTF-8 or UTF-16
+     * @throws BadInputException if the file cannot be read or is no text, or an archive does not contain exactly one
+     */
+    public static InputFile open(final Path file, final Charset charset) throws IOException {
+        return open(file, charset, false);
+    }
+
+    /** Opens an XML file, in the charset that it declares. It may be one line of any length. The caller must close it. */
+    public static InputFile openXml(final Path file) throws IOException {
+        return open(file, StandardCharsets.UTF_8, true);
+    }
+
+    private static InputFile open(final Path file, final Charset charset, final boolean xml) throws IOException {
+        final Unpacked bytes = Unpacked.open(file, xml ? "xml" : "csv");
+        try {
+            final InputStream in = new BufferedInputStream(bytes, Unpacked.BUFFER_BYTES);
+            in.mark(Unpacked.BUFFER_BYTES);
+            final String start = new String(in.readNBytes(Unpacked.BUFFER_BYTES), StandardCharsets.ISO_8859_1);
+            in.reset();
+            requireText(bytes.name(), start);
+            return new InputFile(bytes, new StrictReader(in, charsetOf(start, xml ? declared(bytes.name(), start) : charset), bytes.name(),
+                xml ? Long.MAX_VALUE : InputLimits.LINE_CHARACTERS));
+        } catch (final BadInputException e) {
+            bytes.close();
+            throw e;
+        }
+    }
+
+    private static void requireText(final String name, final String start) {
+        if (start.startsWith(Unpacked.GZIP) || Unpacked.isZip(start) || start.startsWith("ustar", TAR_MAGIC_OFFSET)) {
+            throw new BadInputException(name + ": is a tar archive, or an archive within an archive; unpack it first");
+        }
+        NO_TEXT.forEach((magic, what) -> {
+            if (start.startsWith(magic)) {
+                throw new BadInputException(name + ": is " + what);
+            }
+        });
+    }
+
+    private static Charset declared(final String name, final String start) {
+        final Matcher declaration = DECLARATION.matcher(start);
+        try {
+            // A declaration that can be read like this is not in UTF-16, whatever it says.
+            return !declaration.lookingAt() || declaration.group(1).toUpperCase(Locale.ROOT).startsWith("UTF-16") ? StandardCharsets.UTF_8
+                : Charset.forName(declaration.group(1));
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(name, 1, "the encoding " + BadInputException.quote(declaration.group(1))
+                + " is not known; save the file as UTF-8");
+        }
+    }
+
+    /** Finds the charset from the first bytes, which are given as characters. */
+    private static Charset charsetOf(final String start, final Charset stated) {
+        if (stated.name().startsWith("UTF-32")) {
+            return stated;
+        }
+        if (start.startsWith("\u00ff\u00fe") || (start.indexOf(0) == 1 && start.indexOf(0, 2) == 3)) {
+            return StandardCharsets.UTF_16LE;
+        }
+        if (start.startsWith("\u00fe\u00ff") || (start.indexOf(0) == 0 && start.indexOf(0, 1) == 2)) {
+            return StandardCharsets.UTF_16BE;
+        }
+        return start.startsWith("\u00ef\u00bb\u00bf") || isUtf8(start, stated) ? StandardCharsets.UTF_8 : stated;
+    }
+
+    /**
+     * Whether the first line that is not ASCII is UTF-8. Other charsets hardly ever form valid UTF-8, except that one Chinese
+     * character can look like a sequence of two bytes.
+     */
+    private static boolean isUtf8(final String start, final Charset stated) {
+        final Matcher foreign = FOREIGN_LINE.matcher(start);
+        final String line = foreign.find() ? ZipEntries.decode(foreign.group(), StandardCharsets.UTF_8) : null;
+        return line != null && ((stated.canEncode() && stated.newEncoder().maxBytesPerChar() == 1)
+            || line.chars().anyMatch(c -> c >= FIRST_OF_THREE_BYTES));
+    }
+
+    /** Name of the file in messages: its path; for a ZIP archive, also the path within it. */
+    public String name() {
+        return bytes.name();
+    }
+
+    /** Characters of the text, without a byte order mark. Every fault of the file is a {@link BadInputException}. */
+    public BufferedReader reader() {
+        return reader;
+    }
+
+    /** The first characters of the text, which {@link #reader()} will still return. */
+    public String peek() throws IOException {
+        final CharBuffer start = CharBuffer.allocate(InputLimits.CELL_CHARACTERS);
+        reader.mark(start.capacity() + 1);
+        int read = 0;
+        while (read >= 0 && start.hasRemaining()) {
+            read = reader.read(start);
+        }
+        reader.reset();
+        return start.flip().toString();
+    }
+
+    /** Number of bytes that were read. */
+    public long bytes() {
+        return bytes.bytes();
+    }
+
+    /** Size of the file, in the unit of {@link #bytes()}. */
+    public long totalBytes() {
+        return bytes.totalBytes();
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

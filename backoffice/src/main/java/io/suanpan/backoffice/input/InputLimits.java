@@ -1,0 +1,27 @@
+package io.suanpan.backoffice.input;
+
+/** Limits of every file that a user gives to the back office. docs/reference/files.md states them. */
+public final class InputLimits {
+    /** Characters of a line of text, of a CSV row, and of one tag or comment in XML. */
+    public static final int LINE_CHARACTERS = 1 << 20;
+    /** Characters of a cell, and of the text of an XML element. */
+    public static final int CELL_CHARACTERS = 1 << 16;
+    /** Cells of a row. */
+    public static final int COLUMNS = 4_096;
+    /** Rows above the header that are searched for it. */
+    public static final int TITLE_ROWS = 100;
+    /** Levels of XML elements, and of objects and lists in settings. */
+    public static final int DEPTH = 64;
+    /** Different names in an XML file, and elements of one of its records. */
+    public static final int XML_NAMES = 10_000;
+    /** Characters of a file of settings, with its includes and substitutions. */
+    public static final int SETTINGS_CHARACTERS = 4 << 20;
+    /** Bytes that any archive may unpack to. */
+    public static final long UNPACKED_ALWAYS_BYTES = 64L << 20;
+    /** Further unpacked bytes for each packed one. Real bills have 5 to 50. */
+    public static final int UNPACKED_RATIO = 200;
+    /** Bytes that no archive may exceed. */
+    public static final long UNPACKED_BYTES = 64L << 30;
+
+    private InputLimits() {}
+}

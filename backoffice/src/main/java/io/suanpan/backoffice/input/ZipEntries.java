@@ -1,0 +1,77 @@
+package io.suanpan.backoffice.input;
+
+import java.io.IOException;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/** Finds the one file of a ZIP archive that is meant, among folders and the files that Windows, macOS and Alipay add. */
+final class ZipEntries {
+    private static final Pattern ADDED = Pattern.compile("(.*/)?(__MACOSX/.*|\\.[^/]*|thumbs\\.db|desktop\\.ini|[^/]*汇总[^/]*)|.*/",
+        Pattern.CASE_INSENSITIVE);
+    private static final int MOST_LISTED = 5;
+
+    private ZipEntries() {}
+
+    /** Opens an archive. Names stay bytes, because few programs say which charset they have used. */
+    static ZipFile open(final Path file) throws IOException {
+        try {
+            return new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1);
+        } catch (final ZipException e) {
+            final String why = String.valueOf(e.getMessage());
+            if (why.contains("encrypted") || why.contains("compression method")) {
+                throw new BadInputException(file + ": has a password or an unusual compression; unpack it first");
+            }
+            throw new BadInputException(file + ": is not a complete ZIP archive: " + why + "; download it again");
+        }
+    }
+
+    static ZipEntry choose(final Path file, final ZipFile zip, final String extension) {
+        if (zip.getEntry("[Content_Types].xml") != null || zip.getEntry("mimetype") != null) {
+            throw new BadInputException(file + ": is a document of a spreadsheet or office program; use the original file, or save it as "
+                + extension.toUpperCase(Locale.ROOT));
+        }
+        final List<? extends ZipEntry> files;
+        try {
+            files = zip.stream().filter(entry -> !ADDED.matcher(name(entry)).matches()).toList();
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(file + ": is damaged: a name or comment in it is not valid; download it again");
+        }
+        final List<? extends ZipEntry> fitting = files.size() == 1 ? files
+            : files.stream().filter(entry -> name(entry).toLowerCase(Locale.ROOT).endsWith("." + extension)).toList();
+        if (fitting.size() != 1) {
+            throw new BadInputException(file + ": must contain exactly one " + extension.toUpperCase(Locale.ROOT)
+                + " file, not counting overviews; contains " + files.stream().limit(MOST_LISTED).map(ZipEntries::name).toList()
+                + (files.isEmpty() ? "" : ". Unpack it, and name the right file"));
+        }
+        return fitting.get(0);
+    }
+
+    /** Name of an entry: UTF-8 as macOS writes it, or GBK as Alipay and Chinese Windows do. */
+    static String name(final ZipEntry entry) {
+        for (final Charset charset : List.of(StandardCharsets.UTF_8, InputFile.CHINESE)) {
+            final String name = decode(entry.getName(), charset);
+            if (name != null) {
+                return name.replace('\\', '/');
+            }
+        }
+        return entry.getName().replace('\\', '/');
+    }
+
+    /** Decodes bytes that are given as characters; null = they are not valid in the charset, or are no bytes. */
+    static String decode(final String bytes, final Charset charset) {
+        try {
+            return charset.newDecoder().decode(StandardCharsets.ISO_8859_1.newEncoder().encode(CharBuffer.wrap(bytes))).toString();
+        } catch (final CharacterCodingException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.suanpan.backoffice.reconcile.bill;
+
+import io.suanpan.backoffice.input.BadInputException;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Formats of bills. */
+public enum BillFormat {
+    /** WeChat Pay. */
+    WECHAT,
+    /** Alipay. */
+    ALIPAY,
+    /** Any CSV file, with a column map. */
+    CSV;
+
+    /**
+     * Finds a format by its name, in any letter case.
+     *
+     * @throws BadInputException if there is none
+     */
+    public static BillFormat of(final String name) {
+        return Stream.of(values()).filter(format -> format.text().equalsIgnoreCase(name)).findFirst()
+            .orElseThrow(() -> new BadInputException("format: must be one of "
+                + String.join(", ", Stream.of(values()).map(BillFormat::text).toList()) + "; is " + BadInputException.quote(name)));
+    }
+
+    /** The name in options and settings. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,61 @@
+package io.suanpan.backoffice.reconcile.bill;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Refuses the bill of another day. If the bill does not state its day, at least half of its rows must be of the day; the others
+ * can be those of another time zone.
+ */
+final class DatedBill implements Bill {
+    private static final String CURE = ". Use the bill of that day; if this is the right one, say so with bill-date";
+
+    private final Bill bill;
+    private final LocalDate date;
+    private String time = "";
+    private List<LocalDate> readings = List.of();
+    private long ofTheDay;
+    private long others;
+    private BillRow other;
+
+    DatedBill(final Bill bill, final LocalDate date) {
+        this.bill = bill;
+        this.date = date;
+    }
+
+    @Override
+    public InputFile open(final Path file) throws IOException {
+        return bill.open(file);
+    }
+
+    @Override
+    public BillTotals read(final InputFile text, final Consumer<BillRow> rows) throws IOException {
+        final BillTotals totals = bill.read(text, rows.andThen(this::onRow));
+        final BillDays days = bill.days();
+        if (days != null && !(days.first().equals(date) && days.last().equals(date))) {
+            throw new BadInputException(text.name(), days.line(), "is the bill of " + days + ", not of " + date + CURE);
+        }
+        if (days == null && others > ofTheDay) {
+            throw new BadInputException(text.name(), other.line(), "is of " + BadInputException.quote(other.time()) + ", and " + others
+                + " of " + (others + ofTheDay) + " rows are not of " + date + CURE);
+        }
+        return totals;
+    }
+
+    private void onRow(final BillRow row) {
+        if (!row.time().equals(time)) {
+            time = row.time();
+            readings = BillDays.readings(time);
+        }
+        if (readings.contains(date)) {
+            ofTheDay++;
+        } else if (!readings.isEmpty() && others++ == 0) {
+            other = row;
+        }
+    }
+}
