@@ -71,8 +71,10 @@ public final class Reconciliation {
             ours.sort("sorting our postings", progress);
             final BillTotals totals = readTheirs(bill, billFile, theirs);
             theirs.sort("sorting the bill", progress);
-            final long unsettled = match(ours, theirs);
-            return new Summary(tallies, footer.complete(), ours.count(), totals, leftOut, unsettled);
+            final Side ourSide = new Side(ours, true, context.keys().addLegs(), bill::covers);
+            final long unsettled = match(ourSide, ours, theirs);
+            return new Summary(tallies, footer.complete(), ours.count() - ourSide.leftOut(), totals, leftOut + ourSide.leftOut(),
+                unsettled);
         }
     }
 
@@ -119,11 +121,10 @@ public final class Reconciliation {
     }
 
     /** Returns the number of unsettled holds. */
-    private long match(final SortedLines ours, final SortedLines theirs) throws IOException {
+    private long match(final Side ourSide, final SortedLines ours, final SortedLines theirs) throws IOException {
         final long whole = ours.bytes() + theirs.bytes();
         final long rowBytes = whole / Math.max(1, ours.count() + theirs.count());
-        final Side ourSide = new Side(ours, true, context.keys().addLegs());
-        final Side theirSide = new Side(theirs, false, false);
+        final Side theirSide = new Side(theirs, false, false, kind -> true);
         final Matcher matcher = new Matcher(ourSide, theirSide, match -> {
             final Summary.Group group = new Summary.Group(match.outcome(), match.kind());
             tallies.put(group, tallies.getOrDefault(group, Summary.Tally.NONE).with(match));

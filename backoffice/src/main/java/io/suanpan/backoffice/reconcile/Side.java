@@ -1,14 +1,18 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
+import java.util.function.Predicate;
 
 /** Iterator over the sorted rows of one side, with a look at the next row. */
 final class Side {
     private final SortedLines lines;
     private final boolean ours;
     private final boolean addLegs;
+    private final Predicate<Kind> compared;
+    private long leftOut;
     private Row row;
     private Row next;
     private long rows;
@@ -16,11 +20,13 @@ final class Side {
     /**
      * Moves to the first row.
      *
-     * @param lines   sorted lines
-     * @param ours    whether the rows are postings, in which the end of a hold replaces the hold
-     * @param addLegs whether successful rows with the same key are legs of one movement
+     * @param lines    sorted lines
+     * @param ours     whether the rows are postings, in which the end of a hold replaces the hold
+     * @param addLegs  whether successful rows with the same key are legs of one movement
+     * @param compared kinds of the rows that count
      */
-    Side(final SortedLines lines, final boolean ours, final boolean addLegs) throws IOException {
+    Side(final SortedLines lines, final boolean ours, final boolean addLegs, final Predicate<Kind> compared) throws IOException {
+        this.compared = compared;
         this.lines = lines;
         this.ours = ours;
         this.addLegs = addLegs;
@@ -55,6 +61,11 @@ final class Side {
         return rows;
     }
 
+    /** Number of rows so far whose kind is not compared. */
+    long leftOut() {
+        return leftOut;
+    }
+
     private long sum() {
         try {
             return Math.addExact(row.amount(), next.amount());
@@ -64,7 +75,12 @@ final class Side {
     }
 
     private Row read() throws IOException {
-        final String line = lines.next();
-        return line == null ? null : Row.ofLine(line);
+        for (String line = lines.next(); line != null; line = lines.next()) {
+            if (compared.test(Kind.ofLetter(line.charAt(0)))) {
+                return Row.ofLine(line);
+            }
+            leftOut++;
+        }
+        return null;
     }
 }

@@ -32,6 +32,11 @@ public interface Bill {
         return null;
     }
 
+    /** Whether a bill of this type has the movements of a kind, after it was read. Our movements of other kinds are not compared. */
+    default boolean covers(final Kind kind) {
+        return true;
+    }
+
     /** Amount of a bill row that is compared. */
     enum AmountChoice {
         /** The amount that the channel settles, without the discounts that the merchant pays. */

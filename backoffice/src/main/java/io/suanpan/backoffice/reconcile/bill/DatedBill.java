@@ -47,6 +47,11 @@ final class DatedBill implements Bill {
         return totals;
     }
 
+    @Override
+    public boolean covers(final Kind kind) {
+        return bill.covers(kind);
+    }
+
     private void onRow(final BillRow row) {
         if (!row.time().equals(time)) {
             time = row.time();
