@@ -31,6 +31,10 @@
             <artifactId>suanpan-text</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-client</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>
@@ -54,6 +58,12 @@
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-engine</artifactId>
             <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-testkit</artifactId>
+            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

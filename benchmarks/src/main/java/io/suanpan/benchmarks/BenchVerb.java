@@ -12,6 +12,7 @@ import io.suanpan.benchmarks.remote.NodeTarget;
 import io.suanpan.benchmarks.remote.OrderNodes;
 import io.suanpan.benchmarks.remote.Postgres;
 import io.suanpan.benchmarks.remote.Redis;
+import io.suanpan.benchmarks.remote.SettleRun;
 import io.suanpan.benchmarks.report.Comparison;
 import io.suanpan.benchmarks.report.Json;
 import io.suanpan.benchmarks.report.OrderSummary;
@@ -198,6 +199,9 @@ public final class BenchVerb extends Verb {
     private Report runOn(final Path directory, final Progress progress) throws IOException, InterruptedException {
         if (parts.rows != null) {
             return new ReconcileRun(parts.rows, directory, task -> progress.onProgress(task, 0, "")).run();
+        }
+        if (parts.merchants != null) {
+            return new SettleRun(parts.merchants, directory, progress).run();
         }
         if (options.hasOrders()) {
             final RunSettings run = options.settings(directory, cluster.members);

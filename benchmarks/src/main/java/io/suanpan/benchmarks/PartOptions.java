@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 final class PartOptions {
     private static final int MOST_POSTINGS = 60_000_000;
     private static final int MOST_ROWS = 100_000_000;
+    private static final int MOST_MERCHANTS = 10_000_000;
     private static final long MOST_PAST = 10_000_000_000L;
 
     @Option(names = "--statements", hidden = true,
@@ -30,13 +31,18 @@ final class PartOptions {
         description = "Reconciles an export with a bill of ROWS rows each. Uses --data.")
     Integer rows;
 
+    @Option(names = "--settle", paramLabel = "MERCHANTS", hidden = true,
+        description = "Settles three days of so many merchants on a node with default settings, and compares the rate with that of "
+            + "payments and transfers in batches. Uses --data.")
+    Integer merchants;
+
     @Option(names = "--micro", paramLabel = "REGEX", arity = "0..1", fallbackValue = ".*", hidden = true,
         description = "Runs the micro-benchmarks whose names match (default: all). Each measures one step.")
     String micro;
 
     /** Whether one of the parts is measured. */
     boolean isAny() {
-        return statements || past != null || rows != null || micro != null;
+        return statements || past != null || rows != null || merchants != null || micro != null;
     }
 
     /** Checks the options. Most payments of {@code --past} must leave the memory. */
@@ -47,5 +53,6 @@ final class PartOptions {
         require(past == null || (past > 4L * run.retained() && past <= MOST_PAST), "--past",
             "must be more than 4 times --retained, and at most " + MOST_PAST);
         require(rows == null || (rows >= 1 && rows <= MOST_ROWS), "--reconcile", "must be 1 to " + MOST_ROWS);
+        require(merchants == null || (merchants >= 1 && merchants <= MOST_MERCHANTS), "--settle", "must be 1 to " + MOST_MERCHANTS);
     }
 }

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.export.BadSelectionException;
 import io.suanpan.backoffice.export.ExportFailedException;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.past.PastFailedException;
+import io.suanpan.backoffice.settle.SettleException;
 import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.journal.entry.DamagedJournalException;
@@ -34,6 +35,7 @@ import io.suanpan.node.cli.journal.JournalVerb;
 import io.suanpan.node.cli.keys.KeysVerb;
 import io.suanpan.node.cli.lists.AccountsVerb;
 import io.suanpan.node.cli.lists.HoldsVerb;
+import io.suanpan.node.cli.settle.SettleVerb;
 import io.suanpan.node.cluster.NoAnswerException;
 import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.config.SettingsException;
@@ -73,6 +75,7 @@ import picocli.CommandLine.ParseResult;
         ExportVerb.class,
         StatementVerb.class,
         ReconcileVerb.class,
+        SettleVerb.class,
         AuditVerb.class,
         HoldsVerb.class,
         AccountsVerb.class,
@@ -95,7 +98,8 @@ public final class SuanpanCommand implements Terminal.Owner {
     private static final List<Class<?>> FAILURES = List.of(
         IOException.class, UncheckedIOException.class, OpeningException.class, NoAnswerException.class, UnknownRulesException.class,
         DamagedJournalException.class, DirectoryInUseException.class, StateException.class, ScriptFailedException.class,
-        AuditFailedException.class, PastFailedException.class, ExportFailedException.class, SeedException.class);
+        AuditFailedException.class, PastFailedException.class, ExportFailedException.class, SeedException.class,
+        SettleException.class);
 
     private final Terminal terminal;
     private final PrintWriter out;

@@ -23,7 +23,7 @@ public final class Report {
     static final Set<String> CONDITIONS = Set.of("engine", "scenario", "durability", "members", "threading", "idle", "accounts",
         "hot_share", "legs", "arrival", "force_delay_us", "entry_interval_us", "limit_us", "times", "history",
         "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "rows",
-        "short_postings", "seed", "via", "version", "fees", "preload");
+        "short_postings", "seed", "via", "version", "fees", "preload", "merchants");
 
     /** Share of the offered commands that must be answered in the measured period. */
     private static final double REACHED = 0.99;
@@ -248,6 +248,8 @@ public final class Report {
         }
         return switch (text("scenario")) {
             case "reconcile" -> Unit.NONE.text(number("tps")) + " rows/s reconciled";
+            case "settle" -> Unit.NONE.text(number("tps")) + " merchants/s settled: " + Math.round(100 * number("share_of_payments"))
+                + " % of the rate of payments with a fee, " + Math.round(100 * number("share_of_transfers")) + " % of plain transfers";
             case "failover" -> "answers again " + Unit.MILLISECONDS.text(number("recovery_ms")) + " after the leader was killed";
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));

@@ -95,6 +95,20 @@ final class Answer {
         return rows;
     }
 
+    /** Rows of one of several pages, without references. Null = there is no such account. */
+    List<StatementRow> page(final int index) {
+        if (!isFound(index)) {
+            return null;
+        }
+        final int count = rows(index);
+        final int first = (int) bytes.getLong(result(index) + Layout.ROW_POSITION);
+        final List<StatementRow> rows = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            rows.add(new StatementRow(copy(row(first + i), Layout.ROW_BYTES), null));
+        }
+        return rows;
+    }
+
     /** Legs that the ledger has made of a command. */
     Legs legs(final int index) {
         final int frame = result(index);

@@ -63,6 +63,7 @@ final class Layout {
     static final int TIMESTAMP = 24;
     static final int RESULT_ID_LO = 32;
     static final int RESULT_AMOUNT = 48;
+    static final int ROW_POSITION = 40;
     static final int TRUNCATED_AT = 48;
     static final int AVAILABLE = 56;
     static final int LIMIT = 64;

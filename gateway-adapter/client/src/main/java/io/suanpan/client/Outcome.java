@@ -29,7 +29,7 @@ public final class Outcome {
     }
 
     private static final ByteBuffer NO_ANSWER = ByteBuffer.allocate(Layout.RESULT_BYTES);
-    private static final String[] UNDONE = {"", "hold", "posting", "tombstone"};
+    static final String[] UNDONE = {"", "hold", "posting", "tombstone"};
 
     private final Status status;
     private final Reason reason;

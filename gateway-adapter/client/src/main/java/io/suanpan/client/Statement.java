@@ -1,6 +1,7 @@
 package io.suanpan.client;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -28,6 +29,24 @@ public final class Statement extends Request<Statement.Page> {
     /** Reads the transfers of an account. */
     public static Statement of(final long accountId) {
         return new Statement(accountId, DEBITS | CREDITS);
+    }
+
+    /**
+     * Reads several pages in one request. Their rows have no references. Give each a small {@link #limit}: the node needs room for
+     * all rows at once, and otherwise the {@link UnansweredException} says {@code pages_exhausted}.
+     *
+     * @return a request whose answer has null in the place of an account that does not exist
+     */
+    public static Request<List<Page>> readAll(final List<Statement> statements) {
+        return new Read<>(0, Statement::all, statements.stream().map(statement -> statement.frame).toArray(ByteBuffer[]::new));
+    }
+
+    private static List<Page> all(final Answer answer) {
+        final List<Page> pages = new ArrayList<>(answer.results());
+        for (int i = 0; i < answer.results(); i++) {
+            pages.add(page(answer.frame(i), answer.page(i)));
+        }
+        return pages;
     }
 
     /** Puts the newest transfer first. */
@@ -85,8 +104,10 @@ public final class Statement extends Request<Statement.Page> {
 
     @Override
     Page read(final Answer answer, final int first, final boolean wasLost) {
-        final List<StatementRow> rows = answer.page(StatementRow::new);
-        final ByteBuffer page = answer.frame(0);
+        return page(answer.frame(0), answer.page(StatementRow::new));
+    }
+
+    private static Page page(final ByteBuffer page, final List<StatementRow> rows) {
         return rows == null ? null : new Page(Collections.unmodifiableList(rows), next(page, rows), page.getLong(Layout.TRUNCATED_AT));
     }
 

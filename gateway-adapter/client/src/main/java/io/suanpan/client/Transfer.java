@@ -26,6 +26,12 @@ public class Transfer {
         return new Read<>(0, answer -> all(answer).get(0), Layout.putId(Operation.LOOKUP_TRANSFER.frame(), Layout.ID_LO, id));
     }
 
+    /** Reads the records of several ids at the same moment. */
+    public static Request<List<Transfer>> readAll(final List<UUID> ids) {
+        return new Read<>(0, Transfer::all,
+            ids.stream().map(id -> Layout.putId(Operation.LOOKUP_TRANSFER.frame(), Layout.ID_LO, id)).toArray(ByteBuffer[]::new));
+    }
+
     /**
      * Finds all records with a reference, oldest first, also declined ones. The answer includes every payment that this client
      * has made before. The node needs a history.
@@ -156,6 +162,11 @@ public class Transfer {
     /** State of a hold: {@code held}, {@code captured}, {@code released} or {@code expired}; empty for other records. */
     public String status() {
         return isHold() && result() == Reason.OK ? STATES[frame.get(129)] : "";
+    }
+
+    /** Object that a reversal has found, as in {@link Outcome#reversed()}; empty for other records. */
+    public String reversed() {
+        return kind().equals(Operation.REVERSE.text) && result() == Reason.OK ? Outcome.UNDONE[frame.get(129)] : "";
     }
 
     /** Whether this is a hold that can still be captured. */

@@ -20,6 +20,7 @@ public final class ProgressReport implements JournalProgress, AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MIB = 1L << 20;
     private static final int BAR_WIDTH = 120;
+    private static final String THINGS = "things";
 
     private final String task;
     private final String counted;
@@ -86,6 +87,15 @@ public final class ProgressReport implements JournalProgress, AutoCloseable {
         return new ProgressReport(task, null, "MiB", System.err, interactive, System::nanoTime);
     }
 
+    /**
+     * Creates a report on standard error for a known number of things. Pass their numbers in the place of bytes.
+     *
+     * @param things their name, in the plural
+     */
+    public static ProgressReport ofThings(final String task, final String things, final boolean interactive) {
+        return new ProgressReport(task, THINGS, things, System.err, interactive, System::nanoTime);
+    }
+
     @Override
     public void onProgress(final long documents, final long sequence, final long bytes, final long totalBytes) {
         if (bar != null) {
@@ -108,14 +118,17 @@ public final class ProgressReport implements JournalProgress, AutoCloseable {
     private void show(final long sequence, final long bytes, final long totalBytes, final double seconds) {
         final double rated = counted == null ? (bytes - startBytes) / (double) MIB : sequence - startSequence;
         final String rate = String.format(Locale.ROOT, "%,.0f %s/s", rated / seconds, done);
+        final boolean hasBytes = !THINGS.equals(counted);
+        final String unit = hasBytes ? " MiB" : "";
+        final long size = hasBytes ? MIB : 1;
         if (!interactive) {
-            final String reached = counted == null ? "" : String.format(Locale.ROOT, "%s %,d, ", counted, sequence);
-            err.printf(Locale.ROOT, "%s: %s%,d of at most %,d MiB, %s, at most %,.0f s left%n", task, reached, bytes / MIB,
-                totalBytes / MIB, rate, (totalBytes - bytes) * seconds / Math.max(1, bytes - startBytes));
+            final String reached = counted == null || !hasBytes ? "" : String.format(Locale.ROOT, "%s %,d, ", counted, sequence);
+            err.printf(Locale.ROOT, "%s: %s%,d of at most %,d%s, %s, at most %,.0f s left%n", task, reached, bytes / size,
+                totalBytes / size, unit, rate, (totalBytes - bytes) * seconds / Math.max(1, bytes - startBytes));
             return;
         }
         if (bar == null) {
-            bar = new ProgressBarBuilder().setTaskName(task).setInitialMax(totalBytes).setUnit(" MiB", MIB)
+            bar = new ProgressBarBuilder().setTaskName(task).setInitialMax(totalBytes).setUnit(unit, size)
                 .setStyle(ProgressBarStyle.ASCII).clearDisplayOnFinish()
                 .setConsumer(new ConsoleProgressBarConsumer(err, BAR_WIDTH)).build();
         }

@@ -1,0 +1,227 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.Cells;
+import io.suanpan.backoffice.input.CsvTable;
+import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.XmlElement;
+import io.suanpan.backoffice.input.XmlFile;
+import io.suanpan.backoffice.settle.Verdict.Status;
+import java.io.Closeable;
+import java.io.DataInput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Answer of the bank, in CSV or ISO 20022 {@code pain.002}. The whole file is checked and copied before anything is booked. Verdicts on
+ * whole bank files come after those on the payouts that they contain. Main thread.
+ */
+final class AnswerFile implements Closeable {
+    private static final Map<String, Status> WORDS = Map.ofEntries(Map.entry("paid", Status.PAID), Map.entry("success", Status.PAID),
+        Map.entry("成功", Status.PAID), Map.entry("rejected", Status.REJECTED), Map.entry("failed", Status.REJECTED),
+        Map.entry("失败", Status.REJECTED), Map.entry("returned", Status.RETURNED), Map.entry("退票", Status.RETURNED),
+        Map.entry("pending", Status.PENDING), Map.entry("处理中", Status.PENDING));
+    private static final Set<String> PENDING = Set.of("ACCC", "ACCP", "ACFC", "ACIS", "ACPD", "ACSC", "ACSP", "ACTC", "ACWC", "ACWP",
+        "BLCK",
+        "PART", "PATC", "PDNG", "PRES", "RCVC", "RCVD");
+
+    private final Plan plan;
+    private final Problems problems;
+    private final Spool verdicts = new Spool();
+    private long count;
+
+    private AnswerFile(final Plan plan, final Problems problems) throws IOException {
+        this.plan = plan;
+        this.problems = problems;
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @param problems receives the rows whose number is none of a payout
+     */
+    static AnswerFile read(final Path path, final Plan plan, final Problems problems) throws IOException {
+        final AnswerFile answer = new AnswerFile(plan, problems);
+        try {
+            final boolean isXml = isXml(path);
+            try (InputFile file = isXml ? InputFile.openXml(path) : InputFile.open(path, plan.bank().charset())) {
+                if (isXml) {
+                    answer.readReport(XmlFile.open(file, "pain.002"));
+                } else {
+                    answer.readTable(CsvTable.open(file, List.of("payout_id", "status")));
+                }
+            }
+            return answer;
+        } catch (final IOException | RuntimeException e) {
+            answer.close();
+            throw e;
+        }
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** Reads the verdicts with {@link Verdict#read}. */
+    DataInput verdicts() throws IOException {
+        return verdicts.in();
+    }
+
+    @Override
+    public void close() throws IOException {
+        verdicts.close();
+    }
+
+    private static boolean isXml(final Path path) throws IOException {
+        try (InputFile file = InputFile.open(path, StandardCharsets.ISO_8859_1)) {
+            return file.peek().stripLeading().startsWith("<");
+        }
+    }
+
+    private void readTable(final CsvTable table) throws IOException {
+        final int id = table.column("payout_id");
+        final int status = table.column("status");
+        final int amount = table.column("amount");
+        final int currency = table.column("currency");
+        final int reason = table.column("reason");
+        while (table.next()) {
+            final Cells cells = table.cells();
+            if (currency >= 0 && !cells.text(currency).isBlank() && !cells.text(currency).equalsIgnoreCase(plan.currency())) {
+                throw cells.bad(currency, "must be the plan's currency, " + plan.currency());
+            }
+            add(cells.requiredNumber(id), cells.meaning(status, WORDS).because(reason < 0 ? "" : cells.text(reason)),
+                amount < 0 || cells.text(amount).isBlank() ? -1 : cells.amount(amount, plan.decimals()), -1, cells.line());
+        }
+    }
+
+    private void readReport(final XmlFile xml) throws IOException {
+        Scope group = null;
+        while (xml.nextChild()) {
+            if (!xml.name().equals("CstmrPmtStsRpt") || group != null) {
+                throw xml.bad("must have one CstmrPmtStsRpt, and nothing else");
+            }
+            group = new Scope(null);
+            while (xml.nextChild()) {
+                switch (xml.name()) {
+                    case "OrgnlGrpInfAndSts" -> readScope(xml, group);
+                    case "OrgnlPmtInfAndSts" -> readBlock(xml, group);
+                    default -> xml.skip();
+                }
+            }
+        }
+        if (group == null || group.id == null) {
+            throw xml.bad("has no OrgnlGrpInfAndSts with an OrgnlMsgId");
+        }
+        if (!group.hasBlocks) {
+            addScope(group);
+        }
+    }
+
+    private void readBlock(final XmlFile xml, final Scope group) throws IOException {
+        final Scope block = new Scope(group);
+        readScope(xml, block);
+        if (block.id == null || group.id == null) {
+            throw xml.bad("OrgnlPmtInfAndSts needs an OrgnlPmtInfId, and OrgnlGrpInfAndSts before it");
+        }
+        if (block.status != group.status && block.status != Status.PENDING && group.status != Status.PENDING) {
+            throw xml.bad("PmtInfSts contradicts GrpSts. Ask the bank");
+        }
+        group.hasBlocks = true;
+        addScope(block);
+    }
+
+    private void readScope(final XmlFile xml, final Scope scope) throws IOException {
+        scope.line = xml.line();
+        while (xml.nextChild()) {
+            final XmlElement element = xml.element();
+            switch (element.name()) {
+                case "OrgnlMsgId", "OrgnlPmtInfId" -> scope.id = element.text();
+                case "OrgnlNbOfTxs" -> scope.count = element.count();
+                case "OrgnlCtrlSum" -> scope.amount = element.amount(plan.decimals());
+                case "GrpSts", "PmtInfSts" -> scope.status = status(element);
+                case "StsRsnInf" -> scope.isDuplicate |= isDuplicate(element);
+                case "TxInfAndSts" -> readPayout(element, scope);
+                default -> {}
+            }
+        }
+    }
+
+    private void readPayout(final XmlElement payout, final Scope scope) throws IOException {
+        final XmlElement amount = payout.child("OrgnlTxRef/Amt/InstdAmt");
+        if (amount != null && !plan.currency().equals(amount.attribute("Ccy"))) {
+            throw amount.bad("Ccy must be the plan's currency, " + plan.currency());
+        }
+        final Status status = payout.child("TxSts") == null ? scope.status : status(payout.child("TxSts"));
+        final boolean isDuplicate = scope.isDuplicate || payout.children("StsRsnInf").stream().anyMatch(AnswerFile::isDuplicate);
+        scope.listsPending |= status == Status.PENDING;
+        add(payout.required("OrgnlEndToEndId").text(), status == Status.REJECTED && isDuplicate ? Status.DUPLICATE : status,
+            amount == null ? -1 : amount.amount(plan.decimals()), -1, payout.line());
+    }
+
+    /** A final status of a whole file counts for the payouts that the report does not list. */
+    private void addScope(final Scope scope) throws IOException {
+        final Status status = scope.listsPending ? Status.PENDING : scope.status;
+        final PayoutNumber number = PayoutNumber.parse(scope.id);
+        if (number != null && number.isFile()) {
+            add(scope.id, status == Status.REJECTED && scope.isDuplicate ? Status.DUPLICATE : status, scope.amount, scope.count,
+                scope.line);
+        } else if (status != Status.PENDING) {
+            problems.add("line " + scope.line, BadInputException.quote(scope.id) + " is not the number of a bank file of a settlement");
+        }
+    }
+
+    private Status status(final XmlElement code) {
+        if (plan.bank().paidStatuses().contains(code.text())) {
+            return Status.PAID;
+        }
+        if (code.text().equals("RJCT") || code.text().equals("CANC")) {
+            return Status.REJECTED;
+        }
+        if (!PENDING.contains(code.text())) {
+            throw code.bad("is no status of ISO 20022, such as ACSC, RJCT or PDNG");
+        }
+        return Status.PENDING;
+    }
+
+    private static boolean isDuplicate(final XmlElement reason) {
+        return Stream
+            .concat(Stream.of(reason.text("Rsn/Cd"), reason.text("Rsn/Prtry")), reason.children("AddtlInf").stream().map(XmlElement::text))
+            .anyMatch(text -> Status.REJECTED.because(text) == Status.DUPLICATE);
+    }
+
+    private void add(final String id, final Status status, final long amount, final long payouts, final long line) throws IOException {
+        final PayoutNumber number = PayoutNumber.parse(id);
+        if (number == null) {
+            problems.add("line " + line, BadInputException.quote(id) + " is not the number of a payout, such as 20261124-20010001");
+        } else {
+            new Verdict(number, status, amount, payouts, line).write(verdicts.out());
+            count++;
+        }
+    }
+
+    /** Original message, or a block of it, which inherits what it does not say itself. */
+    private static final class Scope {
+        String id;
+        Status status = Status.PENDING;
+        boolean isDuplicate;
+        long amount = -1;
+        long count = -1;
+        long line;
+        boolean hasBlocks;
+        boolean listsPending;
+
+        Scope(final Scope group) {
+            if (group != null) {
+                status = group.status;
+                isDuplicate = group.isDuplicate;
+                amount = group.amount;
+                count = group.count;
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.suanpan.backoffice.settle;
+
+import java.nio.charset.Charset;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/**
+ * Bank that makes the payouts.
+ *
+ * @param payer        holder of the account that pays; null in CSV, which does not name it
+ * @param paidStatuses statuses of {@code pain.002} that mean that the money has left
+ * @param charset      character set of its answers in CSV
+ */
+record Bank(Format format, Party payer, SortedSet<String> paidStatuses, Charset charset) {
+    /** Format of the file with the payouts. */
+    enum Format {
+        CSV("csv"), PAIN_03("pain.001.001.03"), PAIN_09("pain.001.001.09");
+
+        final String text;
+
+        Format(final String text) {
+            this.text = text;
+        }
+
+        /** Null = the text is no format. */
+        static Format parse(final String text) {
+            return text.equals("pain.001") ? PAIN_09
+                : Stream.of(values()).filter(format -> format.text.equals(text)).findAny().orElse(null);
+        }
+
+        String extension() {
+            return this == CSV ? ".csv" : ".xml";
+        }
+    }
+}

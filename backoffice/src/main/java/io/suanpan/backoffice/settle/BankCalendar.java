@@ -1,0 +1,23 @@
+package io.suanpan.backoffice.settle;
+
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.SortedSet;
+
+/**
+ * Business days of the bank.
+ *
+ * @param weekend  days of the week on which it is closed; not all seven
+ * @param holidays other dates on which it is closed
+ * @param workdays dates of a weekend on which it is open
+ */
+record BankCalendar(SortedSet<DayOfWeek> weekend, SortedSet<LocalDate> holidays, SortedSet<LocalDate> workdays) {
+    /** Last business day that is not after a date. */
+    LocalDate atOrBefore(final LocalDate date) {
+        LocalDate day = date;
+        while (!workdays.contains(day) && (holidays.contains(day) || weekend.contains(day.getDayOfWeek()))) {
+            day = day.minusDays(1);
+        }
+        return day;
+    }
+}

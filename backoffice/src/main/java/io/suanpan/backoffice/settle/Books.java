@@ -1,0 +1,139 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.client.Account;
+import io.suanpan.client.Batch;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Request;
+import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
+import io.suanpan.client.UnansweredException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Requests of a settlement to its node. Each has an answer of the ledger, or ends in a {@link SettleException}. Thread-safe. */
+final class Books {
+    /** Most rows that one request asks for: the least room that a node has for them. */
+    static final int ROWS = 8_190;
+
+    private static final String REPEAT = ". Nothing is paid twice: mend the cause, and run the command again";
+    private static final int MOST_TRIES = 200;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    private final SuanpanClient client;
+
+    Books(final SuanpanClient client) {
+        this.client = client;
+    }
+
+    /** The same books, with reads that any node answers which has applied a sequence. They stay out of the journal. */
+    Books since(final long sequence) {
+        return new Books(client.local(sequence));
+    }
+
+    <T> T read(final Request<T> request) {
+        for (int tries = 1;; tries++) {
+            try {
+                return client.execute(request);
+            } catch (final UnansweredException e) {
+                if (tries == MOST_TRIES || !e.getMessage().contains(Reason.PAGES_EXHAUSTED.text())) {
+                    throw new SettleException("the node does not answer a read: " + e.getMessage() + REPEAT, null, e);
+                }
+                LockSupport.parkNanos(PAUSE_NS);
+            }
+        }
+    }
+
+    List<Statement.Page> pages(final List<Statement> statements) {
+        return statements.isEmpty() ? List.of() : read(Statement.readAll(statements));
+    }
+
+    List<Transfer> records(final List<UUID> ids) {
+        return ids.isEmpty() ? List.of() : read(Transfer.readAll(ids));
+    }
+
+    List<Account> accounts(final long... ids) {
+        return ids.length == 0 ? List.of() : read(Account.readAll(ids));
+    }
+
+    /** Passes on the rows of a statement. Returns whether the node still has all of them. */
+    boolean walk(final Statement first, final Consumer<StatementRow> reader) {
+        boolean isWhole = true;
+        for (Statement next = first; next != null;) {
+            final Statement.Page page = pages(List.of(next)).get(0);
+            if (page == null) {
+                return false;
+            }
+            page.rows().forEach(reader);
+            isWhole &= page.truncatedAtNs() == 0;
+            next = page.next();
+        }
+        return isWhole;
+    }
+
+    /** Whether a book date is over. */
+    boolean isClosed(final long account, final LocalDate date) {
+        try {
+            return read(io.suanpan.client.Balances.at(account, date)) != null;
+        } catch (final SettleException e) {
+            if (!e.getMessage().contains("book_date_")) {
+                throw e;
+            }
+            return e.getMessage().contains(Reason.BOOK_DATE_FORGOTTEN.text());
+        }
+    }
+
+    /** Sends commands. Each has succeeded or was declined. */
+    List<Outcome> send(final List<? extends Request<Outcome>> commands) {
+        if (commands.isEmpty()) {
+            return List.of();
+        }
+        final Batch batch = new Batch();
+        commands.forEach(batch::add);
+        final List<Outcome> outcomes = client.execute(batch);
+        for (final Outcome outcome : outcomes) {
+            if (outcome.status() == Outcome.Status.UNKNOWN || outcome.status() == Outcome.Status.NOT_APPLIED) {
+                throw new SettleException("the node does not take a command: " + outcome.text() + REPEAT);
+            }
+        }
+        return outcomes;
+    }
+
+    Outcome send(final Request<Outcome> command) {
+        return send(List.of(command)).get(0);
+    }
+
+    /**
+     * Finds the attempt of a step that counts: the first that was not declined for good. All processes find the same, so the step is done
+     * at most once.
+     */
+    Attempt attempt(final Step step, final LocalDate date, final long account, final int first) {
+        for (int attempt = first; attempt < Step.ATTEMPTS; attempt++) {
+            final UUID id = step.id(date, account, attempt);
+            final Transfer record = records(List.of(id)).get(0);
+            if (record.result() == Reason.OK || record.result() == Reason.NOT_FOUND) {
+                return new Attempt(id, record.result() == Reason.OK ? record : null);
+            }
+        }
+        throw new SettleException("account " + account + ": the ledger has declined all " + Step.ATTEMPTS + " attempts of a command for "
+            + date + ". Look up " + step.id(date, account, Step.ATTEMPTS - 1) + " for the reason");
+    }
+
+    static boolean isDone(final Outcome outcome) {
+        return outcome.status() == Outcome.Status.SUCCEEDED;
+    }
+
+    static SettleException declined(final String what, final Outcome outcome) {
+        return new SettleException(what + " was declined as " + outcome.text()
+            + (outcome.reason() == Reason.HOLDS_EXHAUSTED ? ": each payout needs a hold, see suanpan grow" : "") + REPEAT);
+    }
+
+    /** Id of a step, and its record; null = it was not done yet. */
+    record Attempt(UUID id, Transfer record) {}
+}

@@ -1,0 +1,22 @@
+package io.suanpan.backoffice.settle;
+
+import java.util.SortedSet;
+
+/**
+ * Transfer codes of a plan.
+ *
+ * @param payout  code of payouts and marks
+ * @param reserve code of transfers to and from reserves
+ */
+record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, SortedSet<Integer> chargebacks, int payout, int reserve) {
+    /** Line of a statement for a posting that changes the merchant's balance by an amount. */
+    Line line(final int code, final long change) {
+        if (payments.contains(code)) {
+            return change < 0 ? Line.REFUNDS : Line.PAYMENTS;
+        }
+        if (fees.contains(code)) {
+            return Line.FEES;
+        }
+        return chargebacks.contains(code) ? Line.CHARGEBACKS : Line.OTHER;
+    }
+}

@@ -1,0 +1,21 @@
+package io.suanpan.backoffice.settle;
+
+import java.util.Locale;
+
+/** Effect of a verdict on the books. */
+enum Effect {
+    /** The payout was captured. */
+    PAID,
+    /** The money went back to the merchant. */
+    GIVEN_BACK,
+    /** The bank has not decided. */
+    PENDING,
+    /** The books already had it. */
+    REPEATED,
+    /** The payout belongs to a plan with another control account. */
+    OF_OTHER_PLANS;
+
+    String member() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,161 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.Cells;
+import io.suanpan.backoffice.input.CsvTable;
+import io.suanpan.backoffice.input.InputFile;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.collections.LongHashSet;
+
+/**
+ * Merchants of a plan. The whole file is checked and copied before the first command, so a bad row stops nothing half-way, and a change
+ * of the file does not reach the run. Memory does not grow with it. Main thread.
+ */
+final class MerchantList implements Closeable {
+    /** Accounts that the search for duplicates has in memory at a time. */
+    private static final int ACCOUNTS_IN_MEMORY = 1 << 20;
+
+    private final Plan plan;
+    private final List<Terms> terms;
+    private final Spool rows = new Spool();
+    private final Spool accounts = new Spool();
+    private long count;
+    private long accountCount;
+    private long fingerprint;
+    private DataInputStream in;
+    private long left;
+
+    private MerchantList(final Plan plan) throws IOException {
+        this.plan = plan;
+        this.terms = plan.terms();
+    }
+
+    static MerchantList read(final Plan plan) throws IOException {
+        return read(plan, ACCOUNTS_IN_MEMORY);
+    }
+
+    static MerchantList read(final Plan plan, final int accountsInMemory) throws IOException {
+        final MerchantList list = new MerchantList(plan);
+        try (InputFile file = InputFile.open(plan.merchants(), plan.charset())) {
+            list.copy(CsvTable.open(file, plan.terms().size() == 1 ? List.of("account", "name", "bank_account")
+                : List.of("account", "name", "bank_account", "terms"))); // a misspelt column must not give everybody the default
+            list.requireDistinct(file.name(), accountsInMemory);
+            list.fingerprint = list.rows.fingerprint(plan.essence());
+            return list;
+        } catch (final IOException | RuntimeException e) {
+            list.close();
+            throw e;
+        }
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** Hash of the plan and of all merchants. */
+    long fingerprint() {
+        return fingerprint;
+    }
+
+    void rewind() throws IOException {
+        in = rows.in();
+        left = count;
+    }
+
+    /** The next merchants; none at the end. */
+    List<Merchant> next(final int most) throws IOException {
+        final List<Merchant> merchants = new ArrayList<>(most);
+        for (; left > 0 && merchants.size() < most; left--) {
+            merchants.add(new Merchant(in.readLong(), in.readLong(), terms.get(in.readInt()), Party.read(in)));
+        }
+        return merchants;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (accounts) {
+            rows.close();
+        }
+    }
+
+    private void copy(final CsvTable table) throws IOException {
+        final int account = table.column("account");
+        final int name = table.column("name");
+        final int bankAccount = table.column("bank_account");
+        final int bank = table.column("bank");
+        final int termsName = table.column("terms");
+        final int reserve = table.column("reserve_account");
+        final Map<String, Integer> indexes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        terms.forEach(each -> indexes.put(each.name(), indexes.size()));
+        for (; table.next(); count++) {
+            final Cells cells = table.cells();
+            final Integer index = indexes.get(text(cells, termsName).isEmpty() ? "default" : text(cells, termsName));
+            if (index == null) {
+                throw cells.bad(termsName < 0 ? account : termsName, "needs one of the plan's terms in the column terms: "
+                    + String.join(", ", indexes.keySet()));
+            }
+            final boolean hasReserve = !text(cells, reserve).isEmpty();
+            if (!hasReserve && terms.get(index).reservePpm() > 0) {
+                throw cells.bad(account, "has terms with a reserve, so it needs a reserve_account");
+            }
+            rows.out().writeLong(account(cells, account));
+            rows.out().writeLong(hasReserve ? account(cells, reserve) : 0);
+            rows.out().writeInt(index);
+            party(cells, name, cells.requiredNumber(bankAccount), text(cells, bank)).write(rows.out());
+        }
+    }
+
+    private Party party(final Cells cells, final int name, final String account, final String bank) {
+        try {
+            final Party party = Party.of(text(cells, name), account, bank);
+            if (plan.bank().format() == Bank.Format.CSV && "=+-@".indexOf(party.name().charAt(0)) >= 0) {
+                throw cells.bad(name, "must not begin with =, +, - or @: a spreadsheet would run it as a formula in the bank file");
+            }
+            return party;
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(plan.merchants().toString(), cells.line(), e.getMessage());
+        }
+    }
+
+    private long account(final Cells cells, final int column) throws IOException {
+        final Long id = Section.number(cells.requiredNumber(column), 1, Long.MAX_VALUE);
+        if (id == null) {
+            throw cells.bad(column, "must be the id of an account, from 1 to 2^63-1");
+        }
+        if (id == plan.bankAccount() || id == plan.controlAccount()) {
+            throw cells.bad(column, "is the plan's bank-account or control-account");
+        }
+        accounts.out().writeLong(id);
+        accounts.out().writeLong(cells.line());
+        accountCount++;
+        return id;
+    }
+
+    /** A second row of an account would put its one payout into the bank file twice. Each round looks at a share of the accounts. */
+    private void requireDistinct(final String file, final int accountsInMemory) throws IOException {
+        final long rounds = accountCount / accountsInMemory + 1;
+        final LongHashSet seen = new LongHashSet();
+        for (long round = 0; round < rounds; round++) {
+            seen.clear();
+            final DataInputStream ids = accounts.in();
+            for (long i = 0; i < accountCount; i++) {
+                final long id = ids.readLong();
+                final long line = ids.readLong();
+                if (((id * 0x9E37_79B9_7F4A_7C15L) >>> Integer.SIZE) % rounds == round && !seen.add(id)) {
+                    throw new BadInputException(file, line,
+                        "account " + id + " is in the file twice. Each merchant needs accounts of its own");
+                }
+            }
+        }
+    }
+
+    private static String text(final Cells cells, final int column) {
+        return column < 0 ? "" : cells.text(column);
+    }
+}

@@ -1,0 +1,39 @@
+package io.suanpan.backoffice.settle;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * Number by which the bank knows a payout: {@code 20261124-20010001}, its book date and the merchant's account. The number of a bank file
+ * has the control account instead: {@code 20261124-C29090001}. Both are the same whenever they are written, so that a bank can recognise
+ * a second copy.
+ *
+ * @param isFile whether it numbers a file
+ */
+public record PayoutNumber(LocalDate bookDate, long account, boolean isFile) {
+    private static final Pattern FORM = Pattern.compile("([0-9]{8})-([Cc]?)([1-9][0-9]{0,18})");
+
+    /** Reads an end-to-end id or a message id; null = the text is none of ours. */
+    public static PayoutNumber parse(final String text) {
+        final java.util.regex.Matcher form = FORM.matcher(text);
+        try {
+            final LocalDate date = form.matches() ? LocalDate.parse(form.group(1), DateTimeFormatter.BASIC_ISO_DATE) : LocalDate.EPOCH;
+            return date.isAfter(LocalDate.EPOCH) ? new PayoutNumber(date, Long.parseLong(form.group(3)), !form.group(2).isEmpty()) : null;
+        } catch (final DateTimeParseException | NumberFormatException e) {
+            return null;
+        }
+    }
+
+    /** Id of the payout's hold. */
+    public UUID holdId() {
+        return Step.PAYOUT.id(bookDate, account);
+    }
+
+    @Override
+    public String toString() {
+        return bookDate.getYear() * 10_000 + bookDate.getMonthValue() * 100 + bookDate.getDayOfMonth() + (isFile ? "-C" : "-") + account;
+    }
+}

@@ -1,0 +1,232 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.input.AmountForm;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.SettingsFile;
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Settlement plan of one currency, from a file in HOCON. Every setting is in docs/operate/settle.md. Immutable. */
+public final class Plan {
+    private static final int MOST_CODE = 0xFFFF;
+    private static final int MOST_RESERVE_DAYS = 3_660;
+    private static final int PPM_DIGITS = 4;
+    private static final String DATE = "must be a date such as 2026-11-24";
+    private static final String CHARSET = "must be a character set, such as UTF-8 or GBK";
+
+    private final int ledger;
+    private final String currency;
+    private final int decimals;
+    private final long bankAccount;
+    private final long controlAccount;
+    private final Path merchants;
+    private final Charset charset;
+    private final Path output;
+    private final LocalDate start;
+    private final String statementFiles;
+    private final Bank bank;
+    private final BankCalendar calendar;
+    private final Codes codes;
+    private final SortedMap<String, Terms> terms = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    private Plan(final Path file, final Section plan) {
+        ledger = (int) plan.number("ledger", null, 1, Integer.MAX_VALUE);
+        final Currency found = Currency.getAvailableCurrencies().stream()
+            .filter(each -> each.getNumericCode() == ledger && each.getDefaultFractionDigits() >= 0)
+            .max(Comparator.comparing(Currency::getCurrencyCode)).orElse(null);
+        plan.require(found != null, "ledger", "must be the number of a currency in ISO 4217, such as 156 or 978");
+        currency = found.getCurrencyCode();
+        decimals = AmountForm.decimalsOf(currency);
+        bankAccount = plan.number("bank-account", null, 1, Long.MAX_VALUE);
+        controlAccount = plan.number("control-account", null, 1, Long.MAX_VALUE);
+        plan.require(bankAccount != controlAccount, "control-account", "must be another account than bank-account");
+        merchants = plan.value("merchants", null, text -> beside(file, text), "must be the name of a file");
+        charset = plan.value("merchants-charset", "UTF-8", Plan::charset, CHARSET);
+        output = plan.value("output", null, text -> beside(file, text), "must be the name of a directory");
+        start = plan.value("start", "1970-01-01", Plan::date, DATE);
+        statementFiles = plan.value("statement-files", "none", text -> text.matches("none|csv|xlsx") ? text : null,
+            "must be none, csv or xlsx");
+        bank = bank(plan, plan.section("bank", "format", "name", "account", "bank", "paid-statuses", "answers-charset"));
+        calendar = calendar(plan.section("calendar", "weekend", "holidays", "workdays"));
+        codes = codes(plan.section("codes", "payments", "fees", "chargebacks", "payout", "reserve"));
+        final Section all = plan.section("terms");
+        for (final String name : all.names()) {
+            all.require(terms.put(name, terms(name, all.section(name, "cycle", "minimum", "reserve", "refunds"))) == null, name,
+                "differs from another name only in its letter case");
+        }
+        plan.require(!terms.isEmpty(), "terms", "needs at least one block, such as default { cycle = \"T+1\" }");
+    }
+
+    /**
+     * Reads a plan. Its paths are relative to the file.
+     *
+     * @throws BadInputException if the file is no valid plan
+     */
+    public static Plan read(final Path file) {
+        return new Plan(file, new Section(file.toString(), "", SettingsFile.read(file).root(), "ledger", "bank-account", "control-account",
+            "merchants", "merchants-charset", "output", "start", "statement-files", "bank", "calendar", "codes", "terms"));
+    }
+
+    public int ledger() {
+        return ledger;
+    }
+
+    /** Mirror of the bank account that pays. */
+    public long bankAccount() {
+        return bankAccount;
+    }
+
+    /** Account with the marks of the plan's runs. */
+    public long controlAccount() {
+        return controlAccount;
+    }
+
+    /** Directory of bank files and statements. */
+    public Path output() {
+        return output;
+    }
+
+    String currency() {
+        return currency;
+    }
+
+    int decimals() {
+        return decimals;
+    }
+
+    /** Writes an amount in the smallest unit for people, such as {@code 12.50 CNY}. */
+    String money(final long amount) {
+        return String.format(Locale.ROOT, "%,." + decimals + "f %s", BigDecimal.valueOf(amount, decimals), currency);
+    }
+
+    Path merchants() {
+        return merchants;
+    }
+
+    Charset charset() {
+        return charset;
+    }
+
+    /** First book date that a merchant's first statement lists. */
+    LocalDate start() {
+        return start;
+    }
+
+    /** Extension of the file that each merchant gets; null = none. */
+    String statementFiles() {
+        return statementFiles.equals("none") ? null : statementFiles;
+    }
+
+    Bank bank() {
+        return bank;
+    }
+
+    BankCalendar calendar() {
+        return calendar;
+    }
+
+    Codes codes() {
+        return codes;
+    }
+
+    List<Terms> terms() {
+        return List.copyOf(terms.values());
+    }
+
+    /** All settings that decide an amount or the bank file. Comments, order and paths do not count. */
+    String essence() {
+        return List.of(ledger, bankAccount, controlAccount, start, bank.format(), String.valueOf(bank.payer()), calendar, codes, terms)
+            .toString();
+    }
+
+    private static Bank bank(final Section plan, final Section bank) {
+        final Bank.Format format = bank.value("format", "csv", Bank.Format::parse, "must be csv, pain.001 or pain.001.001.03");
+        final SortedSet<String> paid = bank.list("paid-statuses", List.of("ACSC", "ACCC"),
+            text -> text.matches("AC[A-Z]{2}") ? text : null, "must be statuses of ISO 20022 that begin with AC");
+        try {
+            return new Bank(format,
+                format == Bank.Format.CSV ? null : Party.of(bank.text("name", null), bank.text("account", null), bank.text("bank", "")),
+                paid,
+                bank.value("answers-charset", "UTF-8", Plan::charset, CHARSET));
+        } catch (final IllegalArgumentException e) {
+            plan.require(false, "bank", e.getMessage());
+            throw e;
+        }
+    }
+
+    private static BankCalendar calendar(final Section days) {
+        final BankCalendar calendar = new BankCalendar(
+            days.list("weekend", List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY), Cycle::day, "must be days of the week, such as saturday"),
+            days.list("holidays", List.of(), Plan::date, DATE), days.list("workdays", List.of(), Plan::date, DATE));
+        days.require(calendar.weekend().size() < DayOfWeek.values().length, "weekend", "must leave a business day");
+        days.require(Collections.disjoint(calendar.holidays(), calendar.workdays()), "workdays", "has a date that is also a holiday");
+        return calendar;
+    }
+
+    private static Codes codes(final Section given) {
+        final Function<String, Integer> code = text -> Section.number(text, 1, MOST_CODE) == null ? null : Integer.valueOf(text);
+        final String rule = "must be transfer codes from 1 to " + MOST_CODE;
+        final Codes codes = new Codes(given.list("payments", List.of(1, 5), code, rule), given.list("fees", List.of(2), code, rule),
+            given.list("chargebacks", List.of(60, 61), code, rule), given.value("payout", "11", code, rule),
+            given.value("reserve", "12", code, rule));
+        given.require(Collections.disjoint(codes.payments(), codes.fees()), "fees", "has a code that is also in payments");
+        given.require(
+            Collections.disjoint(codes.chargebacks(), codes.fees()) && Collections.disjoint(codes.chargebacks(), codes.payments()),
+            "chargebacks", "has a code that is also in payments or fees");
+        return codes;
+    }
+
+    private static Terms terms(final String name, final Section terms) {
+        final Section reserve = terms.section("reserve", "percent", "days");
+        final Section refunds = terms.section("refunds", "from-reserve", "advance");
+        final long ppm = reserve.value("percent", "0", Plan::ppm, "must be 0 to 100, with at most 4 decimals");
+        return new Terms(name, terms.value("cycle", null, Cycle::parse, Cycle.RULE), terms.number("minimum", "0", 0, Long.MAX_VALUE), ppm,
+            (int) reserve.number("days", ppm > 0 ? null : "1", 1, MOST_RESERVE_DAYS),
+            refunds.value("from-reserve", "false", Map.of("true", true, "false", false)::get, "must be true or false"),
+            refunds.has("advance") ? refunds.number("advance", null, 0, Long.MAX_VALUE / 2) : -1);
+    }
+
+    private static Long ppm(final String percent) {
+        return percent.matches("[0-9]{1,3}(\\.[0-9]{1,4})?")
+            ? Section.number(new BigDecimal(percent).movePointRight(PPM_DIGITS).toPlainString(), 0, Terms.MILLION) : null;
+    }
+
+    private static LocalDate date(final String text) {
+        try {
+            return text.matches("[0-9]{4}-.*") ? LocalDate.parse(text) : null;
+        } catch (final DateTimeParseException e) {
+            return null;
+        }
+    }
+
+    private static Charset charset(final String name) {
+        try {
+            return Charset.forName(name);
+        } catch (final IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    private static Path beside(final Path file, final String name) {
+        try {
+            return name.isEmpty() ? null : file.resolveSibling(name);
+        } catch (final InvalidPathException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.client.Command;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
+import io.suanpan.client.SuanpanClient;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * All settlements of one plan. Each leaves marks in the ledger: transfers of 0 that credit the plan's control account. Two processes that
+ * make the next mark use the same id, so the ledger decides between them. Immutable.
+ */
+public final class Runs {
+    private final Books books;
+    private final long control;
+    private final NavigableMap<LocalDate, Run> runs = new TreeMap<>();
+
+    Runs(final Books books, final long control) {
+        this.books = books;
+        this.control = control;
+        if (!books.walk(Statement.of(control).creditsOnly(), this::onRow) && runs.isEmpty()) {
+            throw new SettleException("control-account " + control + ": does not exist, or the node has forgotten its postings. "
+                + "Open the account, and settle on a node with a history");
+        }
+    }
+
+    /** Reads the settlements from the ledger. */
+    public static Runs read(final SuanpanClient client, final long controlAccount) {
+        return new Runs(new Books(client), controlAccount);
+    }
+
+    /** Oldest first. */
+    public List<Run> all() {
+        return List.copyOf(runs.values());
+    }
+
+    /** Run of a book date; null = it has none of its own. */
+    public Run of(final LocalDate date) {
+        return runs.get(date);
+    }
+
+    /** Run that has paid what a book date owes: its own, or the first after it. Null = there is none yet. */
+    public Run covering(final LocalDate date) {
+        return value(runs.ceilingEntry(date));
+    }
+
+    /** Newest run before a book date; null = there is none. */
+    Run before(final LocalDate date) {
+        return value(runs.lowerEntry(date));
+    }
+
+    Run last() {
+        return value(runs.lastEntry());
+    }
+
+    /** Tries to begin the run that follows the last one. Returns the runs as they are afterwards. */
+    Runs begin(final Plan plan, final LocalDate date, final long fingerprint) {
+        final UUID id = books.attempt(Step.BEGIN, runs.isEmpty() ? LocalDate.EPOCH : runs.lastKey(), control, 0).id();
+        return mark(plan, plan.bankAccount(), Command.transfer().id(id).userData32((int) date.toEpochDay()).userData64(fingerprint));
+    }
+
+    /** Tries to give an unfinished run another plan. A process with the old plan can then no longer end it. */
+    Runs replan(final Plan plan, final Run run, final long fingerprint) {
+        return mark(plan, run.bankAccount(), nextTurn(run).userData64(fingerprint));
+    }
+
+    /** Tries to end a run with the files of this process. */
+    Runs end(final Plan plan, final Run run, final Sweep sweep, final int nonce) {
+        return mark(plan, run.bankAccount(), nextTurn(run).userData32(nonce).userData64(sweep.totals.total())
+            .userData128(new UUID(sweep.bankFile, sweep.totals.payouts() << Integer.SIZE | sweep.problems.count())));
+    }
+
+    Runs paidOut(final Plan plan, final Run run) {
+        return mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(Step.PAID_OUT, run.bookDate(), control, 0).id()));
+    }
+
+    /** Passes on the holds of a run's payouts, with their present status. */
+    void payouts(final Run run, final Consumer<StatementRow> reader) {
+        holds(run, run.begunNs(), run.settledNs(), reader);
+    }
+
+    /** Passes on the holds that a process with another plan has made after the run was settled. No bank file has them. */
+    void strays(final Run run, final Consumer<StatementRow> reader) {
+        holds(run, run.settledNs(), 0, reader);
+    }
+
+    /** Counts the payouts of a run by the bank's answers. Reads each of them. */
+    public Answers answers(final Run run) {
+        final long[] counts = new long[4];
+        payouts(run, hold -> {
+            counts[hold.isOpen() ? 0 : hold.status().equals("captured") ? 2 : 3]++;
+            counts[1] += hold.remaining();
+        });
+        return new Answers(counts[0], counts[1], counts[2], counts[3]);
+    }
+
+    private void holds(final Run run, final long fromNs, final long toNs, final Consumer<StatementRow> reader) {
+        final LocalDate date = run.bookDate();
+        final Statement rows = Statement.of(run.bankAccount()).creditsOnly().fromNs(fromNs).toNs(toNs);
+        final boolean isWhole = books.walk(rows, row -> {
+            if (row.amount() > 0 && row.userData64() == control && row.id().equals(Step.PAYOUT.id(date, row.debitAccountId()))) {
+                reader.accept(row);
+            }
+        });
+        if (!isWhole) {
+            throw new SettleException("the node has forgotten payouts of " + date + ". Rebuild its history, if that is damaged");
+        }
+    }
+
+    private Command nextTurn(final Run run) {
+        final int first = run.turn() == null ? 0 : Step.attempt(run.turn().id()) + 1;
+        return Command.transfer().id(books.attempt(Step.TURN, run.bookDate(), control, first).id());
+    }
+
+    private Runs mark(final Plan plan, final long bank, final Command mark) {
+        final Outcome outcome = books.send(mark.debitAccountId(bank).creditAccountId(control).amount(0).ledger(plan.ledger())
+            .code(plan.codes().payout()));
+        if (!Books.isDone(outcome) && !outcome.text().startsWith("exists")) {
+            throw Books.declined("a transfer of 0 from bank-account " + bank + " to control-account " + control, outcome);
+        }
+        return new Runs(books, control);
+    }
+
+    private void onRow(final StatementRow row) {
+        final Step step = Step.of(row.id(), control);
+        if (step == Step.BEGIN) {
+            runs.put(LocalDate.ofEpochDay(row.userData32()), new Run(row, null, 0));
+        } else if (step == Step.TURN) {
+            runs.computeIfPresent(Step.date(row.id()), (date, run) -> new Run(run.begin(), row, 0));
+        } else if (step == Step.PAID_OUT) {
+            runs.computeIfPresent(Step.date(row.id()), (date, run) -> new Run(run.begin(), run.turn(), row.timestampNs()));
+        }
+    }
+
+    private static Run value(final Map.Entry<LocalDate, Run> entry) {
+        return entry == null ? null : entry.getValue();
+    }
+
+    /**
+     * Payouts of a run by their first final answer.
+     *
+     * @param open       payouts without one
+     * @param openAmount their sum
+     */
+    public record Answers(long open, long openAmount, long paid, long givenBack) {}
+}

@@ -1,0 +1,56 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.client.StatementRow;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Dates and moments of one run, which all its merchants share. Immutable. */
+final class Schedule {
+    final Plan plan;
+    final LocalDate date;
+    /** Postings from this time on do not count. */
+    final long untilNs;
+    /** Beginning of the run before; 0 = there is none. */
+    final long previousNs;
+
+    private final Runs runs;
+    private final Map<String, LocalDate> cutoffs = new HashMap<>();
+
+    Schedule(final Plan plan, final Runs runs, final LocalDate date) {
+        this.plan = plan;
+        this.runs = runs;
+        this.date = date;
+        final Run previous = runs.before(date);
+        untilNs = runs.of(date) == null ? Long.MAX_VALUE : runs.of(date).begunNs();
+        previousNs = previous == null ? 0 : previous.begunNs();
+        for (final Terms terms : plan.terms()) {
+            final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
+            if (cutoff.isAfter(terms.cycle().cutoff(previous == null ? date.minusDays(1) : previous.bookDate(), plan.calendar()))) {
+                cutoffs.put(terms.name(), cutoff);
+            }
+        }
+    }
+
+    /** Last book date whose takings are due; null = these merchants have had no payday since the run before. */
+    LocalDate cutoff(final Terms terms) {
+        return cutoffs.get(terms.name());
+    }
+
+    /** Time up to which all that went into a reserve is due; 0 = nothing is. */
+    long reserveDueNs(final Terms terms) {
+        final Run run = runs.before(date.minusDays(Math.max(0, terms.reserveDays() - 1)));
+        return run == null ? 0 : run.settledNs();
+    }
+
+    /** Beginning of the run that has made a record; that of the record itself, if the run is unknown. */
+    long begunNs(final StatementRow record) {
+        final Run run = record.userData64() == plan.controlAccount() ? runs.of(Step.date(record.id())) : null;
+        return run == null ? record.timestampNs() : run.begunNs();
+    }
+
+    /** Whether all postings before a time are known to have a book date that is not after the cutoff. */
+    boolean isDue(final long timeNs, final LocalDate cutoff) {
+        return runs.all().stream().anyMatch(run -> run.begunNs() >= timeNs && !run.begin().bookDate().isAfter(cutoff));
+    }
+}

@@ -1,0 +1,129 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.text.JsonBytes;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+
+/** Result of a settlement, for people and as JSON. Amounts are in the smallest unit. */
+public final class SettleReport {
+    /** Kind of result. */
+    public enum Outcome {
+        /** This call has ended the run. */
+        SETTLED,
+        /** The date was settled before. */
+        ALREADY_SETTLED,
+        /** The settlement of a later date has paid what this one owes. */
+        COVERED,
+        /** Nothing was changed. */
+        DRY_RUN,
+        /** Files were written again. */
+        REWRITTEN
+    }
+
+    private final Outcome outcome;
+    private final Plan plan;
+    private final LocalDate date;
+    /** Null = the figures are those of the sweep. */
+    private final Run run;
+    /** Null = this call has read no merchant. */
+    private final Sweep sweep;
+    private final List<Path> files;
+
+    private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final Sweep sweep,
+        final List<Path> files) {
+        this.outcome = outcome;
+        this.plan = plan;
+        this.date = date;
+        this.run = run;
+        this.sweep = sweep;
+        this.files = List.copyOf(files);
+    }
+
+    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final Sweep sweep, final List<Path> files) {
+        return new SettleReport(outcome, plan, date, null, sweep, files);
+    }
+
+    static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
+        return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
+    }
+
+    static SettleReport ofRewrite(final Plan plan, final Run run, final Sweep sweep, final List<Path> files) {
+        return new SettleReport(Outcome.REWRITTEN, plan, run.bookDate(), run, sweep, files);
+    }
+
+    public Outcome outcome() {
+        return outcome;
+    }
+
+    /** Number of payouts in the bank file of the date. */
+    public long payouts() {
+        return run == null ? sweep.totals.payouts() : outcome == Outcome.COVERED ? 0 : run.payouts();
+    }
+
+    /** Sum of the payouts. */
+    public long total() {
+        return run == null ? sweep.totals.total() : outcome == Outcome.COVERED ? 0 : run.total();
+    }
+
+    /** Number of merchants that could not be settled. Their money stays on their accounts. */
+    public long problems() {
+        return run == null ? sweep.problems.count() : outcome == Outcome.COVERED ? 0 : run.problems();
+    }
+
+    /** Files that this call has put into the output directory. */
+    public List<Path> files() {
+        return files;
+    }
+
+    /** Prints the report for people. */
+    public void print(final PrintWriter out) {
+        out.printf(Locale.ROOT, "book date %s: %s%n", date, switch (outcome) {
+            case SETTLED -> "settled";
+            case ALREADY_SETTLED -> "was settled before; nothing is paid again";
+            case COVERED -> "the settlement of " + run.bookDate() + " has paid it; nothing is paid again";
+            case DRY_RUN -> "dry run; nothing was changed";
+            case REWRITTEN -> "files written again";
+        });
+        if (sweep != null) {
+            for (final Line line : Line.ALL) {
+                out.printf(Locale.ROOT, "  %-18s %22s%n", line.text(), plan.money(sweep.totals.line(line)));
+            }
+        }
+        if (outcome != Outcome.COVERED) {
+            out.printf(Locale.ROOT, "  %-18s %22s to %,d merchants%n", "payouts", plan.money(total()), payouts());
+        }
+        files.forEach(file -> out.println("wrote " + file));
+        if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
+            out.println("The bank file is written only once. If it was lost before the bank got it, use --rewrite bank-file.");
+        }
+        if (problems() > 0) {
+            out.printf(Locale.ROOT, "problems: %,d. The money of these merchants stays on their accounts.%n", problems());
+            firstProblems().forEach(problem -> out.println("  " + problem));
+        }
+        out.flush();
+    }
+
+    /** The report as a JSON object without a line break. */
+    public String json() {
+        final JsonBytes json = new JsonBytes(1_024).startObject().name("book_date").text(date.toString())
+            .name("outcome").text(outcome.name().toLowerCase(Locale.ROOT)).name("ledger").plain(plan.ledger())
+            .name("payouts").plain(payouts()).name("total").plain(total()).name("problems").plain(problems());
+        if (sweep != null) {
+            json.name("statements").plain(sweep.totals.statements()).name("lines").startObject();
+            Line.ALL.forEach(line -> json.name(line.column()).plain(sweep.totals.line(line)));
+            json.endObject();
+        }
+        json.name("first_problems").startArray();
+        firstProblems().forEach(json::escaped);
+        json.endArray().name("files").startArray();
+        files.forEach(file -> json.escaped(file.toString()));
+        return json.endArray().endObject().toString();
+    }
+
+    private List<String> firstProblems() {
+        return run == null ? sweep.problems.first() : List.of();
+    }
+}

@@ -1,0 +1,251 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import io.suanpan.client.Flag;
+import io.suanpan.client.SuanpanClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Settlement of closed book dates by a plan. A run has three steps: it marks its beginning in the ledger, reserves the payouts, and marks
+ * its end. Only then do its files appear. Runs of a plan follow each other by date, and none begins before the last one has ended.
+ *
+ * <p>Every step can be killed, repeated, or done by two processes at once. One thread.
+ */
+public final class Settlement {
+    /** Passes until the bank file must have all holds. Only another process at the same run makes a second one necessary. */
+    private static final int PASSES = 3;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final Books books;
+    private final Plan plan;
+    private final SettleProgress progress;
+    private final Outbox outbox;
+    private boolean takesChangedPlan;
+
+    /** Creates a settlement. The client stays open. */
+    public Settlement(final SuanpanClient client, final Plan plan, final SettleProgress progress) {
+        this.books = new Books(client);
+        this.plan = plan;
+        this.progress = progress;
+        this.outbox = new Outbox(plan.output());
+    }
+
+    /** Lets an interrupted run go on, although the plan has changed since. Merchants that it has settled keep their amounts. */
+    public Settlement takingChangedPlan() {
+        takesChangedPlan = true;
+        return this;
+    }
+
+    /**
+     * Settles a book date, with all earlier ones that were left out.
+     *
+     * @throws SettleException   if it cannot be settled now
+     * @throws BadInputException if the list of merchants is not valid
+     * @throws IOException       if the files cannot be written
+     */
+    public SettleReport run(final LocalDate date) throws IOException {
+        final String newestFile = outbox.newestDate();
+        Runs runs = runs();
+        final List<Path> late = outbox.publish(runs);
+        if (isSettled(runs, date)) {
+            return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
+        }
+        requireReady(runs, date, newestFile);
+        try (MerchantList merchants = MerchantList.read(plan)) {
+            Portion.Pass pass = runs.of(date) == null ? Portion.Pass.FIRST : Portion.Pass.AGAIN;
+            runs = begun(runs, date, merchants.fingerprint());
+            for (int i = 0; i < PASSES && !isSettled(runs, date); i++) {
+                final SettleReport report = sweep(runs, date, merchants, pass);
+                if (report != null) {
+                    return report;
+                }
+                runs = runs();
+                requirePlan(runs, date, merchants.fingerprint());
+                pass = Portion.Pass.AGAIN;
+            }
+        }
+        if (!isSettled(runs, date)) {
+            throw new SettleException("the ledger has payouts of " + date + " for merchants that " + plan.merchants()
+                + " does not have. An interrupted run has reserved them: put these merchants back, and run it with --changed-plan");
+        }
+        releaseStrays(runs, runs.of(date));
+        return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
+    }
+
+    /** Calculates what {@link #run} would pay now. Changes nothing, and writes no file. */
+    public SettleReport dryRun(final LocalDate date) throws IOException {
+        final String newestFile = outbox.newestDate();
+        final Runs runs = runs();
+        if (isSettled(runs, date)) {
+            return SettleReport.ofEarlier(plan, date, runs.covering(date), List.of());
+        }
+        final Account bank = requireReady(runs, date, newestFile);
+        try (MerchantList merchants = MerchantList.read(plan)) {
+            final Sweep sweep = new Sweep(books, plan, runs, date, Portion.Pass.DRY);
+            sweep.run(merchants, null, progress);
+            final long available = bank.available().orElse(Long.MAX_VALUE);
+            if (runs.of(date) == null && available < sweep.totals.total()) {
+                sweep.problems.add("bank-account " + bank.id(),
+                    "has only " + plan.money(available) + ", so some payouts would be declined");
+            }
+            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, sweep, List.of());
+        }
+    }
+
+    /**
+     * Writes files of a settled date again. Sends no command.
+     *
+     * @param withBankFile whether the bank file is one of them. It must have the bytes of the first, and the bank must not have answered
+     */
+    public SettleReport rewrite(final LocalDate date, final boolean withBankFile) throws IOException {
+        final Runs runs = runs();
+        final Run run = runs.of(date);
+        if (run == null || run.state() == Run.State.BEGUN) {
+            throw new SettleException(date + " has no finished settlement of its own, so it has no files. See settle --status");
+        }
+        outbox.publish(runs);
+        if (withBankFile && runs.answers(run).open() < run.payouts()) {
+            throw new SettleException(
+                "the bank has answered payouts of " + date + ", so it has the file. A second one would pay them twice");
+        }
+        final Path stage = outbox.stage(LocalDate.EPOCH, nonce());
+        try (MerchantList merchants = MerchantList.read(plan)) {
+            final Sweep sweep = new Sweep(books, plan, runs, date, Portion.Pass.REWRITE);
+            sweep.run(merchants, stage, progress);
+            if (withBankFile && sweep.bankFile != run.bankFile()) {
+                throw new SettleException(
+                    "the bank file of " + date + " would differ from the first. Use the plan and the merchants of that "
+                        + "night. If the bank never got the file, you can instead answer its payouts as rejected");
+            }
+            if (!withBankFile) {
+                Files.deleteIfExists(stage.resolve(Outbox.PAYOUTS + date + plan.bank().format().extension()));
+            }
+            return SettleReport.ofRewrite(plan, run, sweep, outbox.move(stage));
+        } finally {
+            outbox.discard(stage);
+        }
+    }
+
+    private Runs runs() {
+        return new Runs(books, plan.controlAccount());
+    }
+
+    private static boolean isSettled(final Runs runs, final LocalDate date) {
+        return runs.covering(date) != null && runs.covering(date).state() != Run.State.BEGUN;
+    }
+
+    /** Returns the bank's account. */
+    private Account requireReady(final Runs runs, final LocalDate date, final String newestFile) {
+        requireTurn(runs, date);
+        final Run settled = runs.before(date);
+        if (newestFile.compareTo(settled == null ? "" : settled.bookDate().toString()) > 0) {
+            throw new SettleException(
+                plan.output() + " has files of " + newestFile + ", but the ledger has not settled that date with this "
+                    + "plan. If the ledger was restored, the bank may have paid them: see \"After a restore\" in docs/operate/settle.md. "
+                    + "Otherwise give the plan an output of its own");
+        }
+        final List<Account> accounts = books.accounts(plan.bankAccount(), plan.controlAccount());
+        if (accounts.stream().anyMatch(account -> account == null || account.ledger() != plan.ledger())) {
+            throw new SettleException("bank-account " + plan.bankAccount() + " and control-account " + plan.controlAccount()
+                + " must both be open in ledger " + plan.ledger());
+        }
+        if (accounts.stream().anyMatch(account -> Stream.of(Flag.CLOSED, Flag.DEBIT_FROZEN, Flag.CREDIT_FROZEN).anyMatch(account::has))) {
+            throw new SettleException("bank-account " + plan.bankAccount() + " or control-account " + plan.controlAccount()
+                + " is frozen or closed, so nothing can be paid");
+        }
+        if (!books.isClosed(plan.controlAccount(), date)) {
+            throw new SettleException("book date " + date + " is not closed. Settle it after the next day_cut");
+        }
+        return accounts.get(0);
+    }
+
+    private static void requireTurn(final Runs runs, final LocalDate date) {
+        final Run last = runs.last();
+        if (last != null && last.state() == Run.State.BEGUN && !last.bookDate().equals(date)) {
+            throw new SettleException("the settlement of " + last.bookDate() + " is not finished. Run it again first, or wait for it",
+                last.bookDate(), null);
+        }
+    }
+
+    /** Begins the run, unless it has begun, or another process has settled the date meanwhile. */
+    private Runs begun(final Runs found, final LocalDate date, final long fingerprint) {
+        Runs runs = found;
+        while (runs.covering(date) == null) {
+            final int before = runs.all().size();
+            runs = runs.begin(plan, date, fingerprint);
+            if (runs.all().size() == before) {
+                throw new SettleException(
+                    "control-account " + plan.controlAccount() + ": its statement does not show the mark of this run");
+            }
+            requireTurn(runs, date);
+        }
+        if (takesChangedPlan && !isSettled(runs, date) && runs.of(date).plan() != fingerprint) {
+            if (runs.of(date).bankAccount() != plan.bankAccount()) {
+                throw new SettleException("the settlement of " + date + " has begun with bank-account " + runs.of(date).bankAccount()
+                    + ". Finish it with that account");
+            }
+            runs = runs.replan(plan, runs.of(date), fingerprint);
+        }
+        requirePlan(runs, date, fingerprint);
+        return runs;
+    }
+
+    private static void requirePlan(final Runs runs, final LocalDate date, final long fingerprint) {
+        if (!isSettled(runs, date) && runs.of(date).plan() != fingerprint) {
+            throw new SettleException(
+                "the settlement of " + date + " has begun with another plan or other merchants. Finish it with those. "
+                    + "Or make sure that it runs nowhere else, and add --changed-plan");
+        }
+    }
+
+    /** Makes a pass, and tries to end the run. Null = another process has ended it, or the files lack a payout that the ledger has. */
+    private SettleReport sweep(final Runs runs, final LocalDate date, final MerchantList merchants, final Portion.Pass pass)
+        throws IOException {
+        final int nonce = nonce();
+        final Path stage = outbox.stage(date, nonce);
+        final Sweep sweep = new Sweep(books, plan, runs, date, pass);
+        boolean isWhole = false;
+        try {
+            sweep.run(merchants, stage, progress);
+            outbox.force(stage);
+            final Runs.Answers held = runs.answers(runs.of(date));
+            isWhole = held.open() == sweep.totals.payouts() && held.openAmount() == sweep.totals.total();
+        } catch (final IOException e) {
+            if (!isSettled(runs(), date)) { // otherwise the process that has ended the run has deleted this directory
+                throw e;
+            }
+        } finally {
+            if (!isWhole) {
+                outbox.discard(stage);
+            }
+        }
+        if (!isWhole) {
+            return null;
+        }
+        final Runs ended = runs.end(plan, runs.of(date), sweep, nonce);
+        final List<Path> files = outbox.publish(ended);
+        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, sweep, files) : null;
+    }
+
+    private void releaseStrays(final Runs runs, final Run run) {
+        if (run != null) {
+            runs.strays(run, hold -> {
+                if (hold.isOpen()) {
+                    books.send(Command.release(hold.id()).id(Step.GIVE_BACK.id(run.bookDate(), hold.debitAccountId())));
+                }
+            });
+        }
+    }
+
+    private static int nonce() {
+        return RANDOM.nextInt() | 1;
+    }
+}

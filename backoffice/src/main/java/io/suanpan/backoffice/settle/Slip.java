@@ -1,0 +1,107 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.client.Account;
+import io.suanpan.client.Chain;
+import io.suanpan.client.Command;
+import io.suanpan.client.Flag;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Request;
+import io.suanpan.client.Transfer;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** Settlement of one merchant in one run: what was read, decided and booked. A {@link Portion} fills it, then the main thread reads it. */
+final class Slip {
+    final Merchant merchant;
+
+    /** Null = the merchant is not settled in this run. */
+    Takings takings;
+    /** Null = not read. */
+    Account account;
+    Account reserve;
+    /** Sum of all that went into the reserve and is due by now. */
+    long reserveDue;
+    /** Reason why the merchant could not be settled; null = there is none. */
+    String problem;
+    /** Whether the ledger has the record, so that the amounts below are final. */
+    boolean isBooked;
+    /** Whether somebody has ended the payout's hold. */
+    boolean isEnded;
+    long due;
+    long released;
+    long kept;
+    long payout;
+
+    Slip(final Merchant merchant) {
+        this.merchant = merchant;
+    }
+
+    boolean isOpen() {
+        return takings != null && problem == null;
+    }
+
+    /** Calculates the amounts. Returns whether there is anything to book. */
+    boolean decide() {
+        final Terms terms = merchant.terms();
+        final long free = takings.free(account);
+        due = free - takings.notDue();
+        if (reserve != null) {
+            final long shortfall = terms.refundsFromReserve() ? -Math.max(due, free) : 0;
+            released = Math.max(0, Math.min(reserveBalance(), Math.max(shortfall, reserveDue - reserve.debitsPosted())));
+        }
+        final long payable = Math.max(0, Math.min(due, free) + released);
+        kept = Math.min(payable, terms.reserveOf(takings.lines[Line.PAYMENTS.ordinal()]));
+        payout = payable - kept < terms.minimum() ? 0 : payable - kept;
+        return takings.hasPostings() || released > 0 || payout > 0;
+    }
+
+    long reserveBalance() {
+        return reserve == null ? 0 : reserve.creditsPosted() - reserve.debitsPosted() - reserve.debitsPending();
+    }
+
+    boolean movesReserve() {
+        return released > 0 || kept > 0;
+    }
+
+    /**
+     * Commands for the amounts, all or none. Each takes at most what its account has at that moment, whatever its credit limit: a refund
+     * that comes first makes the payout smaller.
+     */
+    Request<Outcome> commands(final Plan plan, final LocalDate date) {
+        final long id = merchant.account();
+        final Command record = (payout > 0 ? move(Command.hold(), id, plan.bankAccount(), payout)
+            : Command.transfer().debitAccountId(plan.controlAccount()).creditAccountId(id).amount(0))
+            .id(Step.PAYOUT.id(date, id)).ledger(plan.ledger()).code(plan.codes().payout())
+            .userData128(new UUID(takings.cursorNs(), due)).userData64(plan.controlAccount());
+        if (!movesReserve()) {
+            return record;
+        }
+        final List<Command> chain = new ArrayList<>();
+        if (released > 0) {
+            chain.add(move(Command.transfer(), merchant.reserveAccount(), id, released).id(Step.RELEASE.id(date, id)));
+        }
+        if (kept > 0) {
+            chain.add(move(Command.transfer(), id, merchant.reserveAccount(), kept).id(Step.KEEP.id(date, id)));
+        }
+        chain.forEach(command -> command.ledger(plan.ledger()).code(plan.codes().reserve()));
+        chain.add(record);
+        return Chain.of(chain);
+    }
+
+    /** Takes the amounts from the ledger's records, whichever process has made them. */
+    void onRecords(final Transfer record, final Transfer release, final Transfer keep) {
+        isBooked = true;
+        isEnded = record.kind().equals("hold") && !record.isOpen();
+        due = record.userData128().getLeastSignificantBits();
+        payout = record.amount();
+        released = release.result() == Reason.OK ? release.amount() : 0;
+        kept = keep.result() == Reason.OK ? keep.amount() : 0;
+    }
+
+    private static Command move(final Command command, final long from, final long to, final long amount) {
+        return command.debitAccountId(from).creditAccountId(to).amount(amount).flags(Flag.BALANCING_DEBIT);
+    }
+}

@@ -1,0 +1,78 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.sheet.Sheet;
+import io.suanpan.backoffice.sheet.SheetFormat;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Statements of a run: one table with a row for each merchant, and a file for each if the plan says so. Main thread. */
+final class StatementFiles implements Closeable {
+    private static final List<String> COLUMNS = Stream.of(Stream.of("book_date", "account", "name", "currency"),
+        Line.ALL.stream().map(Line::column), Stream.of("payout", "payout_id", "not_due_yet")).flatMap(names -> names).toList();
+
+    private final Plan plan;
+    private final LocalDate date;
+    private final String dateText;
+    private final Path own;
+    private final WholeFile file;
+    private final OutputStream out;
+    private final Sheet table;
+
+    StatementFiles(final Plan plan, final LocalDate date, final Path directory) throws IOException {
+        this.plan = plan;
+        this.date = date;
+        dateText = date.toString();
+        own = plan.statementFiles() == null ? null : Files.createDirectory(directory.resolve(Outbox.STATEMENTS + date));
+        file = new WholeFile(directory.resolve(Outbox.STATEMENTS + date + ".csv"));
+        out = new BufferedOutputStream(file.stream(), Spool.BUFFER_BYTES);
+        table = SheetFormat.CSV.open(out, "statements", COLUMNS);
+    }
+
+    void add(final Slip slip) throws IOException {
+        final String account = Long.toString(slip.merchant.account());
+        final String number = slip.payout == 0 ? null : new PayoutNumber(date, slip.merchant.account(), false).toString();
+        table.text(dateText).text(account).text(slip.merchant.party().name()).text(plan.currency());
+        for (final long amount : slip.takings.lines) {
+            table.amount(amount, plan.decimals());
+        }
+        table.amount(slip.payout, plan.decimals()).text(number).amount(slip.takings.notDue(), plan.decimals()).endRow();
+        if (own != null) {
+            writeOwn(own.resolve(account + "." + plan.statementFiles()), slip, number);
+        }
+    }
+
+    void finish() throws IOException {
+        table.finish();
+        out.flush();
+        file.complete();
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+
+    private void writeOwn(final Path path, final Slip slip, final String number) throws IOException {
+        try (OutputStream stream = new BufferedOutputStream(Files.newOutputStream(path))) {
+            final Sheet sheet = SheetFormat.of(path).open(stream, "statement " + date, List.of("line", "amount", "note"));
+            sheet.text("merchant").text(null).text(slip.merchant.party().name()).endRow();
+            sheet.text("account").text(null).text(Long.toString(slip.merchant.account())).endRow();
+            sheet.text("book date").text(null).text(dateText).endRow();
+            sheet.text("currency").text(null).text(plan.currency()).endRow();
+            for (final Line line : Line.ALL) {
+                sheet.text(line.text()).amount(slip.takings.lines[line.ordinal()], plan.decimals()).text(null).endRow();
+            }
+            sheet.text("payout").amount(slip.payout, plan.decimals()).text(number).endRow();
+            sheet.text("not due yet").amount(slip.takings.notDue(), plan.decimals()).text("in a later statement").endRow();
+            sheet.finish();
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.export.WholeFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * One pass over all merchants. A few workers settle portions, so that the node has the next while the main thread writes the files in the
+ * order of the list. For one use.
+ */
+final class Sweep {
+    private static final int WORKERS = 3;
+
+    final Totals totals = new Totals();
+    Problems problems;
+    /** Fingerprint of the bank file; 0 = there is none. */
+    long bankFile;
+
+    private final Books books;
+    private final Plan plan;
+    private final Schedule schedule;
+    private final Run run;
+    private final Portion.Pass pass;
+
+    Sweep(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Portion.Pass pass) {
+        this.books = books;
+        this.plan = plan;
+        this.schedule = new Schedule(plan, runs, date);
+        this.run = runs.of(date);
+        this.pass = pass;
+    }
+
+    /**
+     * Makes the pass.
+     *
+     * @param directory receives the files; null = none are written
+     */
+    void run(final MerchantList merchants, final Path directory, final SettleProgress progress) throws IOException {
+        final boolean isReported = directory != null && pass != Portion.Pass.REWRITE;
+        try (Problems found = new Problems(isReported ? directory.resolve(Outbox.PROBLEMS + schedule.date + ".csv") : null);
+            StatementFiles statements = directory == null ? null : new StatementFiles(plan, schedule.date, directory);
+            BankFile payouts = directory == null ? null : new BankFile(plan, run)) {
+            problems = found;
+            settle(merchants, statements, payouts, progress);
+            found.finish();
+            if (directory != null) {
+                statements.finish();
+                write(payouts, directory.resolve(Outbox.PAYOUTS + schedule.date + plan.bank().format().extension()));
+            }
+        }
+    }
+
+    private void settle(final MerchantList merchants, final StatementFiles statements, final BankFile payouts,
+        final SettleProgress progress)
+        throws IOException {
+        final Books local = run == null ? books : books.since(run.sequence());
+        final ExecutorService workers = Executors.newFixedThreadPool(WORKERS, task -> new Thread(task, "suanpan-settle"));
+        final Queue<CompletableFuture<List<Slip>>> open = new ArrayDeque<>();
+        try {
+            merchants.rewind();
+            long started = 0;
+            for (long done = 0; done < merchants.count();) {
+                while (started < merchants.count() && open.size() <= WORKERS) {
+                    final List<Merchant> next = merchants.next(Portion.MERCHANTS);
+                    open.add(CompletableFuture.supplyAsync(new Portion(books, local, schedule, pass, next), workers));
+                    started += next.size();
+                }
+                for (final Slip slip : open.remove().join()) {
+                    onSlip(slip, statements, payouts);
+                    done++;
+                }
+                progress.onProgress(done, merchants.count());
+            }
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            workers.shutdown();
+            open.forEach(portion -> portion.exceptionally(failure -> null).join());
+        }
+    }
+
+    private void onSlip(final Slip slip, final StatementFiles statements, final BankFile payouts) throws IOException {
+        if (slip.problem != null) {
+            problems.add("account " + slip.merchant.account(), slip.problem);
+        } else if (slip.isBooked) {
+            totals.onStatement(slip);
+            if (statements != null) {
+                statements.add(slip);
+            }
+        }
+        if (slip.isBooked && slip.payout > 0 && !slip.isEnded) {
+            totals.onPayout(slip.payout);
+            if (payouts != null) {
+                payouts.add(slip.merchant, slip.payout);
+            }
+        }
+    }
+
+    private void write(final BankFile payouts, final Path path) throws IOException {
+        if (totals.payouts() > 0) {
+            try (WholeFile file = new WholeFile(path)) {
+                bankFile = payouts.write(file.stream(), totals);
+                file.complete();
+            }
+        }
+    }
+}

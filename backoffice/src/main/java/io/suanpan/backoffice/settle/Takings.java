@@ -1,0 +1,219 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.client.Account;
+import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
+import io.suanpan.client.Transfer;
+import java.time.LocalDate;
+import java.util.Arrays;
+
+/**
+ * Sums of one merchant's postings since its last settlement. Reads the account's statement backwards, page by page, and keeps no row.
+ *
+ * <p>The amount that is due follows from the account's balance, less the takings that are not due yet. So money that was paid is never due
+ * again, and money that was not paid always is. The record of the last settlement only says where this statement begins: its
+ * {@code user_data_128} has the time of the first posting that it left out, and the amount that was due then.
+ */
+final class Takings {
+    /** Rows of the first page, and of a first page that has no earliest time. */
+    static final int FIRST_ROWS = 15;
+    private static final int FEW_ROWS = 4;
+
+    final long[] lines = new long[Line.ALL.size()];
+
+    private final Schedule schedule;
+    private final long account;
+    /** Last book date that is due; null = {@link #cursorNs} is given. */
+    private final LocalDate cutoff;
+
+    private long cursorNs;
+    private long notDue;
+    private boolean hasPostings;
+    private StatementRow newest;
+    private StatementRow previous;
+    private long previousBegunNs;
+    private long floorNs;
+    /** All rows from this time on were read. */
+    private long reachedNs;
+    private long fromNs;
+    private int openRows = FEW_ROWS;
+    private boolean isDone;
+    private String problem;
+
+    /** Begins the sums for a cutoff, or again those of an existing record. */
+    Takings(final Schedule schedule, final long account, final LocalDate cutoff, final Transfer record) {
+        this.schedule = schedule;
+        this.account = account;
+        this.cutoff = record == null ? cutoff : null;
+        cursorNs = record == null ? schedule.untilNs : record.userData128().getMostSignificantBits();
+        reachedNs = schedule.untilNs;
+    }
+
+    boolean isDone() {
+        return isDone;
+    }
+
+    /** Request for the next page. Without an earliest time, pages begin small, because older rows come from the disk. */
+    Statement next(final int mostRows) {
+        fromNs = previous != null ? floorNs : reachedNs > schedule.previousNs ? schedule.previousNs : 0;
+        int rows = mostRows;
+        if (fromNs == 0 && schedule.previousNs != 0) {
+            rows = Math.min(rows, openRows);
+            openRows = Math.min(Books.ROWS, openRows * FEW_ROWS);
+        }
+        return Statement.of(account).newestFirst().fromNs(fromNs).toNs(reachedNs - 1).limit(rows);
+    }
+
+    void onPage(final Statement.Page page) {
+        if (page == null) {
+            fail("the account does not exist");
+            return;
+        }
+        for (int i = 0; i < page.rows().size() && !isDone; i++) {
+            onRow(page.rows().get(i));
+        }
+        final boolean isFull = page.next() != null;
+        reachedNs = isFull ? page.rows().get(page.rows().size() - 1).timestampNs() : fromNs;
+        if (!isDone && !isFull && page.truncatedAtNs() > floorNs) {
+            onForgotten(page.truncatedAtNs());
+        }
+        isDone |= reachedNs <= floorNs;
+    }
+
+    /** Ends the reading of an account that has no new posting and no money. */
+    void endIfEmpty(final Account now) {
+        isDone |= newest == null && now.creditsPosted() - now.debitsPosted() == now.debitsPending();
+    }
+
+    /** Whether the rows so far do not show the free money: there are none, or a hold may have expired since. */
+    boolean needsAccount() {
+        return newest == null || newest.debitsPending() != 0;
+    }
+
+    /** Whether the merchant has anything to read in a statement. */
+    boolean hasPostings() {
+        return hasPostings;
+    }
+
+    /** Reason why the sums are not known; null = they are. */
+    String problem() {
+        return problem;
+    }
+
+    /** Time of the first posting that is not due yet, or else of the run. */
+    long cursorNs() {
+        return cursorNs;
+    }
+
+    long notDue() {
+        return notDue;
+    }
+
+    /**
+     * Balance less holds when the run began.
+     *
+     * @param now the account, or null. A hold that expires has no row, so only the account shows that
+     */
+    long free(final Account now) {
+        if (newest == null) {
+            return 0;
+        }
+        final boolean isSame = now != null && now.creditsPosted() == newest.creditsPosted() && now.debitsPosted() == newest.debitsPosted();
+        return newest.creditsPosted() - newest.debitsPosted()
+            - Math.min(newest.debitsPending(), isSame ? now.debitsPending() : Long.MAX_VALUE);
+    }
+
+    /** Completes the lines, so that they add up to the payout. */
+    void close(final long due, final long released, final long kept, final long payout) {
+        add(previous == null ? Line.BROUGHT_FORWARD : Line.HOLDS, due - Arrays.stream(lines).sum());
+        add(Line.RESERVE_RELEASED, released);
+        add(Line.RESERVE_KEPT, -kept);
+        add(Line.CARRIED_FORWARD, payout - (due + released - kept));
+    }
+
+    private void onRow(final StatementRow row) {
+        if (newest == null) {
+            newest = row;
+            if (row.ledger() != schedule.plan.ledger()) {
+                fail("the account is in ledger " + Integer.toUnsignedString(row.ledger()));
+                return;
+            }
+        }
+        final Step step = Step.of(row.id(), account);
+        if (row.timestampNs() < floorNs) {
+            isDone = true;
+        } else if (step == Step.PAYOUT) {
+            onRecord(row);
+        } else if (step == Step.KEEP || step == Step.RELEASE) {
+            add(Line.BROUGHT_FORWARD, previous != null && Step.date(row.id()).equals(Step.date(previous.id())) ? change(row) : 0);
+        } else if (step != null || isPayout(Step.of(row.otherId(), account))) {
+            onAnswer(row);
+        } else if (isPosting(row)) {
+            onPosting(row);
+        }
+    }
+
+    private void onRecord(final StatementRow row) {
+        if (previous == null) {
+            previous = row;
+            previousBegunNs = schedule.begunNs(row);
+            floorNs = row.userData128().getMostSignificantBits();
+            add(Line.BROUGHT_FORWARD, row.userData128().getLeastSignificantBits() - row.amount());
+        }
+    }
+
+    /** A capture changes nothing for the merchant: the hold has taken the money. */
+    private void onAnswer(final StatementRow row) {
+        if (row.timestampNs() >= previousBegunNs) {
+            final long back = row.kind().equals("capture") ? 0 : isPosting(row) ? change(row) : row.amount();
+            add(Line.PAYOUTS_RETURNED, back);
+            hasPostings |= back != 0;
+        }
+    }
+
+    private void onPosting(final StatementRow row) {
+        final LocalDate date = row.bookDate() == null ? LocalDate.EPOCH : row.bookDate();
+        if (cutoff == null ? row.timestampNs() >= cursorNs : date.isAfter(cutoff)) {
+            notDue += change(row);
+            cursorNs = Math.min(cursorNs, row.timestampNs());
+        } else if (previous == null && date.isBefore(schedule.plan.start())) {
+            isDone = true;
+        } else {
+            add(schedule.plan.codes().line(row.code(), change(row)), change(row));
+            hasPostings = true;
+        }
+    }
+
+    /** Forgotten rows are in the balance. They are brought forward if all of them are known to be due. */
+    private void onForgotten(final long untilNs) {
+        isDone = true;
+        if (newest == null || !(cutoff == null ? untilNs <= cursorNs : schedule.isDue(untilNs, cutoff))) {
+            fail("the node has forgotten postings of the account; it needs a whole history");
+        }
+    }
+
+    private void fail(final String why) {
+        problem = why;
+        isDone = true;
+    }
+
+    private void add(final Line line, final long amount) {
+        lines[line.ordinal()] += amount;
+    }
+
+    private long change(final StatementRow row) {
+        return row.creditAccountId() == account ? row.amount() : -row.amount();
+    }
+
+    private static boolean isPayout(final Step step) {
+        return step == Step.PAYOUT || step == Step.CAPTURE || step == Step.LATE;
+    }
+
+    private static boolean isPosting(final StatementRow row) {
+        return switch (row.kind()) {
+            case "hold", "increment", "release" -> false;
+            case "reverse" -> row.reversed().equals("posting");
+            default -> true;
+        };
+    }
+}

@@ -1,0 +1,138 @@
+package io.suanpan.backoffice.settle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.client.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BankAnswersTest extends OnLedger {
+    private Acquirer books;
+    private LocalDate date;
+
+    @BeforeEach
+    void settle() throws IOException {
+        books = acquirer(Acquirer.DAILY).merchants(2);
+        books.pay(1, 100);
+        books.pay(2, 200);
+        books.night();
+        date = books.today.minusDays(1);
+    }
+
+    /** An answer with ! is a problem. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        pending                                 |   0 |   0
+        pending paid paid pending               | 100 |   0
+        rejected rejected returned              |   0 | 100
+        paid !rejected !rejected                | 100 |   0
+        paid returned returned paid rejected    |   0 | 100
+        returned paid                           |   0 | 100
+        rejected !paid paid rejected            | 100 |   0
+        rejected !paid returned paid returned   |   0 | 100
+        """)
+    void shouldBookAnswersInAnyOrder(final String answers, final long paid, final long back) throws IOException {
+        for (final String answer : answers.split(" ", -1)) {
+            assertEquals(answer.startsWith("!") ? 1 : 0, books.answer(date, 1, answer.replace("!", "")).problems(), answer);
+        }
+        assertEquals(List.of(paid, back), List.of(books.paid(), books.free(books.account(1))));
+        assertEquals(back == 0 ? Map.of() : Map.of(1, back), books.night());
+    }
+
+    @Test
+    void shouldSayWhenAllPayoutsAreAnswered() throws IOException {
+        books.answer(date, 1, "PAID");
+        final Runs runs = Runs.read(books.client, books.control);
+        assertEquals(Run.State.SETTLED, runs.of(date).state());
+        assertEquals(new Runs.Answers(1, 200, 1, 0), runs.answers(runs.of(date)));
+        books.night();
+        books.answer(date, 2, "失败");
+        assertEquals(Run.State.PAID_OUT, Runs.read(books.client, books.control).of(date).state());
+        books.night();
+        assertEquals(Map.of(2, Map.of("payouts_returned", 200L)), books.statements(books.today.minusDays(1)));
+    }
+
+    @Test
+    void shouldTakeALatePayoutBackAsSoonAsTheMerchantHasMoney() throws IOException {
+        books.answer(date, 1, "rejected");
+        assertEquals(Map.of(1, 100L), books.night());
+        assertEquals(1, books.answer(date, 1, "paid").problems());
+        assertEquals(0, books.paid());
+        books.pay(1, 130);
+        assertEquals(1, books.answer(date, 1, "paid").paid());
+        assertEquals(Map.of(1, 30L), books.night());
+    }
+
+    @Test
+    void shouldCaptureAfterADecline() throws IOException {
+        final UUID closing = books.send(Acquirer.identified(Command.hold()).debitAccountId(books.account(1)).creditAccountId(books.channel)
+            .amount(0).ledger(156).code(9).flags(io.suanpan.client.Flag.CLOSING_DEBIT)).id();
+        assertEquals(1, books.answer(date, 1, "paid").problems());
+        books.send(Acquirer.identified(Command.release(closing)));
+        assertEquals(1, books.answer(date, 1, "paid").paid());
+        assertEquals(1, books.answer(date, 1, "returned").givenBack());
+    }
+
+    @Test
+    void shouldBookNothingThatIsUnclear() throws IOException {
+        final AnswerReport report = books.answer(String.join("\n", "Payout ID;Status;Amount;Reason", books.number(date, 1) + ";paid;1.01;",
+            books.number(date, 2) + ";rejected;2.00;Duplicate payment", books.number(date, 3) + ";paid;;", "INV-7;paid;;"));
+        assertEquals(List.of(4L, 300L), List.of(report.problems(), books.held()));
+        assertEquals(5, Files.readAllLines(books.home.resolve("out/problems-in-answer.csv")).size());
+
+        assertThrows(BadInputException.class, () -> books.answer("payout_id,status\n" + books.number(date, 1) + ",paid\nx,perhaps\n"));
+        assertEquals(300, books.held());
+    }
+
+    /** Each report is the status of the file, with its reason, and that of payout 1. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ACSP                        | 0 |   0 | 300
+        ACSC ACSC                   | 0 | 300 |   0
+        RJCT RJCT                   | 0 |   0 |   0
+        PART:RJCT                   | 0 |   0 | 200
+        ACSC:RJCT                   | 0 | 200 |   0
+        ACSC:PDNG                   | 0 |   0 | 300
+        PART:RJCT ACSC              | 0 | 200 |   0
+        RJCT/AM05                   | 1 |   0 | 300
+        RJCT/DU01:RJCT              | 2 |   0 | 300
+        PART:ACSC RJCT              | 1 | 100 | 200
+        RJCT ACSC                   | 2 | 300 |   0
+        """)
+    void shouldBookStatusReports(final String reports, final long problems, final long paid, final long held) throws IOException {
+        long found = 0;
+        for (final String report : reports.split(" ", -1)) {
+            final String[] parts = report.split(":", -1);
+            found += books.answer(report(parts[0], 2, parts.length == 1 ? null : parts[1])).problems();
+        }
+        assertEquals(List.of(problems, paid, held), List.of(found, books.paid(), books.held()));
+    }
+
+    @Test
+    void shouldCompareTheCountOfAReport() throws IOException {
+        assertEquals(1, books.answer(report("RJCT", 3, null)).problems());
+        assertEquals(300, books.held());
+    }
+
+    private String report(final String group, final int count, final String first) {
+        final String file = date.toString().replace("-", "") + "-C" + books.control;
+        return """
+            <Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.002.001.10"><CstmrPmtStsRpt><GrpHdr><MsgId>1</MsgId></GrpHdr>
+            <OrgnlGrpInfAndSts><OrgnlMsgId>%s</OrgnlMsgId><OrgnlNbOfTxs>%d</OrgnlNbOfTxs><OrgnlCtrlSum>3</OrgnlCtrlSum><GrpSts>%s</GrpSts>
+            <StsRsnInf><Rsn><Cd>%s</Cd></Rsn></StsRsnInf></OrgnlGrpInfAndSts>%s</CstmrPmtStsRpt></Document>
+            """.formatted(file, count, group.substring(0, 4), group.length() > 4 ? group.substring(5) : "MS03", first == null ? "" : """
+            <OrgnlPmtInfAndSts><OrgnlPmtInfId>%s</OrgnlPmtInfId><TxInfAndSts><OrgnlEndToEndId>%s</OrgnlEndToEndId><TxSts>%s</TxSts>
+            <OrgnlTxRef><Amt><InstdAmt Ccy="CNY">1.00</InstdAmt></Amt></OrgnlTxRef></TxInfAndSts></OrgnlPmtInfAndSts>
+            """.formatted(file, books.number(date, 1), first));
+    }
+}

@@ -1,0 +1,182 @@
+package io.suanpan.backoffice.settle;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.client.Transfer;
+import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Something happens before a request of a run. Each test tries this for every request. */
+@Tag(Campaign.SCALED)
+class InterruptedSettlementTest extends OnLedger {
+    private static final String RESERVE = ", terms.kept { cycle = \"T+0\", reserve { percent = 10, days = 1 }, refunds.from-reserve = true }";
+    private static final Map<Integer, Long> PAYOUTS = Map.of(1, 500L, 2, 1_900L, 3, 100L);
+
+    private Acquirer books;
+    private LocalDate date;
+    private UUID payment;
+
+    private interface Check {
+        void run() throws IOException;
+    }
+
+    @Test
+    void shouldFinishAfterAKill() throws IOException {
+        atEachRequest(tap -> tap.client.close(), () -> {
+            books.settlement().run(date);
+            assertPaidOnce(PAYOUTS);
+        });
+    }
+
+    @Test
+    void shouldWriteOneBankFileForTwoRunsAtOnce() throws IOException {
+        final List<Map<Integer, Long>> taken = new ArrayList<>();
+        atEachRequest(tap -> {
+            books.settlement().run(date);
+            taken.add(books.payouts(date));
+            Files.delete(books.file("payouts", date));
+        }, () -> {
+            assertEquals(PAYOUTS, taken.remove(0));
+            assertEquals(Map.of(), books.payouts(date));
+            assertHeld(2_500);
+        });
+    }
+
+    @Test
+    void shouldHaveAllPayoutsOfARunThatWasKilledMeanwhile() throws IOException {
+        atEachRequest(tap -> {
+            try {
+                new Settlement(books.client, books.plan(), (done, all) -> {
+                    throw new CancellationException();
+                }).run(date);
+            } catch (final CancellationException e) {
+                assertEquals(Map.of(), books.payouts(date));
+            }
+        }, () -> assertPaidOnce(PAYOUTS));
+    }
+
+    @Test
+    void shouldNotOverlapWithTheNextDate() throws IOException {
+        atEachRequest(tap -> {
+            try {
+                books.settlement().run(books.cut());
+            } catch (final SettleException e) {
+                assertEquals(date, e.unfinished());
+            }
+        }, () -> {
+            books.settlement().run(date.plusDays(1));
+            books.night();
+            assertHeld(2_700);
+            assertEquals(2_700, Stream.of(0, 1, 2).mapToLong(days -> sum(date.plusDays(days))).sum());
+        });
+    }
+
+    @Test
+    void shouldNeedConsentForAChangedPlan() throws IOException {
+        atEachRequest(tap -> tap.client.close(), () -> {
+            books.plan(Acquirer.DAILY + RESERVE + ", terms.default.minimum = 501");
+            final Run run = Runs.read(books.client, books.control).of(date);
+            if (run != null && run.state() == Run.State.BEGUN) {
+                assertRefused("--changed-plan", () -> books.settlement().run(date));
+            }
+            books.settlement().takingChangedPlan().run(date);
+            assertPaidOnce(books.free(books.account(1)) == 0 ? PAYOUTS : Map.of(2, 1_900L, 3, 100L));
+        });
+    }
+
+    @Test
+    void shouldLeaveNoPayoutOfAnOvertakenPlanOutsideTheBankFile() throws IOException {
+        atEachRequest(tap -> {
+            books.plan(Acquirer.DAILY + RESERVE + ", terms.default.minimum = 501");
+            books.settlement().takingChangedPlan().run(date);
+        }, () -> assertPaidOnce(books.free(books.account(1)) == 0 ? PAYOUTS : Map.of(2, 1_900L, 3, 100L)));
+    }
+
+    @Test
+    void shouldPayLessIfARefundComesFirst() throws IOException {
+        atEachRequest(tap -> books.client.execute(books.refund(payment, 500)), () -> {
+            final boolean isRefunded = books.client.execute(Transfer.read(payment)).refunded() > 0;
+            assertPaidOnce(isRefunded ? Map.of(2, 1_900L, 3, 100L) : PAYOUTS);
+            assertFalse(books.client.execute(Transfer.read(Step.PAYOUT.id(date, books.account(1)))).isOpen() && isRefunded);
+        });
+    }
+
+    @Test
+    void shouldNotForgetAMerchantThatWasRemovedInMidRun() throws IOException {
+        prepare();
+        assertThrows(CancellationException.class, () -> new Settlement(books.client, books.plan(), (done, all) -> {
+            throw new CancellationException();
+        }).run(date));
+        books.list(books.rows().subList(1, 3));
+        assertRefused("put these merchants back", () -> books.settlement().takingChangedPlan().run(date));
+        books.list(books.rows());
+        books.settlement().takingChangedPlan().run(date);
+        assertPaidOnce(PAYOUTS);
+    }
+
+    /** A plain merchant, one that keeps and releases a reserve, and an idle one whose reserve is due. */
+    private void prepare() throws IOException {
+        books = acquirer(Acquirer.DAILY + RESERVE).merchants(1).merchant("kept", true).merchant("kept", true);
+        books.pay(2, 1_000);
+        books.pay(3, 1_000);
+        books.night();
+        payment = books.pay(1, 500);
+        books.pay(2, 2_000);
+        date = books.cut();
+    }
+
+    private void atEachRequest(final Tap.Act act, final Check check) throws IOException {
+        final int step = Campaign.step(5, 1);
+        int request = new SplittableRandom(Seeds.ofToday(getClass())).nextInt(step);
+        for (;; request += step) {
+            prepare();
+            try (Tap tap = new Tap(ledger.address(), request, act)) {
+                try {
+                    books.settlement(tap.client).run(date);
+                } catch (final SettleException | IllegalStateException e) {
+                    assertTrue(e.getMessage().contains("closed"), e::getMessage);
+                    Await.until("the last request has arrived", tap::isIdle);
+                }
+                if (!tap.hasActed()) {
+                    break;
+                }
+            }
+            final int at = request;
+            assertDoesNotThrow(check::run, () -> "before request " + at);
+        }
+        assertTrue(request > 15, "a run has more requests");
+    }
+
+    private void assertPaidOnce(final Map<Integer, Long> payouts) throws IOException {
+        assertEquals(payouts, books.payouts(date));
+        assertHeld(payouts.values().stream().mapToLong(Long::longValue).sum());
+        assertTrue(books.statements(date).keySet().containsAll(payouts.keySet()));
+        assertEquals(List.of(), books.outputs().stream().filter(name -> name.startsWith(".")).toList());
+    }
+
+    /** The night before has 1,800. */
+    private void assertHeld(final long amount) {
+        assertEquals(1_800 + amount, books.held());
+    }
+
+    private long sum(final LocalDate of) {
+        return assertDoesNotThrow(() -> books.payouts(of)).values().stream().mapToLong(Long::longValue).sum();
+    }
+}

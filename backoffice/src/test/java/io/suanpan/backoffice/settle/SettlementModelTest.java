@@ -1,0 +1,179 @@
+package io.suanpan.backoffice.settle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.client.Command;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
+import io.suanpan.testkit.TestLedger;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Random weeks of random merchants, compared with a model that keeps each day's takings in a list and never looks at a balance. */
+@Tag(Campaign.SCALED)
+class SettlementModelTest {
+    private static final List<String> CYCLES = List.of("T+0", "T+1", "T+2", "T+7", "weekly wednesday", "weekly sunday", "monthly 1",
+        "monthly 31");
+    private static final int MERCHANTS = 16;
+    private static final int DAYS = 40;
+
+    @TempDir
+    private Path directory;
+
+    private final Set<LocalDate> holidays = new TreeSet<>();
+    private SplittableRandom random;
+
+    @Test
+    void shouldPayAsTheModelDoes() throws IOException {
+        random = new SplittableRandom(Seeds.next(getClass()));
+        for (int world = 0; world < Campaign.size(1, 4); world++) {
+            try (TestLedger ledger = TestLedger.open()) {
+                run(new Acquirer(ledger, directory, Acquirer.FIRST_DAY.plusDays(random.nextInt(400)), ""));
+            }
+        }
+    }
+
+    private void run(final Acquirer books) throws IOException {
+        holidays.clear();
+        random.ints(6, 0, DAYS).forEach(day -> holidays.add(books.today.plusDays(day)));
+        final List<Model> models = IntStream.rangeClosed(1, MERCHANTS).mapToObj(Model::new).toList();
+        books.plan("calendar.holidays = " + holidays + "\n" + models.stream().map(Model::terms).collect(Collectors.joining("\n")));
+        for (final Model model : models) {
+            books.merchant("t" + model.number, model.percent > 0);
+            books.send(Command.setLimit(books.account(model.number), 1_000_000));
+        }
+        LocalDate settled = null;
+        long payouts = 0;
+        for (int day = 0; day < DAYS; day++) {
+            models.forEach(model -> model.trade(books));
+            final LocalDate date = books.cut();
+            models.forEach(model -> model.trade(books));
+            if (settled == null || random.nextInt(5) > 0) {
+                final Map<Integer, Long> expected = new TreeMap<>();
+                final Map<Integer, Long> gross = new TreeMap<>();
+                for (final Model model : models) {
+                    model.settle(settled == null ? date.minusDays(1) : settled, date, expected, gross);
+                }
+                books.settlement().run(date);
+                assertEquals(expected, books.payouts(date), date::toString);
+                books.statements(date).forEach((merchant, lines) -> {
+                    assertEquals(gross.remove(merchant), lines.getOrDefault("payments", 0L), () -> date + " " + merchant);
+                    assertFalse(lines.containsKey("holds"), () -> date + " " + merchant + " " + lines);
+                });
+                assertTrue(gross.values().stream().allMatch(amount -> amount == 0), gross::toString);
+                answer(books, date, expected, models);
+                payouts += expected.size();
+                settled = date;
+            }
+        }
+        assertTrue(payouts > 20, "the world has payouts");
+    }
+
+    private void answer(final Acquirer books, final LocalDate date, final Map<Integer, Long> payouts, final List<Model> models)
+        throws IOException {
+        final StringBuilder answer = new StringBuilder("payout_id,status\n");
+        payouts.forEach((merchant, amount) -> {
+            final String status = List.of("paid", "paid", "pending", "rejected", "returned").get(random.nextInt(5));
+            answer.append(books.number(date, merchant)).append(',').append(status).append('\n');
+            models.get(merchant - 1).owed += status.startsWith("re") ? amount : 0;
+        });
+        assertEquals(0, books.answer(answer.toString()).problems());
+    }
+
+    private LocalDate businessDayFrom(final LocalDate date) {
+        return date.getDayOfWeek().getValue() > 5 || holidays.contains(date) ? businessDayFrom(date.plusDays(1)) : date;
+    }
+
+    private record Posting(LocalDate date, long amount, boolean isPayment) {}
+
+    private final class Model {
+        final int number;
+        final String cycle;
+        final int percent = random.nextBoolean() ? 0 : random.nextInt(1, 40);
+        final int days = random.nextInt(1, 10);
+        final int minimum = random.nextInt(3) * 700;
+        final int activity = random.nextInt(1, 10);
+        final List<Posting> takings = new ArrayList<>();
+        final List<Posting> reserve = new ArrayList<>();
+        long owed;
+
+        Model(final int number) {
+            this.number = number;
+            cycle = CYCLES.get(number % CYCLES.size());
+        }
+
+        String terms() {
+            return "terms.t%d { cycle = \"%s\", minimum = %d, reserve { percent = %d, days = %d } }".formatted(number, cycle, minimum,
+                percent, days);
+        }
+
+        void trade(final Acquirer books) {
+            while (random.nextInt(16) < activity) {
+                final long amount = random.nextInt(1, 1_000);
+                final boolean isPayment = random.nextInt(4) > 0;
+                if (isPayment) {
+                    books.pay(number, amount);
+                } else {
+                    books.send(books.charge(number, amount, random.nextBoolean() ? 2 : 60));
+                }
+                takings.add(new Posting(books.today, isPayment ? amount : -amount, isPayment));
+            }
+        }
+
+        /** Book date whose settlement pays the takings of a date: that before the payday. */
+        LocalDate settledWith(final LocalDate date) {
+            LocalDate payday = date.plusDays(1);
+            if (cycle.equals("T+0")) {
+                return date;
+            } else if (cycle.startsWith("T+")) {
+                for (int left = Integer.parseInt(cycle.substring(2)); left > 1; left--) {
+                    payday = businessDayFrom(payday).plusDays(1);
+                }
+            } else {
+                while (!cycle.equalsIgnoreCase("weekly " + payday.getDayOfWeek()) && !cycle.equals("monthly " + payday.getDayOfMonth())
+                    && !(cycle.equals("monthly 31") && payday.getDayOfMonth() == payday.lengthOfMonth())) {
+                    payday = payday.plusDays(1);
+                }
+            }
+            return businessDayFrom(payday).minusDays(1);
+        }
+
+        void settle(final LocalDate before, final LocalDate date, final Map<Integer, Long> payouts, final Map<Integer, Long> gross) {
+            if (date.minusDays(70).datesUntil(date.plusDays(1)).map(this::settledWith)
+                .noneMatch(day -> day.isAfter(before) && !day.isAfter(date))) {
+                return;
+            }
+            final List<Posting> due = takings.stream().filter(posting -> !settledWith(posting.date).isAfter(date)).toList();
+            final List<Posting> ripe = reserve.stream().filter(kept -> !kept.date.plusDays(days).isAfter(date)).toList();
+            takings.removeAll(due);
+            reserve.removeAll(ripe);
+            owed += Stream.concat(due.stream(), ripe.stream()).mapToLong(Posting::amount).sum();
+            final long payments = due.stream().filter(Posting::isPayment).mapToLong(Posting::amount).sum();
+            final long payable = Math.max(0, owed + Math.min(0, takings.stream().mapToLong(Posting::amount).sum()));
+            final long kept = Math.min(payable, payments * percent / 100);
+            reserve.add(new Posting(date, kept, false));
+            owed -= kept;
+            gross.put(number, payments);
+            if (payable - kept >= Math.max(1, minimum)) {
+                payouts.put(number, payable - kept);
+                owed -= payable - kept;
+            }
+        }
+    }
+}

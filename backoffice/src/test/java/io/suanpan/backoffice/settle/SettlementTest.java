@@ -1,0 +1,215 @@
+package io.suanpan.backoffice.settle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import io.suanpan.client.Reason;
+import io.suanpan.journal.file.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SettlementTest extends OnLedger {
+    @Test
+    void shouldPayNetOfRefundsFeesAndChargebacks() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", statement-files = csv").merchants(2);
+        final UUID payment = books.pay(1, 10_000);
+        books.send(books.charge(1, 60, 2));
+        books.send(books.refund(payment, 1_000));
+        books.send(books.charge(1, 500, 60));
+        books.send(books.charge(1, 7, 30));
+        final LocalDate date = books.cut();
+        books.pay(1, 99);
+
+        final SettleReport dry = books.settlement().dryRun(date);
+        assertEquals(List.of(1L, 8_433L, 0L), List.of(dry.payouts(), dry.total(), books.held()));
+        assertFalse(Files.exists(books.home.resolve("out")));
+        assertEquals(List.of(), Runs.read(books.client, books.control).all());
+
+        assertEquals(SettleReport.Outcome.SETTLED, books.settlement().run(date).outcome());
+        assertEquals(Map.of(1, 8_433L), books.payouts(date));
+        assertEquals(Map.of(1, Map.of("payments", 10_000L, "fees", -60L, "refunds", -1_000L, "chargebacks", -500L, "other", -7L)),
+            books.statements(date));
+        assertEquals(List.of(8_433L, 99L), List.of(books.held(), books.free(books.account(1))));
+        assertTrue(
+            Files.readString(books.home.resolve("out/statements-" + date + "/" + books.account(1) + ".csv")).contains("payout,84.33"));
+    }
+
+    @Test
+    void shouldKeepAReserveAndReleaseItWhenDue() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", terms.default.reserve { percent = 12.5, days = 2 }").merchant("default", true);
+        books.pay(1, 1_007);
+        assertEquals(Map.of(1, 882L), books.night());
+        books.pay(1, 2_000);
+        assertEquals(Map.of(1, 1_750L), books.night());
+        books.send(Acquirer.identified(Command.transfer()).debitAccountId(books.reserve(1)).creditAccountId(books.channel).amount(25)
+            .ledger(156).code(61));
+        assertEquals(Map.of(1, 100L), books.night());
+        assertEquals(Map.of(1, 250L), books.night());
+        assertEquals(Map.of(), books.night());
+        assertEquals(0, books.free(books.reserve(1)));
+    }
+
+    @Test
+    void shouldLetARefundAfterSettlementComeFromWhereThePlanSays() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + """
+            , terms.advance { cycle = "T+0", refunds.advance = 500 }
+            terms.reserve { cycle = "T+0", reserve { percent = 30, days = 9 }, refunds.from-reserve = true }
+            """).merchant("default", false).merchant("advance", false).merchant("reserve", true);
+        final List<UUID> payments = List.of(books.pay(1, 1_000), books.pay(2, 1_000), books.pay(3, 1_000));
+        assertEquals(Map.of(1, 1_000L, 2, 1_000L, 3, 700L), books.night());
+
+        assertEquals(Reason.EXCEEDS_CREDITS, books.client.execute(books.refund(payments.get(0), 1)).reason());
+        assertEquals(Reason.EXCEEDS_CREDITS, books.client.execute(books.refund(payments.get(1), 501)).reason());
+        assertEquals(Reason.EXCEEDS_CREDITS, books.client.execute(books.refund(payments.get(2), 301)).reason());
+        books.send(books.refund(payments.get(1), 500));
+        books.send(books.refund(payments.get(2), 200));
+        assertEquals(Map.of(), books.night());
+        assertEquals(Map.of(2, Map.of("refunds", -500L, "carried_forward", 500L), 3, Map.of("refunds", -200L, "reserve_released", 200L)),
+            books.statements(books.today.minusDays(1)));
+        assertEquals(100, books.client.execute(Account.read(books.account(3))).creditLimit());
+
+        books.pay(2, 800);
+        assertEquals(Map.of(2, 300L), books.night());
+        assertEquals(Map.of("brought_forward", -500L, "payments", 800L), books.statements(books.today.minusDays(1)).get(2));
+    }
+
+    @Test
+    void shouldPaySkippedDaysOnceAndRefuseOpenOnes() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        final LocalDate first = books.cut();
+        books.pay(1, 20);
+        assertRefused("is not closed", () -> books.settlement().run(books.today));
+        assertEquals(Map.of(1, 120L), books.night());
+        assertEquals(SettleReport.Outcome.COVERED, books.settlement().run(first).outcome());
+        assertEquals(SettleReport.Outcome.ALREADY_SETTLED, books.settlement().run(first.plusDays(1)).outcome());
+        assertEquals(120, books.held());
+    }
+
+    @Test
+    void shouldKeepAReserveOnceWhenTheCycleChanges() throws IOException {
+        final String reserve = ", terms.default.reserve { percent = 10, days = 99 }";
+        final Acquirer books = acquirer(Acquirer.DAILY + reserve).merchant("default", true);
+        books.pay(1, 1_000);
+        books.night();
+        books.plan("terms.default.cycle = \"T+3\"" + reserve);
+        books.pay(1, 2_000);
+        assertEquals(Map.of(), books.night());
+        books.plan(Acquirer.DAILY + reserve);
+        books.pay(1, 4_000);
+        assertEquals(Map.of(1, 5_400L), books.night());
+        assertEquals(700, books.free(books.reserve(1)));
+    }
+
+    @Test
+    void shouldWriteTheBankFileOnceAndAgainOnlyOnRequest() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(2);
+        books.pay(1, 100);
+        books.pay(2, 200);
+        books.night();
+        final LocalDate date = books.today.minusDays(1);
+        final String first = Files.readString(books.file("payouts", date));
+        final String statements = Files.readString(books.file("statements", date));
+        books.pay(1, 5);
+        books.night();
+        FileTree.delete(books.home.resolve("out"));
+
+        assertEquals(List.of(), books.settlement().run(date).files());
+        books.settlement().rewrite(date, false);
+        assertEquals(List.of("statements-" + date + ".csv"), books.outputs());
+        assertEquals(statements, Files.readString(books.file("statements", date)));
+
+        books.list(books.rows().stream().map(row -> row.replace(",001,", ",009,")).toList());
+        assertRefused("would differ", () -> books.settlement().rewrite(date, true));
+        books.list(books.rows());
+        books.settlement().rewrite(date, true);
+        assertEquals(first, Files.readString(books.file("payouts", date)));
+
+        books.answer(date, 1, "paid");
+        assertRefused("has answered", () -> books.settlement().rewrite(date, true));
+        assertEquals(205, books.held());
+    }
+
+    @Test
+    void shouldStopIfTheFilesAreAheadOfTheLedger() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        Files.createDirectory(books.home.resolve("out"));
+        Files.createFile(books.file("statements", books.cut()));
+        assertRefused("restored", books::night);
+        assertEquals(0, books.held());
+    }
+
+    @Test
+    void shouldGoOnPastMerchantsThatCannotBePaid() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", terms.kept { cycle = \"T+0\", reserve { percent = 10, days = 5 } }")
+            .merchants(2).merchant("kept", true);
+        IntStream.of(1, 2, 3).forEach(merchant -> books.pay(merchant, 100));
+        books.send(Command.freeze(books.account(1), Command.Side.DEBIT));
+        books.send(Command.freeze(books.reserve(3), Command.Side.CREDIT));
+        books.list(Stream.concat(books.rows().stream(), Stream.of(books.account(77) + ",Nobody,1,default,")).toList());
+        final LocalDate date = books.cut();
+
+        assertEquals(3, books.settlement().run(date).problems());
+        assertEquals(Map.of(2, 100L), books.payouts(date));
+        final String problems = Files.readString(books.file("problems", date));
+        assertTrue(Stream.of("debit_account_frozen", "credit_account_frozen", "does not exist").allMatch(problems::contains), problems);
+
+        books.send(Command.unfreeze(books.account(1), Command.Side.DEBIT));
+        books.send(Command.unfreeze(books.reserve(3), Command.Side.CREDIT));
+        assertEquals(3, books.settlement().run(date).problems());
+        assertEquals(Map.of(1, 100L, 3, 90L), books.night());
+    }
+
+    @Test
+    void shouldPayWhatAnExpiredHoldFrees() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        final Supplier<Command> hold = () -> Acquirer.identified(Command.hold()).debitAccountId(books.account(1))
+            .creditAccountId(books.channel)
+            .amount(30).ledger(156).code(9);
+        books.send(Acquirer.identified(Command.reverse(books.send(hold.get()).id())));
+        books.send(hold.get().timeoutS(3_600));
+        assertEquals(Map.of(1, 70L), books.night());
+        ledger.advance(Duration.ofDays(400));
+        assertEquals(Map.of(1, 30L), books.night());
+        assertEquals(Map.of(1, Map.of("holds", 30L)), books.statements(books.today.minusDays(1)));
+        assertEquals(Map.of(), books.night());
+        assertEquals(100, books.held());
+    }
+
+    @Test
+    void shouldBringForwardWhatIsOlderThanTheStart() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchant("default", true);
+        books.pay(1, 1_000);
+        books.cut();
+        books.plan(Acquirer.DAILY + ", terms.default.reserve { percent = 10, days = 5 }, start = " + books.today);
+        IntStream.range(0, 100).forEach(i -> books.pay(1, 1));
+        assertEquals(Map.of(1, 1_090L), books.night());
+        assertEquals(Map.of("brought_forward", 1_000L, "payments", 100L, "reserve_kept", -10L),
+            books.statements(books.today.minusDays(1)).get(1));
+    }
+
+    @Test
+    void shouldNotPayAMerchantThatTwoPlansHave() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        books.night();
+        books.send(Command.openAccount(books.control + 1).ledger(156).code(1));
+        books.plan(Acquirer.DAILY + ", output = other, control-account = " + (books.control + 1));
+        assertEquals(0, books.settlement().run(books.today.minusDays(1)).payouts());
+        assertEquals(100, books.held());
+    }
+}

@@ -1,0 +1,44 @@
+package io.suanpan.node.cli.settle;
+
+import io.suanpan.client.ClientBuilder;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.cli.VerbException;
+import io.suanpan.node.config.NodeSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** Options for the TCP port of a running node, or of the members of a cluster, for {@code @Mixin}. */
+public final class NodeAddresses {
+    @Option(names = "--node", paramLabel = "HOST:PORT", split = ",", defaultValue = "127.0.0.1:8721",
+        description = "TCP port of the node, or of all members of a cluster (default: ${DEFAULT-VALUE}).")
+    private String[] addresses;
+
+    @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "60",
+        description = "How long to wait for each answer of the node (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    /** Connects with the key in {@code SUANPAN_KEY}. With {@code SUANPAN_CERTIFICATE}, the connection has TLS. */
+    public SuanpanClient connect() {
+        if (seconds < 1) {
+            throw VerbException.badInput("--wait: must be at least 1, is " + seconds);
+        }
+        final String certificate = System.getenv("SUANPAN_CERTIFICATE");
+        try {
+            final ClientBuilder client = SuanpanClient.at(addresses);
+            if (!NodeSettings.OWN_KEY.isEmpty()) {
+                client.key(NodeSettings.OWN_KEY);
+            }
+            if (certificate != null) {
+                client.tls(Path.of(certificate));
+            }
+            return client.connect().within(Duration.ofSeconds(seconds));
+        } catch (final IllegalArgumentException e) {
+            throw VerbException.badInput(e.getMessage().replaceFirst("^addresses", "--node").replaceFirst("^key", "SUANPAN_KEY"));
+        } catch (final IOException e) {
+            throw VerbException.badInput("SUANPAN_CERTIFICATE: cannot be used: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.suanpan.node.cli.settle;
+
+import io.suanpan.backoffice.settle.AnswerReport;
+import io.suanpan.backoffice.settle.BankAnswers;
+import io.suanpan.backoffice.settle.Plan;
+import io.suanpan.backoffice.settle.Run;
+import io.suanpan.backoffice.settle.Runs;
+import io.suanpan.backoffice.settle.SettleReport;
+import io.suanpan.backoffice.settle.Settlement;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.OutputFormat;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.text.JsonBytes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code suanpan settle}: pays merchants for a closed book date, books the bank's answers, or lists the settlements. */
+@Command(name = "settle", sortOptions = false,
+    description = "Pays merchants what a closed book date owes them, and books the bank's answers.",
+    footer = {"", "You can kill and repeat it at any moment: nothing is paid twice.",
+        "Exit codes: 0 done, 1 a failure or problems that the report lists, 2 wrong usage or bad input."})
+public final class SettleVerb extends Verb {
+    @Option(names = "--plan", paramLabel = "FILE", defaultValue = "plan.conf", description = "Settlement plan (default: ./plan.conf).")
+    private Path planFile;
+
+    @Option(names = "--book-date", paramLabel = "D", description = "Settle this closed book date, YYYY-MM-DD.")
+    private String bookDate;
+
+    @Option(names = "--dry-run", description = "With --book-date: show the totals, and change nothing.")
+    private boolean isDry;
+
+    @Option(names = "--answers", paramLabel = "FILE", arity = "1..*", description = "Book these answers of the bank: CSV or pain.002.")
+    private List<Path> answers;
+
+    @Option(names = "--status", description = "List the settled book dates, and the payouts that wait for the bank.")
+    private boolean showsStatus;
+
+    @Mixin
+    private NodeAddresses node;
+
+    @Mixin
+    private OutputFormat.Choice output;
+
+    @Option(names = "--changed-plan", order = Verb.RARE,
+        description = "With --book-date: finish an interrupted run, although the plan or the merchants have changed since.")
+    private boolean takesChangedPlan;
+
+    @Option(names = "--rewrite", order = Verb.RARE, paramLabel = "statements|bank-file",
+        description = "With --book-date: write lost files again. Never give the bank a file that it already has.")
+    private String rewrite;
+
+    @Override
+    public Integer call() throws IOException {
+        if (Stream.of(bookDate != null, answers != null, showsStatus).filter(given -> given).count() != 1) {
+            throw usage("name one of --book-date, --answers and --status");
+        }
+        if (Stream.of(isDry, takesChangedPlan, rewrite != null).filter(given -> given).count() > (bookDate == null ? 0 : 1)) {
+            throw usage("--dry-run, --changed-plan and --rewrite need --book-date, and cannot be combined");
+        }
+        if (rewrite != null && !rewrite.matches("statements|bank-file")) {
+            throw usage("--rewrite: must be statements or bank-file, is " + rewrite);
+        }
+        final LocalDate date = bookDate == null ? null : date();
+        final Plan plan = Plan.read(planFile);
+        try (SuanpanClient client = node.connect()) {
+            if (showsStatus) {
+                return status(Runs.read(client, plan.controlAccount()));
+            }
+            return date == null ? answer(client, plan) : settle(client, plan, date);
+        }
+    }
+
+    private LocalDate date() {
+        try {
+            final LocalDate date = LocalDate.parse(bookDate);
+            if (date.isAfter(LocalDate.EPOCH) && bookDate.length() == LocalDate.EPOCH.toString().length()) {
+                return date;
+            }
+        } catch (final DateTimeParseException e) {
+            // the message below says what is expected
+        }
+        throw usage("--book-date: must be a date such as 2026-11-24, is " + bookDate);
+    }
+
+    private int settle(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
+        final SettleReport report;
+        try (ProgressReport progress = ProgressReport.ofThings("settling", "merchants", isInteractive())) {
+            final Settlement settlement = new Settlement(client, plan, (done, all) -> progress.onProgress(0, done, done, all));
+            if (rewrite != null) {
+                report = settlement.rewrite(date, rewrite.equals("bank-file"));
+            } else {
+                report = isDry ? settlement.dryRun(date) : (takesChangedPlan ? settlement.takingChangedPlan() : settlement).run(date);
+            }
+        }
+        if (output.isJson()) {
+            out().println(report.json());
+        } else {
+            report.print(out());
+        }
+        return report.problems() == 0 || rewrite != null ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private int answer(final SuanpanClient client, final Plan plan) throws IOException {
+        long problems = 0;
+        for (final Path file : answers) {
+            final AnswerReport report;
+            try (ProgressReport progress = ProgressReport.ofThings("booking", "answers", isInteractive())) {
+                report = new BankAnswers(client, plan, (done, all) -> progress.onProgress(0, done, done, all)).apply(file);
+            }
+            if (output.isJson()) {
+                out().println(report.json());
+            } else {
+                report.print(out());
+            }
+            problems += report.problems();
+        }
+        return problems == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private int status(final Runs runs) {
+        final JsonBytes json = new JsonBytes(1_024).startObject().name("runs").startArray();
+        final String columns = "%-10s  %-8s  %10s  %18s  %10s  %8s%n";
+        final StringBuilder text = new StringBuilder(
+            String.format(Locale.ROOT, columns, "book date", "state", "payouts", "minor units", "unanswered", "problems"));
+        for (final Run run : runs.all()) {
+            final String state = run.state().name().toLowerCase(Locale.ROOT);
+            final long open = run.state() == Run.State.SETTLED ? runs.answers(run).open() : 0;
+            json.startObject().name("book_date").text(run.bookDate().toString()).name("state").text(state).name("payouts")
+                .plain(run.payouts())
+                .name("total").plain(run.total()).name("unanswered").plain(open).name("problems").plain(run.problems()).endObject();
+            text.append(String.format(Locale.ROOT, columns, run.bookDate(), state.replace('_', ' '), run.payouts(), run.total(), open,
+                run.problems()));
+        }
+        out().print(output.isJson() ? json.endArray().endObject().newLine() : text);
+        out().flush();
+        return ExitCode.OK;
+    }
+}
