@@ -39,6 +39,7 @@
         <module>gateway-adapter</module>
         <module>backoffice</module>
         <module>node</module>
+        <module>analytics</module>
         <module>benchmarks</module>
         <module>distribution</module>
     </modules>
@@ -69,6 +70,7 @@
         <chronicle-queue.version>2026.4</chronicle-queue.version>
         <config.version>1.4.10</config.version>
         <disruptor.version>4.0.0</disruptor.version>
+        <duckdb.version>2.0.0.1</duckdb.version>
         <!-- The last that runs on JDK 17. -->
         <errorprone.version>2.42.0</errorprone.version>
         <externalsort.version>0.6.2</externalsort.version>
@@ -79,6 +81,7 @@
         <jackson.version>2.22.1</jackson.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jcstress.version>0.16</jcstress.version>
+        <jline.version>3.29.0</jline.version>
         <jmh.version>1.37</jmh.version>
         <jnr-ffi.version>2.2.15</jnr-ffi.version>
         <junit.version>5.14.4</junit.version>
@@ -177,6 +180,11 @@
                 <artifactId>suanpan-backoffice</artifactId>
                 <version>${project.version}</version>
                 <type>test-jar</type>
+            </dependency>
+            <dependency>
+                <groupId>io.suanpan</groupId>
+                <artifactId>suanpan-analytics</artifactId>
+                <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.suanpan</groupId>
@@ -349,6 +357,23 @@
                 <groupId>com.google.code.externalsortinginjava</groupId>
                 <artifactId>externalsortinginjava</artifactId>
                 <version>${externalsort.version}</version>
+            </dependency>
+
+            <!-- SQL and Parquet -->
+            <dependency>
+                <groupId>org.duckdb</groupId>
+                <artifactId>duckdb_jdbc</artifactId>
+                <version>${duckdb.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jline</groupId>
+                <artifactId>jline-reader</artifactId>
+                <version>${jline.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jline</groupId>
+                <artifactId>jline-terminal</artifactId>
+                <version>${jline.version}</version>
             </dependency>
 
             <!-- figures -->

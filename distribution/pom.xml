@@ -48,6 +48,18 @@
         <!-- Tools. The scope provided puts a module, and those of its libraries that the node lacks, into the directory tools. -->
         <dependency>
             <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-analytics</artifactId>
+            <scope>provided</scope>
+            <exclusions>
+                <!-- The node has it, for one platform or for all. -->
+                <exclusion>
+                    <groupId>org.rocksdb</groupId>
+                    <artifactId>rocksdbjni</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
             <artifactId>suanpan-benchmarks</artifactId>
             <version>${project.version}</version>
             <scope>provided</scope>

@@ -200,6 +200,9 @@ public final class BenchVerb extends Verb {
         if (parts.rows != null) {
             return new ReconcileRun(parts.rows, directory, task -> progress.onProgress(task, 0, "")).run();
         }
+        if (parts.queried != null) {
+            return new SqlRun(parts.queried, directory, progress).run();
+        }
         if (parts.merchants != null) {
             return new SettleRun(parts.merchants, directory, progress).run();
         }

@@ -36,13 +36,18 @@ final class PartOptions {
             + "payments and transfers in batches. Uses --data.")
     Integer merchants;
 
+    @Option(names = "--sql", paramLabel = "POSTINGS", hidden = true,
+        description = "Exports a book date with so many postings to Parquet and to CSV, and compares totals by merchant with PostgreSQL. "
+            + "Uses --data.")
+    Long queried;
+
     @Option(names = "--micro", paramLabel = "REGEX", arity = "0..1", fallbackValue = ".*", hidden = true,
         description = "Runs the micro-benchmarks whose names match (default: all). Each measures one step.")
     String micro;
 
     /** Whether one of the parts is measured. */
     boolean isAny() {
-        return statements || past != null || rows != null || merchants != null || micro != null;
+        return statements || past != null || rows != null || merchants != null || queried != null || micro != null;
     }
 
     /** Checks the options. Most payments of {@code --past} must leave the memory. */
@@ -53,6 +58,7 @@ final class PartOptions {
         require(past == null || (past > 4L * run.retained() && past <= MOST_PAST), "--past",
             "must be more than 4 times --retained, and at most " + MOST_PAST);
         require(rows == null || (rows >= 1 && rows <= MOST_ROWS), "--reconcile", "must be 1 to " + MOST_ROWS);
+        require(queried == null || (queried >= 1 && queried <= MOST_PAST), "--sql", "must be 1 to " + MOST_PAST);
         require(merchants == null || (merchants >= 1 && merchants <= MOST_MERCHANTS), "--settle", "must be 1 to " + MOST_MERCHANTS);
     }
 }

@@ -22,7 +22,9 @@ import io.suanpan.node.cli.NodeUrl;
 import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
 import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.UpgradeVerb;
+import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
 import io.suanpan.node.cli.books.AuditVerb;
@@ -136,7 +138,7 @@ public final class SuanpanCommand implements Terminal.Owner {
     CommandLine commandLine(final String first) {
         final CommandLine line = new CommandLine(this);
         if (HELP.equals(first) || !line.getSubcommands().containsKey(first)) {
-            Tools.load().forEach(line::addSubcommand);
+            Tools.load(Verb.class).forEach(line::addSubcommand);
         }
         HelpPages.add(line);
         line.getCommandSpec().addOption(OptionSpec.builder("--version").versionHelp(true).description("Shows the version.").build())

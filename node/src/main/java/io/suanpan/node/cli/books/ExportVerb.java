@@ -12,35 +12,42 @@ import picocli.CommandLine.Option;
 /** {@code suanpan export}: writes all postings of one book date. */
 @Command(name = "export",
     description = "Writes the postings of a book date from the journal: two lines each, one for the debit and one for the credit.",
-    footer = {"", "The last line is a footer with counts and the SHA-256 of all lines before it. A file without a footer is incomplete."})
+    footer = {"", "The last line is a footer with counts and the SHA-256 of all lines before it. A file without a footer is incomplete.",
+        "--format parquet adds all closed dates to the folder --out (default: parquet in the data directory), for suanpan sql and Spark."})
 public final class ExportVerb extends PostingVerb {
-    private static final String NONE = "none";
-
-    @Option(names = "--book-date", required = true, paramLabel = "D",
-        description = "YYYY-MM-DD, a closed day or the current one; none: before the first day-cut.")
+    @Option(names = "--book-date", paramLabel = "D",
+        description = "YYYY-MM-DD, a closed day or the current one; none: before the first day-cut. For parquet: the last date, optional.")
     private String bookDate;
+
+    @Option(names = "--from", order = RARE, paramLabel = "D",
+        description = "For parquet: first date of a new folder. Needed if the journal has lost its beginning.")
+    private String from;
 
     @Option(names = "--account", paramLabel = "N", arity = "1..*", description = "Write only the lines of these accounts.")
     private Set<Long> accounts = Set.of();
 
     @Override
     public Integer call() throws IOException {
-        return write(Selection.ofBookDate(epochDay(bookDate)), accounts);
+        if (isFolder()) {
+            return writeFolder();
+        }
+        if (bookDate == null || from != null) {
+            throw usage(bookDate == null ? "Missing required option: '--book-date=D'" : "--from: needs --format parquet");
+        }
+        return write(Selection.ofBookDate(BookDate.epochDay("--book-date", bookDate)), accounts);
     }
 
-    /** The book date of an option as an epoch day; 0 before the first day-cut. */
-    static int epochDay(final String bookDate) {
-        if (bookDate.equals(NONE)) {
-            return 0;
+    private int writeFolder() throws IOException {
+        if (!accounts.isEmpty()) {
+            throw usage("--account: Parquet has all accounts. Select some with suanpan sql");
         }
-        try {
-            final long epochDay = LocalDate.parse(bookDate).toEpochDay();
-            if (epochDay > 0 && epochDay <= Integer.MAX_VALUE) {
-                return (int) epochDay;
-            }
-        } catch (final DateTimeException e) {
-            // See the exception below, which also reports dates outside the range.
+        final int first = from == null ? 0 : BookDate.epochDay("--from", from);
+        final Integer last = bookDate == null ? null : BookDate.epochDay("--book-date", bookDate);
+        final FolderExport export = Tools.load(FolderExport.class).findFirst().orElseThrow(
+            () -> VerbException.failed("--format parquet: needs the directory tools beside the program's jars. Use the whole package", null));
+        try (ProgressReport progress = progress("reading")) {
+            export.write(files(), folder(), first, last, progress, out());
         }
-        throw VerbException.badInput("--book-date: must be YYYY-MM-DD after 1970-01-01, or none; is " + bookDate);
+        return ExitCode.OK;
     }
 }

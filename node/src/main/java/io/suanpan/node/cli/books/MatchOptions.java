@@ -68,7 +68,7 @@ final class MatchOptions {
     }
 
     int epochDay() {
-        return ExportVerb.epochDay(bookDate);
+        return BookDate.epochDay("--book-date", bookDate);
     }
 
     long account() {

@@ -1,6 +1,5 @@
-package io.suanpan.node;
+package io.suanpan.node.cli;
 
-import io.suanpan.node.cli.Verb;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -17,17 +16,17 @@ import java.util.ServiceLoader;
  * Verbs of other modules, such as {@code bench}. Their jars are in the directory {@code tools} beside the node's jar, and
  * never on the class path. So neither a serving node nor a node that a tool starts has their libraries.
  */
-final class Tools {
+public final class Tools {
     private Tools() {}
 
-    /** Loads the verbs. Their class loader becomes that of the calling thread, where libraries look for drivers. */
-    static ServiceLoader<Verb> load() {
+    /** Loads the verbs, or another service. Their class loader becomes that of the calling thread, where libraries look for drivers. */
+    public static <T> ServiceLoader<T> load(final Class<T> service) {
         try {
             final Path directory = Path.of(Tools.class.getProtectionDomain().getCodeSource().getLocation().toURI()).resolveSibling("tools");
             if (Files.isDirectory(directory)) {
                 Thread.currentThread().setContextClassLoader(new URLClassLoader(jars(directory), Tools.class.getClassLoader()));
             }
-            return ServiceLoader.load(Verb.class);
+            return ServiceLoader.load(service);
         } catch (final IOException | URISyntaxException e) {
             throw new ServiceConfigurationError("cannot read the directory tools beside the jars of the program", e);
         }

@@ -1,0 +1,113 @@
+package io.suanpan.analytics;
+
+import java.io.Console;
+
+import io.suanpan.analytics.output.ResultFormat;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jline.reader.EndOfFileException;
+import org.jline.reader.LineReader;
+import org.jline.reader.LineReaderBuilder;
+import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.completer.StringsCompleter;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+
+/** Dialogue at a terminal. A wrong statement does not end it, and Ctrl-C ends only the running statement. */
+final class Prompt {
+    private static final Pattern EXIT = Pattern.compile("(?i)\\s*[.\\\\]?(q|quit|exit)\\s*;?\\s*");
+    private static final String CAUSE = "\nError: ";
+
+    private final Database books;
+    private final ResultFormat format;
+    private final OutputStream out;
+    private final PrintWriter err;
+    private final Statements statements = new Statements();
+    private volatile Statement running;
+
+    Prompt(final Database books, final ResultFormat format, final OutputStream out, final PrintWriter err) {
+        this.books = books;
+        this.format = format;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Whether standard input and output are a terminal. Newer JDKs have a console also without one. */
+    static boolean isPossible() {
+        final Console console = System.console();
+        try {
+            return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (final ReflectiveOperationException e) {
+            return true;
+        }
+    }
+
+    /** DuckDB's message, without the driver's words around it. */
+    static String message(final SQLException failure) {
+        final String whole = failure.getMessage();
+        return whole.contains(CAUSE) ? whole.substring(whole.indexOf(CAUSE) + CAUSE.length()) : whole;
+    }
+
+    void run() throws IOException, SQLException {
+        final List<String> words = books.duck().list("select table_name from information_schema.columns where table_schema = 'main' union"
+            + " select column_name from information_schema.columns where table_schema = 'main'", row -> row.getString(1));
+        try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
+            terminal.handle(Terminal.Signal.INT, signal -> cancel());
+            final LineReader reader = LineReaderBuilder.builder().terminal(terminal).completer(new StringsCompleter(words))
+                .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true).build();
+            err.println("End each statement with a semicolon. Try \"show tables;\" or \"describe postings;\". Ctrl-D ends.");
+            err.flush();
+            for (String line = read(reader); line != null; line = read(reader)) {
+                for (final String statement : statements.add(line)) {
+                    run(statement);
+                }
+            }
+        }
+    }
+
+    /** Next line; null = the user has ended. */
+    private String read(final LineReader reader) {
+        try {
+            final String line = reader.readLine(statements.isOpen() ? "      -> " : "suanpan> ");
+            return !statements.isOpen() && EXIT.matcher(line).matches() ? null : line;
+        } catch (final UserInterruptException e) {
+            statements.end();
+            return "";
+        } catch (final EndOfFileException e) {
+            return null;
+        }
+    }
+
+    private void run(final String sql) throws IOException {
+        try (Statement statement = books.duck().statement()) {
+            running = statement;
+            if (statement.execute(sql)) {
+                try (ResultSet rows = statement.getResultSet()) {
+                    format.write(rows, out);
+                }
+            }
+        } catch (final SQLException e) {
+            err.println(message(e));
+            err.flush();
+        } finally {
+            running = null;
+        }
+    }
+
+    private void cancel() {
+        final Statement statement = running;
+        try {
+            if (statement != null) {
+                statement.cancel();
+            }
+        } catch (final SQLException e) {
+            // It has ended meanwhile.
+        }
+    }
+}

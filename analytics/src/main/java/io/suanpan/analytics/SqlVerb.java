@@ -1,0 +1,142 @@
+package io.suanpan.analytics;
+
+import picocli.CommandLine.Parameters;
+
+import io.suanpan.analytics.output.ResultFormat;
+import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.cli.VerbException;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code suanpan sql}: runs SQL on the books. */
+@Command(name = "sql", description = "Runs SQL on the books, offline: payments, postings, holds, declines, accounts and closing balances.",
+    footer = {"", "Without a query it reads SQL from standard input, or shows a prompt. Amounts are in minor units.",
+        "Try: suanpan sql \"show tables\", suanpan sql \"describe postings\""})
+public final class SqlVerb extends Verb {
+    /** Beginnings of DuckDB's messages about a query that is wrong. */
+    private static final Pattern WRONG_QUERY = Pattern.compile("(Parser|Syntax|Binder|Catalog|Conversion) Error");
+
+    @Parameters(arity = "0..1", paramLabel = "QUERY", description = "Statements in DuckDB's dialect, separated by semicolons.")
+    private String query;
+
+    @Mixin
+    private BookOptions books;
+
+    @Option(names = "--file", paramLabel = "FILE", description = "Reads the statements from a file.")
+    private Path file;
+
+    @Option(names = "--format", paramLabel = "table|csv|json|xlsx|spreadsheet",
+        description = "Default: table, or what the name of --out says. spreadsheet is a CSV that keeps all text when people open it.")
+    private ResultFormat format;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "Writes the result to a file, which appears when it is complete.")
+    private Path out;
+
+    @Option(names = "--show", order = RARE, paramLabel = "REPORT", description = "Prints the SQL of a ready report.")
+    private String shown;
+
+    private boolean hasResult;
+
+    @Override
+    public Integer call() throws IOException {
+        if (shown != null) {
+            return show();
+        }
+        if (query != null && file != null) {
+            throw usage("give a query or --file, not both");
+        }
+        format = format != null ? format : out == null ? ResultFormat.TABLE : ResultFormat.of(out.toString());
+        if (format == ResultFormat.XLSX && out == null && Terminal.of(spec).outInteractive()) {
+            throw usage("--format xlsx: name a file with --out");
+        }
+        final boolean isPrompt = query == null && file == null && out == null && Prompt.isPossible();
+        final List<String> statements = isPrompt ? List.of() : statements();
+        try (WholeFile whole = out == null ? null : new WholeFile(out); Database opened = books.open(progress("reading"))) {
+            final OutputStream target = whole == null ? new FileOutputStream(FileDescriptor.out) : whole.stream();
+            if (isPrompt) {
+                new Prompt(opened, format, target, err()).run();
+            }
+            for (final String statement : statements) {
+                run(opened, statement, target);
+            }
+            if (whole != null) {
+                requireResult();
+                whole.complete();
+            }
+            return ExitCode.OK;
+        } catch (final SQLException e) {
+            throw VerbException.failed(e.getMessage(), e);
+        }
+    }
+
+    private int show() throws IOException {
+        if (!Database.VIEWS.contains(shown)) {
+            throw usage("--show: name one of " + String.join(", ", Database.VIEWS));
+        }
+        out().print(Database.source(shown));
+        out().flush();
+        return ExitCode.OK;
+    }
+
+    private List<String> statements() throws IOException {
+        final Statements splitter = new Statements();
+        final List<String> all = new ArrayList<>();
+        if (query != null) {
+            query.lines().forEach(line -> all.addAll(splitter.add(line)));
+        } else {
+            try (InputFile input = InputFile.open(file == null ? Path.of("/dev/stdin") : file, StandardCharsets.UTF_8)) {
+                for (String line = input.reader().readLine(); line != null; line = input.reader().readLine()) {
+                    all.addAll(splitter.add(line));
+                }
+            }
+        }
+        all.addAll(splitter.end());
+        if (all.isEmpty()) {
+            throw usage((file != null ? file : query != null ? "the query" : "standard input") + ": has no statement");
+        }
+        return all;
+    }
+
+    private void run(final Database opened, final String sql, final OutputStream target) throws SQLException, IOException {
+        try (Statement statement = opened.duck().statement()) {
+            if (!statement.execute(sql)) {
+                return;
+            }
+            if (hasResult && format != ResultFormat.TABLE) {
+                throw VerbException.badInput("only --format table takes several results. Run each query by itself");
+            }
+            hasResult = true;
+            try (ResultSet rows = statement.getResultSet()) {
+                format.write(rows, target);
+            }
+        } catch (final SQLException e) {
+            if (WRONG_QUERY.matcher(Prompt.message(e)).lookingAt()) {
+                throw VerbException.badInput(Prompt.message(e));
+            }
+            throw VerbException.failed(Prompt.message(e), e);
+        }
+    }
+
+    private void requireResult() {
+        if (!hasResult) {
+            throw VerbException.badInput("--out: no statement has a result");
+        }
+    }
+}

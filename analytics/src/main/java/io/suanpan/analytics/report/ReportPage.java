@@ -1,0 +1,121 @@
+package io.suanpan.analytics.report;
+
+import io.suanpan.analytics.report.Figures.Column;
+import io.suanpan.analytics.report.Figures.Kind;
+import io.suanpan.analytics.tables.Day;
+import io.suanpan.analytics.tables.Duck;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Currency;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Page about one book date, from the ready reports. It has a section for each ledger, and needs no other file and no script. */
+public final class ReportPage {
+    private static final int TOP = 10;
+    private static final int DAYS = 30;
+    private static final String WHO = "concat_ws(' · ', account_id, name, owner)";
+    private static final Column MERCHANT = new Column("merchant", Kind.TEXT);
+    private static final Column PAYMENTS = new Column("payments", Kind.COUNT);
+    private static final Column VOLUME = new Column("volume", Kind.MONEY);
+    private static final Column FEES = new Column("fees", Kind.MONEY);
+    private static final Column REFUNDED = new Column("refunded", Kind.MONEY);
+    private static final Column DECLINES = new Column("declines", Kind.COUNT);
+
+    private final Duck duck;
+    private final Day day;
+    private final String codes;
+    private final String ofDate;
+    private final String ofCodes;
+    private final StringBuilder html = new StringBuilder();
+
+    /**
+     * Prepares the page.
+     *
+     * @param codes transfer codes of the payments that count; empty = all
+     */
+    public ReportPage(final Duck duck, final Day day, final List<Integer> codes) {
+        this.duck = duck;
+        this.day = day;
+        this.codes = codes.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        ofDate = day.date() == 0 ? "book_date is null" : "book_date = date '" + Day.text(day.date()) + "'";
+        ofCodes = codes.isEmpty() ? "" : " and code in (" + this.codes + ")";
+    }
+
+    /** Runs the queries, and returns the page. */
+    public String html() throws SQLException, IOException {
+        final String title = day.date() == 0 ? "Before the first day-cut" : "Book date " + Day.text(day.date());
+        try (InputStream style = ReportPage.class.getResourceAsStream("report.css")) {
+            html.append("<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\n")
+                .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">\n<title>")
+                .append(title).append("</title>\n<style>\n").append(new String(style.readAllBytes(), StandardCharsets.UTF_8))
+                .append("</style>\n<h1>").append(title).append("</h1>\n<p class=\"note\">");
+        }
+        html.append(day.isClosed() ? "Closed at " + Instant.EPOCH.plusNanos(day.closingTimestamp()).truncatedTo(ChronoUnit.SECONDS) + "."
+            : "<strong>This date is still open: its figures will change.</strong>")
+            .append(codes.isEmpty() ? " All transfer codes count." : " Only the transfer codes " + codes + " count.").append("</p>\n");
+        final List<List<Object>> ledgers = rows("select ledger, (select name from names where subject = 'ledger' and number = ledger) from"
+            + " (select ledger from totals where " + ofDate + " and table_name in ('postings', 'hold_changes', 'declines')"
+            + " intersect select ledger from accounts) order by 1");
+        for (final List<Object> ledger : ledgers) {
+            addLedger((Long) ledger.get(0), ledger.get(1));
+        }
+        return html.append(ledgers.isEmpty() ? "<p>No payments.</p>\n" : "").append("</html>\n").toString();
+    }
+
+    private void addLedger(final long ledger, final Object name) throws SQLException {
+        final Optional<Currency> currency = Currency.getAvailableCurrencies().stream()
+            .filter(each -> each.getNumericCode() == ledger && each.getDefaultFractionDigits() >= 0)
+            .max(Comparator.comparing(Currency::getCurrencyCode));
+        html.append("<h2>Ledger ").append(ledger).append(name == null ? "" : " · <bdi>" + Figures.escaped(name) + "</bdi>")
+            .append(" <small>amounts in ").append(currency.map(Currency::getCurrencyCode).orElse("minor units")).append("</small></h2>\n");
+        final Figures figures = new Figures(html, currency.map(Currency::getDefaultFractionDigits).orElse(0));
+        final String where = " where " + ofDate + " and ledger = " + ledger + ofCodes;
+        figures.tiles(rows("select coalesce(sum(payments), 0), coalesce(sum(volume), 0), coalesce(sum(fees), 0),"
+            + " (select coalesce(sum(refunded), 0) from refund_rate" + where + "),"
+            + " (select coalesce(sum(declines), 0) from decline_rate" + where + ") from volume_by_merchant" + where).get(0),
+            PAYMENTS, VOLUME, FEES, REFUNDED, DECLINES);
+        if (day.date() != 0) {
+            final String recent = " where book_date between date '" + Day.text(Math.max(1, day.date() - DAYS + 1)) + "' and date '"
+                + Day.text(day.date()) + "'";
+            figures.columns("Volume by book date", rows("select book_date, coalesce(volume, 0) from book_dates left join"
+                + " (select book_date, sum(amount) as volume from payments" + recent + " and ledger = " + ledger + ofCodes
+                + " group by 1) using (book_date)" + recent + " order by 1"));
+        }
+        addTables(figures, where);
+        figures.bars("Largest movers", rows("select " + WHO + ", debits, credits, change from largest_movers where " + ofDate
+            + " and ledger = " + ledger + " order by rank limit " + TOP), new Column("account", Kind.TEXT), new Column("debits", Kind.MONEY),
+            new Column("credits", Kind.MONEY), new Column("change", Kind.MONEY));
+    }
+
+    private void addTables(final Figures figures, final String where) throws SQLException {
+        figures.bars("Largest merchants", rows("select " + WHO + ", sum(payments), sum(fees), sum(volume) from volume_by_merchant" + where
+            + " group by 1 order by 4 desc, 1 limit " + TOP), MERCHANT, PAYMENTS, FEES, VOLUME);
+        figures.bars("Decline rate by reason", rows("select reason, code::varchar, declines, percent from decline_rate" + where
+            + " order by declines desc, 1, 2 limit " + 2 * TOP), new Column("reason", Kind.TEXT), new Column("code", Kind.TEXT), DECLINES,
+            new Column("of this code's attempts", Kind.PERCENT));
+        figures.bars("Refund rate", rows("select " + WHO + ", code::varchar, refunds, percent, refunded from refund_rate" + where
+            + " order by refunded desc, 1, 2 limit " + TOP), MERCHANT, new Column("code", Kind.TEXT), new Column("refunds", Kind.COUNT),
+            new Column("of the day's volume", Kind.PERCENT), REFUNDED);
+        figures.bars("Authorisations of this date that were never captured", rows("select status, count(*), sum(amount) from uncaptured_holds"
+            + where + " group by 1 order by 3 desc, 1"), new Column("status now", Kind.TEXT), new Column("holds", Kind.COUNT),
+            new Column("amount", Kind.MONEY));
+    }
+
+    private List<List<Object>> rows(final String query) throws SQLException {
+        return duck.list(query, row -> {
+            final List<Object> values = new ArrayList<>();
+            for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                values.add(row.getObject(i));
+            }
+            return values;
+        });
+    }
+}

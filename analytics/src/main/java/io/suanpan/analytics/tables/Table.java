@@ -1,0 +1,74 @@
+package io.suanpan.analytics.tables;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Stored tables. Their types are those that Spark reads too: ids are text, and no number has more than 38 digits. */
+public enum Table {
+    /** Each movement of posted money, once. */
+    POSTINGS(Layout.BY_LEDGER_AND_DATE, "amount", Table.MOVEMENT + ", kind varchar, transfer_id varchar, leg bigint, reference_id varchar"),
+    /** Each payment that has posted money, with its fees. */
+    PAYMENTS(Layout.BY_LEDGER_AND_DATE, "amount",
+        Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id varchar, rule varchar, rule_version bigint"),
+    /** Each refund and reversal of posted money. */
+    REFUNDS(Layout.BY_LEDGER_AND_DATE, "amount", Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, original_id varchar"),
+    /** Each change of a hold. */
+    HOLD_CHANGES(Layout.BY_LEDGER_AND_DATE, "pending",
+        Table.MOVEMENT + ", kind varchar, hold_id varchar, pending bigint, ends_hold boolean, timeout_s bigint"),
+    /** Each declined payment. */
+    DECLINES(Layout.BY_LEDGER_AND_DATE, "amount",
+        Table.MOVEMENT + ", operation varchar, reason varchar, leg bigint, available bigint, reference_id varchar"),
+    /** Each account at the close of each book date. */
+    CLOSING_BALANCES(Layout.BY_LEDGER_AND_DATE, "debits_posted", Table.BALANCES),
+    /** The ledger's own sums at each day-cut. */
+    TRIAL_BALANCES(Layout.BY_LEDGER_AND_DATE, "debits_posted", "code bigint, debits_pending decimal(38,0), debits_posted decimal(38,0), "
+        + "credits_pending decimal(38,0), credits_posted decimal(38,0)"),
+    /** Each file of a book date. */
+    TOTALS(Layout.BY_DATE, null,
+        "ledger bigint, table_name varchar, file varchar, row_count bigint, total decimal(38,0), bytes bigint, sha256 varchar"),
+    /** Each book date. Its file is written last, so it marks the date as complete. */
+    BOOK_DATES(Layout.BY_DATE, null, "format bigint, closed boolean, opening_sequence bigint, closing_sequence bigint, "
+        + "closing_time timestamptz, closing_timestamp bigint"),
+    /** Each account as it is now. */
+    ACCOUNTS(Layout.WHOLE, null, "ledger bigint, " + Table.BALANCES + ", name varchar, owner varchar, guard varchar, credit_limit bigint, "
+        + "closed boolean, debit_frozen boolean, credit_frozen boolean, time timestamptz, timestamp bigint, " + Table.USER_DATA),
+    /** Names of ledgers and codes as they are now. */
+    NAMES(Layout.WHOLE, null, "subject varchar, number bigint, name varchar");
+
+    private static final String USER_DATA = "user_data_128 varchar, user_data_64 ubigint, user_data_32 bigint";
+    private static final String MOVEMENT = "sequence bigint, time timestamptz, timestamp bigint, payment_id varchar, reference varchar, "
+        + "code bigint, debit_account_id bigint, credit_account_id bigint, amount bigint, " + USER_DATA;
+    private static final String BALANCES = "account_id bigint, code bigint, version bigint, debits_pending bigint, debits_posted bigint, "
+        + "credits_pending bigint, credits_posted bigint, balance bigint";
+
+    /** Folders of a table. The values in their names are columns too. */
+    enum Layout {
+        BY_LEDGER_AND_DATE, BY_DATE, WHOLE
+    }
+
+    final Layout layout;
+    /** Column whose sum is in {@link #TOTALS}; null = the table is not listed there. */
+    final String summed;
+    private final String stored;
+
+    Table(final Layout layout, final String summed, final String stored) {
+        this.layout = layout;
+        this.summed = summed;
+        this.stored = stored;
+    }
+
+    /** Name in SQL, and of its folder. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Names and types of the values that a writer gives for each row, in order. */
+    String written() {
+        return layout == Layout.BY_LEDGER_AND_DATE ? "ledger bigint, " + stored : stored;
+    }
+
+    /** Names and types of the columns that a query sees. */
+    List<String> columns() {
+        return List.of((layout == Layout.WHOLE ? written() : "book_date date, " + written()).split(", "));
+    }
+}
