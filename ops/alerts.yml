@@ -141,11 +141,39 @@ groups:
           max by (cluster) (suanpan_book_date_timestamp_seconds > 0
             and (suanpan_book_date_timestamp_seconds == suanpan_book_date_timestamp_seconds offset 25h
               or time() - suanpan_book_date_timestamp_seconds > 48 * 3600))
+            or min by (cluster) (suanpan_day_cut_late_seconds > 60 and suanpan_ready == 1)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The book date of {{ $labels.cluster }} has not changed for more than a day"
+          summary: "{{ $labels.cluster }} has missed a day-cut"
           runbook: docs/operate/monitor.md#suanpandaycutmissed
+
+      # Bills come in the morning. The bank has two working days, which can have a weekend between them.
+      - alert: SuanpanNightMissed
+        expr: |
+          max by (cluster, step) (suanpan_night_behind_days{step=~"reconciled|settled"} > 0
+            or suanpan_night_behind_days > 4)
+        for: 14h
+        labels: {severity: warning}
+        annotations:
+          summary: "A closed book date of {{ $labels.cluster }} is not {{ $labels.step }}"
+          runbook: docs/operate/monitor.md#suanpannightmissed
+
+      - alert: SuanpanNightStopped
+        expr: max by (cluster, step) (suanpan_night_stopped) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The night of {{ $labels.cluster }} needs a person at the step {{ $labels.step }}"
+          runbook: docs/operate/monitor.md#suanpannightstopped
+
+      - alert: SuanpanDifferenceOld
+        expr: max by (cluster) (suanpan_oldest_difference_days) > 3
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }} has a difference to a bill that is {{ $value }} days old"
+          runbook: docs/operate/monitor.md#suanpandifferenceold
 
       - alert: SuanpanClockWrong
         expr: abs(suanpan_clock_ahead_seconds) > 1 or abs(suanpan_time_seconds - timestamp(suanpan_time_seconds)) > 15

@@ -121,6 +121,19 @@ async function readTheBooks(page) {
   await see('No postings.');
 }
 
+async function watchTheNights() {
+  await click('End of day', 'link');
+  await see('No night has run yet');
+  const notes = ['09.reconciled.done.0', '09.settled.done.1200', '09.paid_out.done.1200', '09.proved.covered.0',
+    '09.differences.waiting.2', '10.reconciled.done.0', '10.settled.stopped.0', '10.paid_out.waiting.0', '10.proved.done.0',
+    '10.carried.waiting.3'];
+  await fetch(`${node.url}/v1/nights?${notes.map(note => `note=2026-11-${note}`).join('&')}`,
+    { method: 'POST', headers: { Authorization: `Bearer ${node.key}` } });
+  await see(/11-12Not yet.*11-11DoneNot run.*11-10DoneDoneNeeds a personWaitingDone0 · Carried over: 3/, panel('Book dates'));
+  await see('11-09DoneDoneDone Payouts: 1,200DoneBy a later date2 Days open: 3', panel('Book dates'));
+  await photograph('nights', BOTH);
+}
+
 async function actOnAnAccount(page) {
   await search(String(WALLET));
   await click('Statement and limits', 'link');
@@ -191,7 +204,7 @@ async function stopAndReturn(page) {
   await node.ended;
   const journal = await suanpan('journal', 'dump', '--data', data, '--from', sequenceBeforeActs);
   assert.deepEqual([...journal.matchAll(/"op":"(?:act","act":")?(\w+)".*"key":1}/g)].map(match => match[1]),
-    ['set_limit', 'day_cut', 'freeze', 'set_velocity', 'unfreeze', 'release', 'release', 'snapshot']);
+    ['set_limit', 'day_cut', 'night', 'freeze', 'set_velocity', 'unfreeze', 'release', 'release', 'snapshot']);
   node = await serve('node', SETTINGS + new URL(node.url).port, node.key);
   await page.locator('.banner').waitFor({ state: 'detached' });
   await suanpan('keys', 'revoke', 'bob', '--data', data);
@@ -199,4 +212,4 @@ async function stopAndReturn(page) {
 }
 
 run(startEmpty, pay, askFiveQuestionsAtTheFirstScreen, agreeWithMetrics, askWhatAnOrderDidAndWhyItWasDeclined,
-  readTheBooks, actOnAnAccount, showBadNews, holdRoles, stopAndReturn);
+  readTheBooks, watchTheNights, actOnAnAccount, showBadNews, holdRoles, stopAndReturn);

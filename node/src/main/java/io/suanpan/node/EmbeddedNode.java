@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Whole standalone node in this process, without ports. It is the node of {@code suanpan serve}: journal, history, snapshots,
- * checkpoints with their balance checks, archives, and the read-only gate for a full disk. Each can open the other's directory.
+ * checkpoints with their balance checks, archives, scheduled day-cuts, and the read-only gate for a full disk. Each can open the
+ * other's directory.
  *
  * <pre>{@code
  * try (EmbeddedNode node = EmbeddedNode.open(Path.of("data"))) {
@@ -98,7 +99,9 @@ public final class EmbeddedNode implements AutoCloseable {
         final NodeEngine engine = new EngineOpening(settings).keptIn(data, settings.durability()).takingSnapshots()
             .faultHandler(fault -> LOG.error("The node in {} has stopped, and takes no more commands", data, fault)).open();
         try {
-            return new StandaloneNode(engine, settings, data);
+            final StandaloneNode node = new StandaloneNode(engine, settings, data);
+            node.cutDays(settings.dayCut());
+            return node;
         } catch (final RuntimeException | Error e) {
             engine.close();
             throw e;

@@ -80,6 +80,13 @@ class AlertsTest {
 
     @Test
     @Tag(Campaign.LONG)
+    void shouldWaitWithTheAlertsOfTheNights() throws IOException {
+        assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
+        assertTrue(RealPrometheus.promtool("test", "", "rules", "../ops/alerts-test.yml").contains("SUCCESS"));
+    }
+
+    @Test
+    @Tag(Campaign.LONG)
     void shouldRaiseEveryAlert() throws Exception {
         assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
         RealPrometheus.check("", "config", "../ops/prometheus.yml");
@@ -203,6 +210,14 @@ class AlertsTest {
         });
         raise("DayCutMissed", SINGLE,
             () -> send(single, "{'op':'day_cut','book_date':'" + LocalDate.now(ZoneOffset.UTC).minusDays(2) + "'}"));
+        raise("NightMissed", SINGLE, () -> noteNight("reconciled.waiting.1"));
+        raise("NightStopped", SINGLE, () -> noteNight("settled.stopped.0"));
+        raise("DifferenceOld", SINGLE, () -> noteNight("differences.waiting.2"));
+    }
+
+    private void noteNight(final String note) throws IOException {
+        final String path = "/v1/nights?note=" + LocalDate.now(ZoneOffset.UTC).minusDays(7) + '.' + note;
+        assertEquals(200, single.send(single.request(path).POST(BodyPublishers.noBody())).statusCode());
     }
 
     private void breakNode() {

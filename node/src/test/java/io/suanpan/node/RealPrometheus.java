@@ -53,7 +53,12 @@ final class RealPrometheus implements AutoCloseable {
 
     /** Runs {@code promtool check}, which must succeed, and returns its output. */
     static String check(final String input, final String... what) throws IOException {
-        final Process tool = new ProcessBuilder(Stream.concat(Stream.of("promtool", "check"), Stream.of(what)).toList())
+        return promtool("check", input, what);
+    }
+
+    /** Runs a command of {@code promtool}, which must succeed, and returns its output. */
+    static String promtool(final String command, final String input, final String... what) throws IOException {
+        final Process tool = new ProcessBuilder(Stream.concat(Stream.of("promtool", command), Stream.of(what)).toList())
             .redirectErrorStream(true).start();
         try (OutputStream in = tool.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));

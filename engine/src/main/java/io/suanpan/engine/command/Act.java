@@ -33,7 +33,9 @@ public enum Act {
     /** The key has asked to open the books. */
     OPEN(12),
     /** The key has asked to close the books. */
-    CLOSE(13);
+    CLOSE(13),
+    /** The key has reported on a night. Its {@link NightNote}s follow; they have the number 21. */
+    NIGHT(20);
 
     private final int number;
 
@@ -63,6 +65,6 @@ public enum Act {
                 return act.name().toLowerCase(Locale.ROOT);
             }
         }
-        return Long.toUnsignedString(number);
+        return NightNote.isNote(number) ? NightNote.of(0, number).text() : Long.toUnsignedString(number);
     }
 }

@@ -43,6 +43,8 @@ public enum RuleChange {
     VELOCITY_LEAVES_ZERO(3, "a velocity limit that was lowered below its use shows a negative available amount"),
     /** Accounts, ledgers and codes have names, which the digest covers. */
     NAMES(3, null, Operation.SET_NAME, Operation.LOOKUP_NAME),
+    /** The ledger keeps the {@link NightNote}s that acts carry, and the digest covers them. */
+    NIGHTS(3, null),
     /** A day-cut has the bound of its node and the flag {@code far_ahead}, see {@link DayCuts}. */
     DAY_CUT_HAS_BOUND(3, "a day-cut to a mistyped year is accepted, and cannot be taken back");
 

@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.NightNote;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
@@ -264,6 +265,7 @@ final class Judge {
         }
         if (operation == ACT) {
             timeline.onAct(commands, command);
+            noteNight(commands, command);
             return answer(commands, command, results, result, ResultCode.OK);
         }
         if (Operation.isRead(operation)) {
@@ -272,6 +274,13 @@ final class Judge {
         }
         throw new IllegalStateException("operation: " + operation + " at sequence "
             + CommandFrame.sequence(commands, command) + " is unknown to this ledger");
+    }
+
+    private void noteNight(final UnsafeBuffer commands, final int command) {
+        final long idLo = CommandFrame.idLo(commands, command);
+        if (NightNote.isNote(idLo) && books.rules().has(RuleChange.NIGHTS)) {
+            books.nights.set(NightNote.of(CommandFrame.idHi(commands, command), idLo), CommandFrame.timestamp(commands, command));
+        }
     }
 
     private ResultCode executeTransferLike(

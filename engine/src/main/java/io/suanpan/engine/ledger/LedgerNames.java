@@ -2,16 +2,23 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.Names;
+import io.suanpan.engine.command.Night;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.NameBooks;
+import java.util.List;
 
-/** Reads the names of a ledger without a command. On the ledger's thread. */
+/** Reads the names and notes of a ledger without a command. On the ledger's thread. */
 public final class LedgerNames {
     private LedgerNames() {}
 
     /** Names of ledgers and codes. It is the same object until one of them changes. */
     public static CodeNames ofCodes(final Ledger ledger) {
         return ledger.books.names.codes();
+    }
+
+    /** Notes about the newest nights, oldest first. It is the same object until one of them changes. */
+    public static List<Night> nights(final Ledger ledger) {
+        return ledger.books.nights.all();
     }
 
     /** Number of names and owners of accounts. */

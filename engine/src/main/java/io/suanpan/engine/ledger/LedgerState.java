@@ -62,6 +62,7 @@ final class LedgerState {
         books.feeRules.list(tables);
         books.names.addTo(tables);
         timeline.addTo(tables);
+        books.nights.addTo(tables);
         return tables;
     }
 
@@ -69,6 +70,7 @@ final class LedgerState {
     void size(final StateScalars scalars) {
         books.rules(rules(scalars));
         books.names.size(scalars);
+        books.nights.size(scalars);
         if (scalars.getOrZero(LATE_HISTORY) != 0) {
             books.beginHistory();
         }
@@ -90,6 +92,7 @@ final class LedgerState {
         books.recordBooks.note(scalars);
         books.feeRules.note(scalars);
         books.names.note(scalars);
+        books.nights.note(scalars);
         checkpoints.note(scalars);
         timeline.note(scalars);
         if (beganWithoutHistory && books.retention.remembersAll()) {
@@ -122,7 +125,7 @@ final class LedgerState {
         books.expiries.restore(live);
         requireSums();
         books.restoreDigest(accountHashes() + recordHashes() + books.recordBooks.gone() + holdHashes(live) + velocityHashes()
-            + books.closings.hashes() + books.feeRules.restore(scalars) + books.names.restore());
+            + books.closings.hashes() + books.feeRules.restore(scalars) + books.names.restore() + books.nights.restore());
     }
 
     private static RulesVersion rules(final StateScalars scalars) {

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Night;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RowMemory;
@@ -15,6 +16,7 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.state.Lineage;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -247,6 +249,11 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     /** Names of ledgers and codes, as they were a moment ago. */
     public CodeNames codeNames() {
         return progress.codeNames();
+    }
+
+    /** Notes about the newest nights, oldest first, as they were a moment ago. */
+    public List<Night> nights() {
+        return progress.nights();
     }
 
     /** Number of names and owners of accounts. */

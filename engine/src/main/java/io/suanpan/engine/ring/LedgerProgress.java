@@ -3,6 +3,7 @@ package io.suanpan.engine.ring;
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.Night;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.Ledger;
@@ -12,6 +13,7 @@ import io.suanpan.engine.ledger.Timeline;
 import io.suanpan.engine.state.Lineage;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -63,6 +65,7 @@ public final class LedgerProgress {
     private volatile TableRows sizes = TableRows.NONE;
     private volatile CodeNames codeNames = CodeNames.NONE;
     private volatile int accountNames;
+    private volatile List<Night> nights = List.of();
     private volatile RulesVersion rules = RulesVersion.NEWEST;
     private volatile Lineage lineage = Lineage.NONE;
     private volatile Timeline timeline;
@@ -135,7 +138,7 @@ public final class LedgerProgress {
      * @param ledger      ledger after a journal entry
      * @param logPosition position in the cluster's log; 0 = a standalone node
      */
-    @SuppressWarnings("ReferenceEquality") // every change makes a new lineage
+    @SuppressWarnings("ReferenceEquality") // every change makes a new lineage, or a new list of nights
     public void publish(final Ledger ledger, final long logPosition) {
         if (lineage != ledger.lineage() || timeline != ledger.timeline()) {
             timeline = ledger.timeline();
@@ -169,6 +172,9 @@ public final class LedgerProgress {
         if (codeNames != LedgerNames.ofCodes(ledger) || accountNames != LedgerNames.accountTexts(ledger)) {
             codeNames = LedgerNames.ofCodes(ledger);
             accountNames = LedgerNames.accountTexts(ledger);
+        }
+        if (nights != LedgerNames.nights(ledger)) {
+            nights = LedgerNames.nights(ledger);
         }
         if (!sizes.equals(ledger.sizes())) {
             memory = ledger.memory();
@@ -227,6 +233,11 @@ public final class LedgerProgress {
     /** Names of ledgers and codes, as they were a moment ago. Any thread. */
     CodeNames codeNames() {
         return codeNames;
+    }
+
+    /** Notes about the newest nights, oldest first. Any thread. */
+    List<Night> nights() {
+        return nights;
     }
 
     /** Number of names and owners of accounts. Any thread. */

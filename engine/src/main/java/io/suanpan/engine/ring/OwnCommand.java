@@ -4,11 +4,12 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Single command of the node itself, whose answer is a future. Allocates. */
+/** Commands of the node itself, whose answer is a future. Allocates. */
 public final class OwnCommand implements ResultHandler {
-    private final CompletableFuture<Result> answer = new CompletableFuture<>();
+    private final CompletableFuture<List<Result>> answer = new CompletableFuture<>();
 
     private OwnCommand() {}
 
@@ -18,15 +19,21 @@ public final class OwnCommand implements ResultHandler {
      * @return completes on the thread that answers, exceptionally if the outcome is unknown; null = the command was not accepted
      */
     public static CompletableFuture<Result> send(final Submitter target, final Command command) {
-        final CommandBatch batch = CommandBatch.onHeap(1);
-        command.encode(batch);
+        final CompletableFuture<List<Result>> results = send(target, List.of(command));
+        return results == null ? null : results.thenApply(all -> all.get(0));
+    }
+
+    /** As {@link #send(Submitter, Command)}, with several commands in one batch. */
+    public static CompletableFuture<List<Result>> send(final Submitter target, final List<Command> commands) {
+        final CommandBatch batch = CommandBatch.onHeap(commands.size());
+        commands.forEach(command -> command.encode(batch));
         final OwnCommand sent = new OwnCommand();
         return target.submit(batch, sent) == Submission.ACCEPTED ? sent.answer : null;
     }
 
     @Override
     public void onResults(final ResultBatch results) {
-        answer.complete(results.result(0));
+        answer.complete(results.toList());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.NameFrames;
+import io.suanpan.engine.command.NightNote;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.RuleNames;
@@ -58,6 +59,8 @@ public final class CommandWriter {
                 writeRule(field, buffer, offset, out);
             } else if (field.type() == FieldType.NAME && NameFrames.sets(field, buffer, offset)) {
                 out.name(field.text()).escaped(NameFrames.text(buffer, offset));
+            } else if (operation == Operation.ACT && field == Field.KEY && NightNote.isNote(CommandFrame.idLo(buffer, offset))) {
+                out.name("count").unsigned(field.lo(buffer, offset));
             } else if (fields.requires(field) || (i == 0 && field.type().isId() && operation.layout() != Operation.Layout.NAME)
                 || isGiven(field, buffer, offset)) {
                 writeValue(field.type(), field.hi(buffer, offset), field.lo(buffer, offset), out.name(field.text()));

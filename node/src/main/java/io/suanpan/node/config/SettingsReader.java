@@ -49,6 +49,10 @@ final class SettingsReader {
         set(name, () -> to.accept(config.getString(name)));
     }
 
+    <T> T converted(final String name, final Function<String, T> conversion) {
+        return of(name, () -> conversion.apply(config.getString(name)));
+    }
+
     <T> T convertedTexts(final String name, final Function<List<String>, T> conversion) {
         return of(name, () -> conversion.apply(config.getStringList(name)));
     }

@@ -41,6 +41,8 @@ final class NodeMeters {
         role(node::role).results(node.status(), node.host().reads().results()).history(node::history);
         add(Meter.gauge("suanpan_account_names", "Names and owners of accounts. The size of the table accounts is their limit.",
             node.host()::accountNames));
+        add(Meter.gauge("suanpan_day_cut_late_seconds", "Time since the oldest scheduled day-cut that is not made; 0 = there is none.",
+            node::dayCutLateS));
         add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full.",
             () -> node.fullDisk() != null));
         add(Meter.gauge("suanpan_recovery_duration_seconds", "Time that the node needed to become ready; 0 = it is not yet.",

@@ -5,6 +5,7 @@ import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.node.compose.StandbyNode;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.nights.NightsResource;
 import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
@@ -85,6 +86,8 @@ public final class Server {
         report.header(http.version());
         try {
             role.open(new NodeRole.Run(settings, data, http, report, fault -> onFault(role, fault)), opened -> node[0] = opened);
+            node[0].cutDays(settings.dayCut());
+            NightsResource.offer(node[0], tcp::number, http);
             new NodeMeters(http).common(node[0], () -> recoveryNs, role.snapshotMs());
             serve(node[0], role, http, report, startNs);
         } finally {

@@ -47,6 +47,11 @@ public final class TcpPort {
         }
     }
 
+    /** Number of the port, once it is open; 0 = the node has none. */
+    int number() {
+        return settings == null ? 0 : settings.port();
+    }
+
     /** Checks that the port is free before a recovery, which may take minutes. */
     void requireFree() throws IOException {
         try {

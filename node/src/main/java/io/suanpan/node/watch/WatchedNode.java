@@ -4,6 +4,7 @@ import io.suanpan.engine.Node;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.node.config.DayCutSchedule;
 import io.suanpan.node.config.DiskLimits;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -19,6 +20,8 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     private final ClockWatch clock;
     private final TableWatch tables;
     private final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
+    /** Null = the node has no schedule. */
+    private volatile DayCutWatch dayCut;
 
     /**
      * Begins to watch a host, and closes its read-only gate while a disk is almost full.
@@ -40,6 +43,31 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     }
 
     /**
+     * Cuts the day automatically from now on. A standalone node makes the cuts that it has missed before this returns, so call it
+     * before the node takes payments.
+     *
+     * @param schedule null = there is none
+     */
+    public final void cutDays(final DayCutSchedule schedule) {
+        if (schedule != null) {
+            LOG.info("The day is cut at {}", schedule);
+            dayCut = new DayCutWatch(this, schedule, this::mayCut, LOG::warn);
+            if (isStandalone()) {
+                dayCut.lookAndWait();
+            }
+        }
+    }
+
+    private boolean mayCut() {
+        return leads() && obstacle() == null && !host().lineage().isClosed();
+    }
+
+    /** Seconds since the oldest day-cut that the schedule asks for and that is not made; 0 = there is none. Any thread. */
+    public final double dayCutLateS() {
+        return dayCut == null ? 0 : dayCut.lateS();
+    }
+
+    /**
      * Does the periodic work, and logs changes. Call it several times a second.
      *
      * @param refusals requests that the ports have refused as overloaded
@@ -53,6 +81,9 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         service.onBookDate(reading.bookDate());
         service.onRefusals(status().overloaded() + refusals, System.nanoTime());
         clock.look();
+        if (dayCut != null) {
+            dayCut.look();
+        }
         tables.look(reading);
         if (obstacle() == null) { // before that, a member replays commands of earlier rules
             service.onRules(reading.rules());

@@ -28,6 +28,7 @@ public final class Books {
     public final VelocityBooks velocityBooks;
     public final FeeRules feeRules;
     public final NameBooks names;
+    public final NightBooks nights;
     public final PostingFeed feed;
     public final BookDates dates;
     public final ClosingTable closings;
@@ -63,6 +64,7 @@ public final class Books {
         velocityBooks = new VelocityBooks(velocities, digest, undo);
         feeRules = new FeeRules(digest, undo);
         names = new NameBooks(digest, undo);
+        nights = new NightBooks(digest, undo);
         feed = new PostingFeed(accounts, records, feeRules, listener);
         formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
@@ -357,6 +359,7 @@ public final class Books {
             case UndoLog.GROUP_CLOSING -> groups.takeBackClosing(record);
             case UndoLog.RULE_ADDED -> feeRules.takeBack(record);
             case UndoLog.NAME -> names.takeBack();
+            case UndoLog.NIGHT -> nights.takeBack();
             case UndoLog.CUT -> dates.takeBack(record);
             case UndoLog.RECORD_BALANCES ->
                 undo.popInto(records.balances, records.balancesAt(record), RecordTable.BALANCES);

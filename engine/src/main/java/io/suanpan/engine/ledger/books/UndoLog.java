@@ -58,6 +58,8 @@ public final class UndoLog {
     public static final int RULE_ADDED = 26;
     /** A name or owner before the change, with its key. */
     public static final int NAME = 40;
+    /** The notes of a night before the change, with their place. */
+    public static final int NIGHT = 41;
 
     /** Most units of work inside each other: a dry run, a chain in it, and the legs of one of its commands. */
     static final int MOST_OPEN = 3;

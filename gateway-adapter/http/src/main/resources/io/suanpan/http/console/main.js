@@ -5,6 +5,7 @@ import { books } from './books.js';
 import { h, patch, redraw } from './dom.js';
 import { members } from './members.js';
 import { learn, takeAsked } from './names.js';
+import { nights } from './nights.js';
 import { bookDate, useNode } from './node.js';
 import { overview } from './overview.js';
 import { badge, button, empty, field, href, loading, marked, note, onValues, route } from './parts.js';
@@ -12,7 +13,7 @@ import { search } from './search.js';
 import { term } from './terms.js';
 import { isChinese, localTime, t } from './text.js';
 
-const PAGES = new Map(Object.entries({ overview, books, members, account, search }));
+const PAGES = new Map(Object.entries({ overview, books, nights, members, account, search }));
 const NAMES_MS = 10000;
 const NAMES_AT_ONCE = 100;
 const TIME_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -79,7 +80,8 @@ function find({ q }) {
 }
 
 function top(node, { page }) {
-  const tabs = { overview: t('Overview'), books: t('Books'), members: node.own ? t('Members') : t('Node') };
+  const tabs = { overview: t('Overview'), books: t('Books'), nights: t('End of day'),
+    members: node.own ? t('Members') : t('Node') };
   const hint = t('Order number, payment id or account');
   const role = node.own ? `${t('Member {0}', node.own.member)} · ${term(node.role)}` : term(node.role);
   return [

@@ -1,0 +1,83 @@
+// Page of the nights: for each book date, how far its end of day has come.
+import { use } from './api.js';
+import { h } from './dom.js';
+import { badge, heading, note, panel, table, tiles, when } from './parts.js';
+import { count, duration, localTime, NONE, t } from './text.js';
+
+const EVERY_MS = 2000;
+const DAY_MS = 86400000;
+/** Older dates appear only while something is open. */
+const RECENT_DAYS = 31;
+const STEPS = ['reconciled', 'settled', 'paid_out', 'proved', 'differences', 'carried'];
+
+/** @typedef {Record<string, any>} Night */
+
+/** @type {(from: string, to: string) => number} */
+const days = (from, to) => (Date.parse(to) - Date.parse(from)) / DAY_MS;
+/** @type {(date: string, back: number) => string} */
+const before = (date, back) => new Date(Date.parse(date) - back * DAY_MS).toISOString().slice(0, 10);
+
+/** @type {(node: any) => any[]} */
+export function nights(node) {
+  const lateS = node.metrics.get('suanpan_day_cut_late_seconds');
+  return [heading(t('End of day')), when(use('/v1/nights', EVERY_MS), answer => view(answer, lateS))];
+}
+
+/** @type {(answer: {book_date: ?string, nights: Night[]}, lateS: number) => any[]} */
+function view({ book_date: today, nights: noted }, lateS) {
+  const open = noted.filter(night => night.differences_count > 0);
+  const total = open.reduce((sum, night) => sum + night.differences_count, 0);
+  return [
+    tiles([[t('Book date'), today ?? t('not set')], [t('Open differences'), count(total), total > 0 && 'warn'],
+      [t('Age of the oldest, in days'), today && open.length ? count(days(open[0].book_date, today)) : NONE]]),
+    panel(t('Book dates'), null, today && dates(today, noted, lateS),
+      note(noted.length ? t('The output of “suanpan night” names each cause and each difference.')
+        : t('No night has run yet. “suanpan night” reconciles, settles and checks the bank.'))),
+  ];
+}
+
+/**
+ * Newest first. A closed date without notes is one that no night has reached.
+ * @type {(today: string, noted: Night[]) => Night[]}
+ */
+function rows(today, noted) {
+  const byDate = new Map(noted.map(night => [night.book_date, night]));
+  const recent = Array.from({ length: noted.length ? Math.min(RECENT_DAYS, days(noted[0].book_date, today)) : 0 },
+    (_, i) => before(today, i + 1));
+  const older = noted.filter(night => days(night.book_date, today) > RECENT_DAYS
+    && STEPS.some(step => ['waiting', 'stopped'].includes(night[step])));
+  return [{ book_date: today }, ...recent.map(date => byDate.get(date) ?? { book_date: date }), ...older.reverse()];
+}
+
+/** @type {(today: string, noted: Night[], lateS: number) => any} */
+function dates(today, noted, lateS) {
+  const current = lateS > 0 ? badge('bad', t('{0} late', duration(lateS))) : badge('unknown', t('Not yet'));
+  /** @type {(title: string, cell: (night: Night) => any) => any[]} */
+  const closed = (title, cell) => [title, (/** @type {Night} */ night) => night.book_date === today ? NONE : cell(night)];
+  return table(t('Book dates'), rows(today, noted), [
+    [t('Book date'), (/** @type {Night} */ night) => night.book_date],
+    [t('Cut'), (/** @type {Night} */ night) => night.book_date === today ? current : badge('ok', t('Done'))],
+    closed(t('Reconciled'), night => state(night, 'reconciled', t('Bills missing: {0}', night.reconciled_count))),
+    closed(t('Settled'), night => state(night, 'settled', t('Payouts: {0}', count(night.settled_count)))),
+    closed(t('Paid out'), night => state(night, 'paid_out')),
+    closed(t('Bank proved'), night => state(night, 'proved')),
+    closed(t('Open differences'), night => differences(night, days(night.book_date, today))),
+  ]);
+}
+
+/** @type {(night: Night, step: string, detail?: string) => any} */
+function state(night, step, detail) {
+  /** @type {Record<string, string[]>} */
+  const looks = { done: ['ok', t('Done')], covered: ['ok', t('By a later date')], waiting: ['warn', t('Waiting')],
+    stopped: ['bad', t('Needs a person')], off: ['unknown', t('Not in the plan')] };
+  const [level, text] = looks[night[step]] ?? ['warn', t('Not run')];
+  const atS = night[`${step}_at_s`];
+  return [h('span', { title: atS > 0 && localTime(atS * 1000).slice(0, 19) }, badge(level, text)),
+    detail && night[`${step}_count`] > 0 && h('small', ' ', detail)];
+}
+
+/** @type {(night: Night, age: number) => any} */
+function differences({ reconciled, differences_count: open, carried_count: carried }, age) {
+  return [open > 0 ? [badge('warn', count(open)), h('small', ' ', t('Days open: {0}', age))] : reconciled === 'done' ? '0' : NONE,
+    carried > 0 && h('small', ' · ', t('Carried over: {0}', count(carried)))];
+}

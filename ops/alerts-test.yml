@@ -1,0 +1,101 @@
+# Tests of the alerts that wait for hours or days: promtool test rules ops/alerts-test.yml
+rule_files: [alerts.yml]
+evaluation_interval: 5m
+tests:
+  - name: a night that is done each morning is silent
+    interval: 5m
+    input_series:
+      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="settled"}'
+        values: 1x120 0x166 1x120 0x166
+      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="paid_out"}'
+        values: 1x287 2x287
+    alert_rule_test:
+      - {eval_time: 9h, alertname: SuanpanNightMissed}
+      - {eval_time: 15h, alertname: SuanpanNightMissed}
+      - {eval_time: 33h, alertname: SuanpanNightMissed}
+      - {eval_time: 47h, alertname: SuanpanNightMissed}
+
+  - name: a night that does not run rings in the afternoon, until it has run
+    interval: 5m
+    input_series:
+      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="reconciled"}'
+        values: 1x200 0x20
+    alert_rule_test:
+      - {eval_time: 13h, alertname: SuanpanNightMissed}
+      - eval_time: 15h
+        alertname: SuanpanNightMissed
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: warning, step: reconciled}
+            exp_annotations:
+              summary: A closed book date of main is not reconciled
+              runbook: docs/operate/monitor.md#suanpannightmissed
+      - {eval_time: 17h, alertname: SuanpanNightMissed}
+
+  - name: the bank has a weekend
+    interval: 5m
+    input_series:
+      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="proved"}'
+        values: 4x287 5x287
+    alert_rule_test:
+      - {eval_time: 23h, alertname: SuanpanNightMissed}
+      - eval_time: 39h
+        alertname: SuanpanNightMissed
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: warning, step: proved}
+            exp_annotations:
+              summary: A closed book date of main is not proved
+              runbook: docs/operate/monitor.md#suanpannightmissed
+
+  - name: a stop rings once for all members
+    interval: 5m
+    input_series:
+      - series: 'suanpan_night_stopped{cluster="main", instance="a", step="settled"}'
+        values: 0 0 1x3 0 0
+      - series: 'suanpan_night_stopped{cluster="main", instance="b", step="settled"}'
+        values: 0 0 1x3 0 0
+    alert_rule_test:
+      - {eval_time: 5m, alertname: SuanpanNightStopped}
+      - eval_time: 20m
+        alertname: SuanpanNightStopped
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: critical, step: settled}
+            exp_annotations:
+              summary: The night of main needs a person at the step settled
+              runbook: docs/operate/monitor.md#suanpannightstopped
+      - {eval_time: 35m, alertname: SuanpanNightStopped}
+
+  - name: a difference rings after three days
+    interval: 5m
+    input_series:
+      - series: 'suanpan_oldest_difference_days{cluster="main", instance="a"}'
+        values: 3x3 4x3
+    alert_rule_test:
+      - {eval_time: 15m, alertname: SuanpanDifferenceOld}
+      - eval_time: 30m
+        alertname: SuanpanDifferenceOld
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: warning}
+            exp_annotations:
+              summary: main has a difference to a bill that is 4 days old
+              runbook: docs/operate/monitor.md#suanpandifferenceold
+
+  - name: a scheduled cut that is late rings, but a member that catches up does not
+    interval: 5m
+    input_series:
+      - series: 'suanpan_day_cut_late_seconds{cluster="main", instance="a"}'
+        values: 0x3 300+300x3
+      - series: 'suanpan_ready{cluster="main", instance="a"}'
+        values: 1x7
+      - series: 'suanpan_day_cut_late_seconds{cluster="main", instance="b"}'
+        values: 90000x7
+      - series: 'suanpan_ready{cluster="main", instance="b"}'
+        values: 0x7
+    alert_rule_test:
+      - {eval_time: 15m, alertname: SuanpanDayCutMissed}
+      - eval_time: 30m
+        alertname: SuanpanDayCutMissed
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: warning}
+            exp_annotations:
+              summary: main has missed a day-cut
+              runbook: docs/operate/monitor.md#suanpandaycutmissed
