@@ -27,6 +27,7 @@ import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
 import io.suanpan.node.cli.books.AuditVerb;
 import io.suanpan.node.cli.books.ExportVerb;
+import io.suanpan.node.cli.books.NightVerb;
 import io.suanpan.node.cli.books.ReconcileVerb;
 import io.suanpan.node.cli.books.StatementVerb;
 import io.suanpan.node.cli.cluster.ClusterVerb;
@@ -76,6 +77,7 @@ import picocli.CommandLine.ParseResult;
         StatementVerb.class,
         ReconcileVerb.class,
         SettleVerb.class,
+        NightVerb.class,
         AuditVerb.class,
         HoldsVerb.class,
         AccountsVerb.class,

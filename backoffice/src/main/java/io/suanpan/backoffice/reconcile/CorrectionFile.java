@@ -1,7 +1,5 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.text.JsonBytes;
 import java.io.BufferedOutputStream;
@@ -16,7 +14,7 @@ import java.io.OutputStream;
  * If it is applied twice, the second time answers {@code exists}. If the bill has changed meanwhile, it answers
  * {@code exists_with_different_amount}.
  */
-final class CorrectionFile implements Match.Listener {
+public final class CorrectionFile implements Match.Listener {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int LINE_BYTES = 512;
 
@@ -32,49 +30,42 @@ final class CorrectionFile implements Match.Listener {
      * @param suspense account for unexplained amounts
      * @param out      receives the corrections; not closed
      */
-    CorrectionFile(final ReconcileSettings context, final long suspense, final OutputStream out) {
+    public CorrectionFile(final ReconcileSettings context, final long suspense, final OutputStream out) {
         this.context = context;
         this.suspense = suspense;
         this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     }
 
+    /** Id of the correction of a match. */
+    static Id128 id(final ReconcileSettings context, final Match match) {
+        return OrderNumber
+            .hash("suanpan correction " + context.bookDate() + ' ' + context.account() + ' ' + match.either().key() + ' ' + match.place());
+    }
+
     @Override
     public void onMatch(final Match match) throws IOException {
-        if (isOpen(match.ours()) || isOpen(match.theirs())) {
+        if (match.owed() != 0) {
+            write(id(context, match), match);
+        }
+    }
+
+    /** Writes the correction of an item, if it has one. */
+    public void add(final OpenItem item) throws IOException {
+        write(item.id(), item.match());
+    }
+
+    private void write(final Id128 id, final Match match) throws IOException {
+        if (match.isPending() || match.owed() == 0) {
             return;
         }
-        final long owed = moved(match.theirs()) - moved(match.ours());
-        if (owed != 0) {
-            write(match, owed > 0, Math.abs(owed));
-        }
-    }
-
-    /** Whether a movement is pending. Pending movements end by waiting or by a capture, never by a correction. */
-    private static boolean isOpen(final Row row) {
-        return row != null && row.status() == Status.PENDING;
-    }
-
-    /**
-     * Amount by which a row increases the channel's debt to us. The difference of two rows of one kind also fits into a
-     * long.
-     */
-    private static long moved(final Row row) {
-        if (row == null || row.status() != Status.SUCCESS) {
-            return 0;
-        }
-        return row.kind() == Kind.PAYMENT ? row.amount() : -row.amount();
-    }
-
-    private void write(final Match match, final boolean toChannel, final long amount) throws IOException {
-        final Id128 id = OrderNumber.hash("suanpan correction " + context.bookDate() + ' ' + context.account() + ' '
-            + match.either().key() + ' ' + match.place());
+        final boolean toChannel = match.owed() > 0;
         final Id128 carried = match.either().carried();
         json.clear().startObject();
         json.name("op").text("transfer");
         json.name("id").id(id.hi(), id.lo());
         json.name("debit_account_id").unsigned(toChannel ? context.account() : suspense);
         json.name("credit_account_id").unsigned(toChannel ? suspense : context.account());
-        json.name("amount").unsigned(amount);
+        json.name("amount").unsigned(Math.abs(match.owed()));
         json.name("user_data_128").id(carried.hi(), carried.lo());
         json.name("ledger").unsigned(context.ledger());
         json.name("code").unsigned(context.correctionCode());

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
 
 /**
@@ -32,6 +33,29 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
     /** Whether a person should look at it. */
     boolean isDifference() {
         return outcome != MatchOutcome.EQUAL || duplicate;
+    }
+
+    /** Whether a side is pending. Pending movements end by waiting or by a capture, never by a correction. */
+    boolean isPending() {
+        return has(ours, Status.PENDING) || has(theirs, Status.PENDING);
+    }
+
+    /** Whether money has moved on a side. */
+    boolean hasMoved() {
+        return has(ours, Status.SUCCESS) || has(theirs, Status.SUCCESS);
+    }
+
+    /** Amount by which the channel owes us more than our side says. The difference of two rows of one kind fits into a long. */
+    long owed() {
+        return moved(theirs) - moved(ours);
+    }
+
+    private static long moved(final Row row) {
+        return !has(row, Status.SUCCESS) ? 0 : row.kind() == Kind.PAYMENT ? row.amount() : -row.amount();
+    }
+
+    private static boolean has(final Row row, final Status status) {
+        return row != null && row.status() == status;
     }
 
     /** Receiver of matches, in the order of kinds and keys. */

@@ -84,7 +84,7 @@ final class Matcher {
     }
 
     /** Compares the status first, because the amount means nothing if the money has not moved. */
-    private static MatchOutcome outcome(final Row ours, final Row theirs) {
+    static MatchOutcome outcome(final Row ours, final Row theirs) {
         if (ours.status() != theirs.status()) {
             return MatchOutcome.STATUS_DIFFERS;
         }

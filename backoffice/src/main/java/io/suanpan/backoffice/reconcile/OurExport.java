@@ -95,7 +95,7 @@ final class OurExport {
         final int code = (int) cells.amount(CODE, 0);
         final boolean debit = cells.text(SIDE).equals(DEBIT);
         final Status status = status(cells.text(KIND), debit);
-        if (status == null || code == context.correctionCode() || (!context.codes().isEmpty() && !context.codes().contains(code))) {
+        if (status == null || !context.compares(code)) {
             notCompared++;
             return;
         }
@@ -108,7 +108,7 @@ final class OurExport {
     }
 
     /** Status of a movement of this kind and side; null = no bill contains such movements. */
-    private static Status status(final String kind, final boolean debit) {
+    static Status status(final String kind, final boolean debit) {
         return switch (kind) {
             case "transfer", "capture" -> debit ? Status.SUCCESS : null;
             case "hold" -> debit ? Status.PENDING : null;

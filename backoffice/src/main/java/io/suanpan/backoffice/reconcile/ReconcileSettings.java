@@ -50,6 +50,11 @@ public record ReconcileSettings(
         }
     }
 
+    /** Whether a bill can contain transfers with a code. */
+    boolean compares(final int code) {
+        return code != correctionCode && (codes.isEmpty() || codes.contains(code));
+    }
+
     SortedLines sortedLines() {
         return new SortedLines(work, sortBytes);
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Compares one of our exports with a bill. Reads and checks both files completely before it compares them. For one use,
+ * Compares our postings with a bill. Reads and checks both sides completely before it compares them. For one use,
  * on one thread.
  */
 public final class Reconciliation {
@@ -53,6 +53,12 @@ public final class Reconciliation {
         return this;
     }
 
+    /** Also compares the differences with those of earlier dates. */
+    public Reconciliation carryOver(final CarryOver carryOver) {
+        listeners.add(carryOver);
+        return this;
+    }
+
     /**
      * Compares an export with a bill.
      *
@@ -66,15 +72,40 @@ public final class Reconciliation {
     public Summary run(final Path export, final Bill bill, final Path billFile) throws IOException {
         final ExportFooter footer = ExportFooter.read(export);
         requireBookDate(export, footer);
-        try (SortedLines ours = context.sortedLines(); SortedLines theirs = context.sortedLines()) {
-            final long leftOut = readOurs(export, ours);
+        try (SortedLines ours = context.sortedLines()) {
+            return compare(ours, readOurs(export, ours), footer.complete(), bill, billFile);
+        }
+    }
+
+    /**
+     * Compares the statement of a closed book date with a bill. The settings must not have a registry.
+     *
+     * @param billFile null = that day has no bill
+     */
+    public Summary run(final Movement.Source statement, final Bill bill, final Path billFile) throws IOException {
+        try (SortedLines ours = context.sortedLines()) {
+            final long[] leftOut = new long[1];
+            statement.read(movement -> {
+                final Row row = movement.row(context);
+                if (row == null) {
+                    leftOut[0]++;
+                } else {
+                    ours.add(row.line());
+                }
+            });
+            return compare(ours, leftOut[0], true, bill, billFile);
+        }
+    }
+
+    private Summary compare(final SortedLines ours, final long leftOut, final boolean isComplete, final Bill bill, final Path billFile)
+        throws IOException {
+        try (SortedLines theirs = context.sortedLines()) {
             ours.sort("sorting our postings", progress);
-            final BillTotals totals = readTheirs(bill, billFile, theirs);
+            final BillTotals totals = billFile == null ? new BillTotals(0, null, 0) : readTheirs(bill, billFile, theirs);
             theirs.sort("sorting the bill", progress);
-            final Side ourSide = new Side(ours, true, context.keys().addLegs(), bill::covers);
+            final Side ourSide = new Side(ours, true, context.keys().addLegs(), kind -> billFile == null || bill.covers(kind));
             final long unsettled = match(ourSide, ours, theirs);
-            return new Summary(tallies, footer.complete(), ours.count() - ourSide.leftOut(), totals, leftOut + ourSide.leftOut(),
-                unsettled);
+            return new Summary(tallies, isComplete, ours.count() - ourSide.leftOut(), totals, leftOut + ourSide.leftOut(), unsettled);
         }
     }
 

@@ -39,6 +39,11 @@ public record Summary(Map<Group, Tally> tallies, boolean isComplete, long ourRow
         return duplicates() == 0 && tallies.keySet().stream().allMatch(group -> group.outcome == MatchOutcome.EQUAL);
     }
 
+    /** Number of payments and refunds that both sides have alike. */
+    public long equal() {
+        return tally(MatchOutcome.EQUAL, Kind.PAYMENT).count() + tally(MatchOutcome.EQUAL, Kind.REFUND).count();
+    }
+
     /** Number of matches that are duplicates: a side has their key more than once. */
     public long duplicates() {
         return tallies.values().stream().mapToLong(Tally::duplicates).sum();

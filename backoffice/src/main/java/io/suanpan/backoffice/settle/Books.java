@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Requests of a settlement to its node. Each has an answer of the ledger, or ends in a {@link SettleException}. Thread-safe. */
-final class Books {
+/** Requests of a settlement or a night to its node. Each has an answer of the ledger, or ends in a {@link SettleException}. Thread-safe. */
+public final class Books {
     /** Most rows that one request asks for: the least room that a node has for them. */
     static final int ROWS = 8_190;
 
@@ -28,16 +28,18 @@ final class Books {
 
     private final SuanpanClient client;
 
-    Books(final SuanpanClient client) {
+    /** Creates the books. The client stays open. */
+    public Books(final SuanpanClient client) {
         this.client = client;
     }
 
     /** The same books, with reads that any node answers which has applied a sequence. They stay out of the journal. */
-    Books since(final long sequence) {
+    public Books since(final long sequence) {
         return new Books(client.local(sequence));
     }
 
-    <T> T read(final Request<T> request) {
+    /** Reads, and tries again while the node has no room for the rows. */
+    public <T> T read(final Request<T> request) {
         for (int tries = 1;; tries++) {
             try {
                 return client.execute(request);
@@ -54,11 +56,13 @@ final class Books {
         return statements.isEmpty() ? List.of() : read(Statement.readAll(statements));
     }
 
-    List<Transfer> records(final List<UUID> ids) {
+    /** Records of ids, in their order. */
+    public List<Transfer> records(final List<UUID> ids) {
         return ids.isEmpty() ? List.of() : read(Transfer.readAll(ids));
     }
 
-    List<Account> accounts(final long... ids) {
+    /** Accounts in the order of their ids; null = one does not exist. */
+    public List<Account> accounts(final long... ids) {
         return ids.length == 0 ? List.of() : read(Account.readAll(ids));
     }
 
@@ -78,7 +82,7 @@ final class Books {
     }
 
     /** Whether a book date is over. */
-    boolean isClosed(final long account, final LocalDate date) {
+    public boolean isClosed(final long account, final LocalDate date) {
         try {
             return read(io.suanpan.client.Balances.at(account, date)) != null;
         } catch (final SettleException e) {

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Block of a plan's file. Reads its settings strictly, and names file, line and setting in each complaint. */
-final class Section {
+public final class Section {
     private final String file;
     private final String path;
     private final ConfigObject settings;
@@ -22,7 +22,7 @@ final class Section {
      *
      * @param known names of its settings; none = any
      */
-    Section(final String file, final String path, final ConfigObject settings, final String... known) {
+    public Section(final String file, final String path, final ConfigObject settings, final String... known) {
         this.file = file;
         this.path = path;
         this.settings = settings;
@@ -32,16 +32,16 @@ final class Section {
         }
     }
 
-    SortedSet<String> names() {
+    public SortedSet<String> names() {
         return new TreeSet<>(settings.keySet());
     }
 
-    boolean has(final String name) {
+    public boolean has(final String name) {
         return settings.containsKey(name);
     }
 
     /** A block that is left out is empty. */
-    Section section(final String name, final String... known) {
+    public Section section(final String name, final String... known) {
         final ConfigValue value = settings.getOrDefault(name, ConfigFactory.empty().root());
         require(value instanceof ConfigObject, name, "must be a block in { }");
         return new Section(file, path + name + ".", (ConfigObject) value, known);
@@ -53,7 +53,7 @@ final class Section {
      * @param otherwise text of the default; null = the setting is required
      * @param parser    returns null for a text that breaks the rule
      */
-    <T> T value(final String name, final String otherwise, final Function<String, T> parser, final String rule) {
+    public <T> T value(final String name, final String otherwise, final Function<String, T> parser, final String rule) {
         require(has(name) || otherwise != null, name, "is missing");
         return has(name) ? parse(name, settings.get(name), parser, rule) : parser.apply(otherwise);
     }
@@ -62,11 +62,11 @@ final class Section {
         return value(name, otherwise, text -> text, "must be a text");
     }
 
-    long number(final String name, final String otherwise, final long least, final long most) {
+    public long number(final String name, final String otherwise, final long least, final long most) {
         return value(name, otherwise, text -> number(text, least, most), "must be a whole number from " + least + " to " + most);
     }
 
-    <T> SortedSet<T> list(final String name, final List<T> otherwise, final Function<String, T> parser, final String rule) {
+    public <T> SortedSet<T> list(final String name, final List<T> otherwise, final Function<String, T> parser, final String rule) {
         if (!has(name)) {
             return new TreeSet<>(otherwise);
         }
@@ -75,7 +75,7 @@ final class Section {
             .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    void require(final boolean condition, final String name, final String rule) {
+    public void require(final boolean condition, final String name, final String rule) {
         if (!condition) {
             throw bad(settings.get(name), name, rule);
         }

@@ -37,7 +37,8 @@ class NightNotesTest {
         final List<Night> nights = LedgerNames.nights(ledger);
         assertEquals(new NightNote(DATE, Step.DIFFERENCES, State.WAITING, NightNote.MOST_COUNT), nights.get(0).note(Step.DIFFERENCES));
         assertEquals(new NightNote(DATE + 1, Step.SETTLED, State.DONE, 7), nights.get(1).note(Step.SETTLED));
-        assertEquals(List.of(List.of(0L, 0L, 0L, 0L, 1L, 0L), List.of(0L, 6L, 0L, 0L, 0L, 0L)), nights.stream().map(Night::timesS).toList());
+        assertEquals(List.of(List.of(0L, 0L, 0L, 0L, 1L, 0L), List.of(0L, 6L, 0L, 0L, 0L, 0L)),
+            nights.stream().map(Night::timesS).toList());
     }
 
     @Test

@@ -11,5 +11,11 @@ public final class ExitCode {
     /** The command line or the input cannot be understood. */
     public static final int USAGE = 2;
 
+    /** The work has stopped until a person decides. */
+    public static final int NEEDS_PERSON = 4;
+
+    /** The work waits for a file, so run it again later. */
+    public static final int TRY_AGAIN = 75;
+
     private ExitCode() {}
 }

@@ -25,9 +25,6 @@ import io.suanpan.tcp.TcpContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -118,27 +115,7 @@ public final class NodeSettings {
 
     /** Times at which the node cuts the day; null = it does not. */
     public DayCutSchedule dayCut() {
-        final LocalTime at = reader().converted("day-cut.at", text -> text.isEmpty() ? null : timeOfDay(text));
-        final ZoneId zone = reader().converted("day-cut.zone", text -> text.isEmpty() ? null : zone(text));
-        if ((at == null) != (zone == null)) {
-            throw new SettingsException("day-cut.at and day-cut.zone: set both or none", null);
-        }
-        return at == null ? null : new DayCutSchedule(at, zone);
-    }
-
-    private static LocalTime timeOfDay(final String text) {
-        if (!text.matches("([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9])?")) {
-            throw new IllegalArgumentException("must be a time from \"00:00\" to \"23:59:59\", is " + text);
-        }
-        return LocalTime.parse(text);
-    }
-
-    private static ZoneId zone(final String text) {
-        try {
-            return ZoneId.of(text);
-        } catch (final DateTimeException e) {
-            throw new IllegalArgumentException("must be a time zone such as Asia/Shanghai, Europe/Berlin or UTC, is " + text, e);
-        }
+        return DayCutSchedule.read(reader());
     }
 
     /** Limits for the free space on the disk of the data directory. */

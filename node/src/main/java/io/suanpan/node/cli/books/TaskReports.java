@@ -33,8 +33,15 @@ final class TaskReports implements ReconcileProgress, AutoCloseable {
 
     @Override
     public void close() {
+        end();
+    }
+
+    /** Ends the report of the current task, so that another one can have the terminal. */
+    void end() {
         if (report != null) {
             report.close();
+            report = null;
+            current = "";
         }
     }
 }

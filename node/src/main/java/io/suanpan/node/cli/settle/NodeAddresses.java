@@ -22,6 +22,11 @@ public final class NodeAddresses {
 
     /** Connects with the key in {@code SUANPAN_KEY}. With {@code SUANPAN_CERTIFICATE}, the connection has TLS. */
     public SuanpanClient connect() {
+        return connect(seconds, addresses);
+    }
+
+    /** As {@link #connect()}, for a verb with options of its own. */
+    public static SuanpanClient connect(final int seconds, final String... addresses) {
         if (seconds < 1) {
             throw VerbException.badInput("--wait: must be at least 1, is " + seconds);
         }

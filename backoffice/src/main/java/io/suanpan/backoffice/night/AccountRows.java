@@ -1,0 +1,120 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.Movement;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.Books;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
+import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.Id128;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Statement of one account by book dates, from a running node. Its cost depends on these dates, not on the age of the books. */
+final class AccountRows {
+    private static final int MOST_HOLDS = 100_000;
+    private static final int ROW_BYTES = 256;
+
+    private final Books books;
+    private final long account;
+
+    /** Receiver of rows. */
+    @FunctionalInterface
+    interface Listener {
+        void onRow(StatementRow row) throws IOException;
+    }
+
+    AccountRows(final Books books, final long account) {
+        this.books = books;
+        this.account = account;
+    }
+
+    /** Passes on the rows of the dates from {@code first} to {@code last}, oldest first. */
+    void read(final LocalDate first, final LocalDate last, final Listener listener) throws IOException {
+        read(beginNs(first), first, last, listener);
+    }
+
+    private void read(final long beginNs, final LocalDate first, final LocalDate last, final Listener listener) throws IOException {
+        for (Statement next = Statement.of(account).fromNs(beginNs); next != null;) {
+            final Statement.Page page = page(next);
+            if (page.truncatedAtNs() != 0) {
+                throw new IOException("the node has forgotten postings of account " + account + " that can be of " + first
+                    + ". It needs a history that reaches back to this date");
+            }
+            for (final StatementRow row : page.rows()) {
+                if (row.bookDate().isAfter(last)) {
+                    return;
+                }
+                listener.onRow(row);
+            }
+            next = page.next();
+        }
+    }
+
+    /** Passes on the rows of a date, each with its order number. A hold that has ended without a capture counts as its own expiry. */
+    void movements(final LocalDate date, final ReconcileProgress progress, final Movement.Listener listener) throws IOException {
+        final long beginNs = beginNs(date);
+        final double wholeNs = Math.max(1, beginNs(date.plusDays(1)) - beginNs);
+        final long[] rows = new long[1];
+        final Map<UUID, String> holds = new HashMap<>();
+        read(beginNs, date, date, row -> {
+            final long bytes = ++rows[0] * ROW_BYTES; // the whole is estimated from the times of the rows
+            progress.onProgress("reading our postings", rows[0], bytes, (long) (bytes * wholeNs / (row.timestampNs() - beginNs + 1)));
+            String reference = row.reference() == null ? "" : row.reference();
+            if (row.kind().equals("hold")) {
+                if (holds.size() == MOST_HOLDS) {
+                    holds.clear();
+                }
+                holds.put(row.id(), reference);
+            } else if (reference.isEmpty() && followsAHold(row)) {
+                reference = holds.containsKey(row.otherId()) ? holds.get(row.otherId()) : referenceOf(row.otherId());
+            }
+            final boolean hasFailed = row.status().equals("expired") || row.status().equals("released");
+            listener
+                .onMovement(new Movement(Id128.of(row.id()), hasFailed ? "expiry" : row.kind(), row.debitAccountId() == account, row.code(),
+                    row.amount(), Id128.of(row.userData128()), row.userData64(), reference, row.timestampNs(), row.sequence()));
+        });
+    }
+
+    private static boolean followsAHold(final Transfer row) {
+        return row.kind().equals("capture") || row.kind().equals("release") || row.reversed().equals("hold");
+    }
+
+    /** Only the row of a statement has the reference. */
+    private String referenceOf(final UUID holdId) {
+        final Transfer hold = books.records(List.of(holdId)).get(0);
+        final List<StatementRow> rows = hold.result() != Reason.OK ? List.of()
+            : page(Statement.of(account).fromNs(hold.timestampNs()).limit(1)).rows();
+        return rows.isEmpty() || !rows.get(0).id().equals(holdId) || rows.get(0).reference() == null ? "" : rows.get(0).reference();
+    }
+
+    /** Time after the last known row of an earlier date, by bisection. */
+    private long beginNs(final LocalDate date) {
+        final List<StatementRow> newest = page(Statement.of(account).newestFirst().limit(1)).rows();
+        long low = 0;
+        for (long high = newest.isEmpty() ? 0 : newest.get(0).timestampNs() + 1; low < high;) {
+            final long middle = low + (high - low) / 2;
+            final List<StatementRow> rows = page(Statement.of(account).fromNs(middle).limit(1)).rows();
+            if (!rows.isEmpty() && (rows.get(0).bookDate() == null || rows.get(0).bookDate().isBefore(date))) {
+                low = rows.get(0).timestampNs() + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private Statement.Page page(final Statement statement) {
+        final Statement.Page page = books.read(statement);
+        if (page == null) {
+            throw new BadInputException("account " + account + ": does not exist");
+        }
+        return page;
+    }
+}

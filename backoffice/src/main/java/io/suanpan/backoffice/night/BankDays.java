@@ -1,0 +1,73 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.camt.BankEntry;
+import io.suanpan.backoffice.camt.BankStatement;
+import io.suanpan.backoffice.camt.CamtFile;
+import io.suanpan.backoffice.input.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Statements of a bank, by book date. */
+record BankDays(Bank bank) {
+    /** Opening and closing balance of an account in the files of one date. */
+    record Balance(long opening, long closing) {}
+
+    /** File of a date that has not come; null = all have. */
+    Path missing(final LocalDate date) {
+        return bank.statements().stream().map(path -> path.of(date)).filter(file -> !Files.exists(file)).findFirst().orElse(null);
+    }
+
+    /**
+     * Reads the files of a date that have come.
+     *
+     * @param entries receives the booked movements
+     * @return balances by the bank's number of each account
+     */
+    Map<String, Balance> read(final LocalDate date, final Consumer<BankEntry> entries) throws IOException {
+        final Map<String, Balance> balances = new TreeMap<>();
+        for (final Path file : bank.statements().stream().map(path -> path.of(date)).filter(Files::exists).toList()) {
+            final List<BankStatement> statements = new ArrayList<>(CamtFile.read(file, entry -> {
+                if (entry.booked() && counts(entry.account(), entry.currency())) {
+                    entries.accept(entry);
+                }
+            }));
+            statements.removeIf(statement -> !counts(statement.account(), statement.currency()));
+            if (statements.isEmpty()) {
+                throw new BadInputException(file + ": has no statement in " + bank.money().currency()
+                    + (bank.accounts().isEmpty() ? "" : " of " + String.join(" or ", bank.accounts())) + ". Put the right file there");
+            }
+            statements.sort(Comparator.comparing(BankStatement::date));
+            final Map<String, BankStatement> newest = new TreeMap<>();
+            for (final BankStatement statement : statements) {
+                final Balance before = balances.get(statement.account());
+                if (before != null && (newest.get(statement.account()) == null || before.closing() != statement.opening())) {
+                    throw new BadInputException(file.toString(), statement.line(), "account " + statement.account()
+                        + " has another statement for " + date + ", which this one does not continue. Remove one of them");
+                }
+                newest.put(statement.account(), statement);
+                balances.put(statement.account(),
+                    new Balance(before == null ? statement.opening() : before.opening(), statement.closing()));
+            }
+            for (final BankStatement statement : newest.values()) {
+                if (!statement.date().equals(date)) {
+                    throw new BadInputException(file.toString(), statement.line(),
+                        "the statement closes on " + statement.date() + ", not on " + date + ". Put the right file there");
+                }
+            }
+        }
+        return balances;
+    }
+
+    private boolean counts(final String account, final String currency) {
+        return currency.equals(bank.money().currency())
+            && (bank.accounts().isEmpty() || bank.accounts().contains(account.replace(" ", "")));
+    }
+}

@@ -1,0 +1,147 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.night.NightReport.Outcome;
+import io.suanpan.backoffice.settle.Books;
+import io.suanpan.client.TrialBalance;
+import io.suanpan.engine.command.NightNote.State;
+import io.suanpan.engine.command.NightNote.Step;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Proof for one currency that the bank holds what the customers own. It has two parts: the bank's closing balances equal their mirrors in
+ * the books, and the mirrors with the channels' debts cover the customers' accounts. Balances include all earlier dates, and so does a
+ * proof.
+ */
+final class BankProof {
+    /** Older dates without a proof are not tried again. */
+    private static final int MOST_DAYS = 31;
+
+    private final Bank bank;
+    private final Books books;
+    private final List<Long> mirrors;
+    private final NightDirectory directory;
+    private final NightReport report;
+
+    /**
+     * Creates the proof.
+     *
+     * @param mirrors accounts from which settlements pay
+     */
+    BankProof(final Bank bank, final Books books, final List<Long> mirrors, final NightDirectory directory, final NightReport report) {
+        this.bank = bank;
+        this.books = books;
+        this.mirrors = mirrors;
+        this.directory = directory;
+        this.report = report;
+    }
+
+    /** Tries each date behind the newest proof, and notes the state of all. A failure counts only if no later date is proved. */
+    void run(final LocalDate last) {
+        final LocalDate before = newest();
+        final List<Finding> findings = new ArrayList<>();
+        for (final LocalDate date : report.dates()) {
+            if (date.isAfter(before) && !date.isAfter(last) && date.isAfter(last.minusDays(MOST_DAYS))) {
+                findings.add(attempt(date));
+            }
+        }
+        final LocalDate proved = newest();
+        for (final Finding finding : findings) {
+            final boolean counts = finding.date().isAfter(proved);
+            if (counts || !finding.isMissing()) {
+                report.add(counts ? finding.outcome() : Outcome.DONE,
+                    finding.date() + " bank of ledger " + bank.money().ledger() + ": " + finding.text());
+            }
+            if (counts && finding.outcome() != Outcome.DONE) {
+                report.stop(Step.PROVED, finding.date());
+            }
+        }
+        for (final LocalDate date : report.dates()) {
+            final State state = date.isAfter(proved) ? State.WAITING : Files.exists(file(date)) ? State.DONE : State.COVERED;
+            report.note(date, Step.PROVED, state, state == State.WAITING ? 1 : 0);
+        }
+    }
+
+    private LocalDate newest() {
+        return report.dates().stream().filter(date -> Files.exists(file(date))).max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
+    }
+
+    private Finding attempt(final LocalDate date) {
+        final Path missing = new BankDays(bank).missing(date);
+        try {
+            return missing != null ? new Finding(date, Outcome.DONE, "waits for " + missing, true) : prove(date);
+        } catch (final IOException | RuntimeException e) {
+            return new Finding(date, Outcome.of(e), e.getMessage(), false);
+        }
+    }
+
+    private Finding prove(final LocalDate date) throws IOException {
+        final Map<String, BankDays.Balance> balances = new BankDays(bank).read(date, entry -> {});
+        final BigInteger closing = balances.values().stream().map(balance -> BigInteger.valueOf(balance.closing())).reduce(BigInteger.ZERO,
+            BigInteger::add);
+        final List<TrialBalance> trial = books.read(TrialBalance.at(date));
+        final BigInteger mirror = debits(trial, Set.of(bank.code()));
+        final BigInteger receivable = debits(trial, bank.receivableCodes());
+        final BigInteger customers = debits(trial, bank.customerCodes()).negate();
+        if (rows(trial, bank.customerCodes()).findAny().isEmpty()) {
+            throw new BadInputException(
+                "no account had one of the customer-codes " + bank.customerCodes() + ". Name the codes of your customers");
+        }
+        final Transit transit = closing.equals(mirror) ? null : new Transit(bank, books, mirrors, date);
+        final BigInteger payouts = transit == null ? BigInteger.ZERO : transit.payouts();
+        final BigInteger rest = closing.add(payouts).subtract(mirror);
+        final BigInteger later = rest.signum() != 0 && transit.isBookedLater(rest) ? rest : BigInteger.ZERO;
+        final BigInteger unexplained = rest.subtract(later);
+        final BigInteger own = mirror.add(receivable).subtract(customers);
+        final String figures = line("closing balance at the bank", closing) + line("payouts in transit", payouts)
+            + line("booked on a later date", later.negate()) + line("unexplained", unexplained.negate())
+            + line("= bank in the books", mirror)
+            + line("channels owe", receivable) + line("customers own", customers.negate()) + line("= left over", own);
+        if (own.signum() < 0) {
+            return new Finding(date, Outcome.STOPPED,
+                "the customers own " + bank.money().text(own.negate()) + " more than there is" + figures, false);
+        }
+        if (unexplained.signum() == 0) {
+            NightDirectory.write(file(date), "book date " + date + ", accounts " + String.join(", ", balances.keySet()) + figures + '\n');
+            return new Finding(date, Outcome.DONE, "proved" + figures, false);
+        }
+        final String text = "NOT proved: the bank has " + bank.money().text(unexplained.abs())
+            + (unexplained.signum() < 0 ? " less" : " more")
+            + " than the books say, "
+            + (transit.gap() != null ? "and " + transit.gap() : "so compare its entries with the mirror's statement");
+        return new Finding(date, unexplained.signum() < 0 && transit.gap() == null ? Outcome.STOPPED : Outcome.DONE, text + figures, false);
+    }
+
+    private Stream<TrialBalance> rows(final List<TrialBalance> trial, final Set<Integer> codes) {
+        return trial.stream().filter(row -> row.ledger() == bank.money().ledger() && codes.contains(row.code()));
+    }
+
+    private BigInteger debits(final List<TrialBalance> trial, final Set<Integer> codes) {
+        return rows(trial, codes).map(row -> row.debitsPosted().subtract(row.creditsPosted())).reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
+    private String line(final String name, final BigInteger amount) {
+        return String.format(Locale.ROOT, "%n  %-28s %22s", name, bank.money().text(amount));
+    }
+
+    private Path file(final LocalDate date) {
+        return directory.file(date, "proof-" + bank.money().ledger() + ".txt");
+    }
+
+    /**
+     * Result of one date.
+     *
+     * @param isMissing whether a statement has not come
+     */
+    private record Finding(LocalDate date, Outcome outcome, String text, boolean isMissing) {}
+}

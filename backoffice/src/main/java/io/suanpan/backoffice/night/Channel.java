@@ -1,0 +1,31 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.reconcile.ReconcileSettings;
+import io.suanpan.backoffice.reconcile.bill.BillChoice;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.SortedSet;
+
+/**
+ * Payment channel of a night's plan. Amounts are minor units.
+ *
+ * @param isDated   whether a bill must be of its book date
+ * @param suspense  account of the proposed corrections; 0 = none are proposed
+ * @param carryDays number of later bills in which a payment may still arrive before it is a difference
+ * @param stopAbove largest sum of differences that does not stop the settlement
+ * @param carryUpTo the same for payments that are carried over
+ */
+record Channel(String name, LocalDate firstDate, long account, Money money, DatedPath bill, BillChoice format, boolean isDated,
+    SortedSet<Integer> codes,
+    int correctionCode, ReconcileSettings.Keys keys, long suspense, int carryDays, long stopAbove, long carryUpTo) {
+
+    ReconcileSettings settings(final LocalDate date, final Path work) {
+        return new ReconcileSettings(date, account, money.ledger(), codes, correctionCode, keys, work, ReconcileSettings.SORT_BYTES);
+    }
+
+    /** The settings that decide which rows match. */
+    String essence() {
+        return account + " " + money.ledger() + ' ' + format.format() + ' ' + format.amount() + ' ' + codes + ' ' + correctionCode + ' '
+            + keys.field() + ' ' + keys.form() + ' ' + keys.byChannelNo() + ' ' + keys.addLegs();
+    }
+}

@@ -1,0 +1,88 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.reconcile.CorrectionFile;
+import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.backoffice.sheet.Sheet;
+import io.suanpan.backoffice.sheet.SheetFormat;
+import io.suanpan.engine.command.NightNote.State;
+import io.suanpan.engine.command.NightNote.Step;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** Open items of one channel as they are now: the files for a person, and the sums that can stop a settlement. */
+final class Differences {
+    private final Channel channel;
+    private final Path list;
+    /** Amounts that no person has accepted, by the date of the items' newest rows. */
+    private final NavigableMap<LocalDate, BigInteger> differing = new TreeMap<>();
+    private final NavigableMap<LocalDate, BigInteger> carried = new TreeMap<>();
+
+    private Differences(final Channel channel, final Path list) {
+        this.channel = channel;
+        this.list = list;
+    }
+
+    /** Writes the list and the corrections of a channel, and notes the counts. An item that is carried over gets no correction. */
+    static Differences review(final ChannelNights nights, final NightDirectory directory, final NightReport report) throws IOException {
+        final Channel channel = nights.channel();
+        final Differences found = new Differences(channel, directory.file("open-" + channel.name() + ".csv"));
+        final Path proposals = directory.file("corrections-" + channel.name() + ".ndjson");
+        final LocalDate accepted = directory.accepted();
+        final int decimals = channel.money().decimals();
+        final long[] counts = new long[2];
+        try (Backlog backlog = nights.backlog(); WholeFile list = new WholeFile(found.list);
+            WholeFile commands = new WholeFile(proposals)) {
+            final Sheet sheet = SheetFormat.CSV.open(list.stream(), channel.name(), OpenItem.COLUMNS);
+            final CorrectionFile corrections = new CorrectionFile(channel.settings(null, null), channel.suspense(), commands.stream());
+            for (OpenItem item = backlog.next(); item != null; item = backlog.next()) {
+                final boolean isCarried = item.mayArrive() && !item.since().plusDays(channel.carryDays()).isBefore(nights.next());
+                item.write(sheet, isCarried ? "carried" : "difference", ChronoUnit.DAYS.between(item.since(), report.today()), decimals);
+                report.note(item.since(), isCarried ? Step.CARRIED : Step.DIFFERENCES, State.WAITING, 1);
+                counts[isCarried ? 1 : 0]++;
+                if (!isCarried) {
+                    corrections.add(item);
+                }
+                if (item.changed().isAfter(accepted)) {
+                    (isCarried ? found.carried : found.differing).merge(item.changed(), BigInteger.valueOf(item.owed()).abs(),
+                        BigInteger::add);
+                }
+            }
+            sheet.finish();
+            corrections.flush();
+            list.complete();
+            if (channel.suspense() == 0) {
+                Files.deleteIfExists(proposals);
+            } else {
+                commands.complete();
+            }
+        }
+        if (counts[0] + counts[1] > 0) {
+            report.add(NightReport.Outcome.DONE,
+                String.format(Locale.ROOT, "%s: open differences: %,d, carried over: %,d. See %s", channel.name(),
+                    counts[0], counts[1], found.list));
+        }
+        return found;
+    }
+
+    /** Reason why a book date must not be settled; null = there is none. */
+    String obstacle(final LocalDate date) {
+        final String reason = excess(differing, date, "differences", channel.stopAbove(), "stop-above");
+        return reason != null ? reason : excess(carried, date, "payments that are carried over", channel.carryUpTo(), "carry-up-to");
+    }
+
+    private String excess(final NavigableMap<LocalDate, BigInteger> amounts, final LocalDate date, final String what, final long most,
+        final String setting) {
+        final BigInteger sum = amounts.headMap(date, true).values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+        return sum.compareTo(BigInteger.valueOf(most)) <= 0 ? null
+            : "the " + what + " of " + channel.name() + " add up to " + channel.money().text(sum) + ", and " + setting + " is "
+                + channel.money().text(BigInteger.valueOf(most)) + ". Clear those in " + list + ", or add --accept " + date;
+    }
+}

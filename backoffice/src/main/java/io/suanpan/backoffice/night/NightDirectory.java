@@ -1,0 +1,125 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.reconcile.OpenItem;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDate;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Directory of the nights' results, locked for one process, with the decisions that persons have made. Each file changes at once. */
+final class NightDirectory implements Closeable {
+    private static final String DECISIONS = "decisions.txt";
+    private static final String ACCEPTED = "accepted ";
+    private static final String CLEARED = "cleared ";
+
+    private final Path path;
+    private final FileChannel lock;
+    private final Set<String> decisions = new LinkedHashSet<>();
+
+    NightDirectory(final Path path) throws IOException {
+        this.path = Files.createDirectories(path);
+        lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (!takeLock()) {
+                throw new IOException(path + ": another night is running there. Wait for its end");
+            }
+            readDecisions();
+        } catch (final IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    Path file(final String name) {
+        return path.resolve(name);
+    }
+
+    Path file(final LocalDate date, final String name) {
+        return path.resolve(date.toString()).resolve(name);
+    }
+
+    static void write(final Path file, final String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        try (WholeFile whole = new WholeFile(file)) {
+            whole.stream().write(text.getBytes(StandardCharsets.UTF_8));
+            whole.complete();
+        }
+    }
+
+    /** Newest book date whose open items a person has accepted. */
+    LocalDate accepted() {
+        return decisions.stream().filter(line -> line.startsWith(ACCEPTED)).map(line -> NightPlan.date(line.substring(ACCEPTED.length())))
+            .max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
+    }
+
+    void accept(final LocalDate date) throws IOException {
+        decisions.add(ACCEPTED + date);
+        writeDecisions();
+    }
+
+    /** The decision has the amount, so that it does not hide what another bill makes of the item. */
+    boolean isCleared(final OpenItem item) {
+        return decisions.contains(cleared(item));
+    }
+
+    boolean hasCleared(final String id) {
+        return decisions.stream().anyMatch(line -> line.startsWith(CLEARED + id + ' '));
+    }
+
+    void clear(final List<OpenItem> items) throws IOException {
+        items.forEach(item -> decisions.add(cleared(item)));
+        writeDecisions();
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+
+    private static String cleared(final OpenItem item) {
+        return CLEARED + item.id() + ' ' + item.owed();
+    }
+
+    private boolean takeLock() throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (final OverlappingFileLockException e) {
+            return false;
+        }
+    }
+
+    private void readDecisions() throws IOException {
+        final Path file = file(DECISIONS);
+        if (!Files.exists(file)) {
+            return;
+        }
+        try (InputFile text = InputFile.open(file, StandardCharsets.UTF_8)) {
+            long number = 1;
+            for (String line = text.reader().readLine(); line != null; line = text.reader().readLine(), number++) {
+                final String decision = line.strip();
+                if (decision.matches(CLEARED + "[0-9a-f-]+ -?[0-9]+")
+                    || (decision.startsWith(ACCEPTED) && NightPlan.date(decision.substring(ACCEPTED.length())) != null)) {
+                    decisions.add(decision);
+                } else if (!decision.isEmpty()) {
+                    throw new BadInputException(file.toString(), number,
+                        "must be 'accepted DATE' or 'cleared ID AMOUNT'; mend or delete the line");
+                }
+            }
+        }
+    }
+
+    private void writeDecisions() throws IOException {
+        write(file(DECISIONS), String.join("\n", decisions) + '\n');
+    }
+}

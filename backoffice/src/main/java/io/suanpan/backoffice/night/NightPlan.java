@@ -1,0 +1,178 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.SettingsFile;
+import io.suanpan.backoffice.reconcile.KeyField;
+import io.suanpan.backoffice.reconcile.OrderNumber;
+import io.suanpan.backoffice.reconcile.ReconcileSettings;
+import io.suanpan.backoffice.reconcile.bill.Bill;
+import io.suanpan.backoffice.reconcile.bill.BillChoice;
+import io.suanpan.backoffice.reconcile.bill.BillFormat;
+import io.suanpan.backoffice.settle.Plan;
+import io.suanpan.backoffice.settle.Section;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plan of the nights, from a file in HOCON. Every setting is in docs/operate/end-of-day.md. Immutable. */
+public final class NightPlan {
+    private static final int MOST_CODE = 0xFFFF;
+    private static final int MOST_DAYS = 31;
+    private static final String DATE = "must be a date such as 2026-11-24";
+    private static final String CODES = "must be codes from 1 to " + MOST_CODE;
+    private static final String PATH = "must be the name of a file or directory";
+
+    private final Path file;
+    private final LocalDate firstDate;
+    private final Path directory;
+    private final List<Channel> channels = new ArrayList<>();
+    private final List<Plan> plans;
+    /** Null = there is none. */
+    private final Path answers;
+    private final List<Bank> banks = new ArrayList<>();
+
+    private NightPlan(final Path file, final Section plan) {
+        this.file = file;
+        firstDate = plan.value("first-date", null, NightPlan::date, DATE);
+        directory = plan.value("directory", "nights", this::path, PATH);
+        final Section allChannels = plan.section("channels");
+        allChannels.names().forEach(name -> channels.add(channel(allChannels, name)));
+        final Section settlement = plan.section("settlement", "plans", "answers");
+        plans = settlement.list("plans", List.of(), this::path, PATH).stream().map(Plan::read).toList();
+        settlement.require(!plans.isEmpty() || !plan.has("settlement"), "plans", "needs at least one file, such as [plan.conf]");
+        settlement.require(plans.stream().map(Plan::controlAccount).distinct().count() == plans.size(), "plans",
+            "has two plans with the same control-account");
+        answers = settlement.has("answers") ? settlement.value("answers", null, this::path, PATH) : null;
+        final Section allBanks = plan.section("banks");
+        allBanks.names().forEach(ledger -> banks.add(bank(allBanks, ledger)));
+        plan.require(!channels.isEmpty() || !plans.isEmpty() || !banks.isEmpty(), "channels",
+            "is missing, and so are settlement and banks");
+    }
+
+    /**
+     * Reads a plan, with the settlement plans and maps that it names. Its paths are relative to the file.
+     *
+     * @throws BadInputException if one of them is not valid
+     */
+    public static NightPlan read(final Path file) {
+        return new NightPlan(file,
+            new Section(file.toString(), "", SettingsFile.read(file).root(), "first-date", "directory", "channels", "settlement", "banks"));
+    }
+
+    /** Reads a book date; null = the text is none. */
+    public static LocalDate date(final String text) {
+        try {
+            return text.matches("[0-9]{4}-.*") && LocalDate.parse(text).isAfter(LocalDate.EPOCH) ? LocalDate.parse(text) : null;
+        } catch (final DateTimeParseException e) {
+            return null;
+        }
+    }
+
+    LocalDate firstDate() {
+        return firstDate;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    List<Channel> channels() {
+        return List.copyOf(channels);
+    }
+
+    List<Plan> plans() {
+        return plans;
+    }
+
+    Path answers() {
+        return answers;
+    }
+
+    List<Bank> banks() {
+        return List.copyOf(banks);
+    }
+
+    private Channel channel(final Section all, final String name) {
+        all.require(name.matches("[a-z0-9][a-z0-9_-]{0,39}"), name, "must be a name of at most 40 small letters, digits, - and _");
+        final Section given = all.section(name, "account", "ledger", "bill", "format", "map", "amount", "bill-date", "stop-above",
+            "carry-up-to",
+            "carry-days", "suspense", "first-date", "codes", "correction-code", "key", "number", "by", "add-legs");
+        final long account = given.number("account", null, 1, Long.MAX_VALUE);
+        final Money money = given.value("ledger", null, Money::parse, Money.RULE);
+        final BillChoice format = new BillChoice(choice(given, "format", null, BillFormat.values()),
+            given.has("map") ? given.value("map", null, this::path, PATH) : null,
+            choice(given, "amount", "settled", Bill.AmountChoice.values()));
+        try {
+            format.bill(money.currency(), null);
+        } catch (final BadInputException e) {
+            given.require(false, "format", e.getMessage().replaceAll("(^| )--(?=[a-z])", "$1"));
+        }
+        final SortedSet<Integer> codes = given.list("codes", List.of(), NightPlan::code, CODES);
+        final int correctionCode = (int) given.number("correction-code", "70", 1, MOST_CODE);
+        given.require(!codes.contains(correctionCode), "codes", "has the code of corrections");
+        final long suspense = given.has("suspense") ? given.number("suspense", null, 1, Long.MAX_VALUE) : 0;
+        given.require(suspense != account, "suspense", "must be another account than the channel's");
+        final LocalDate first = given.value("first-date", firstDate.toString(), NightPlan::date, DATE);
+        given.require(!first.isBefore(firstDate), "first-date", "must not be before the first-date of the plan");
+        final long stopAbove = given.number("stop-above", null, 0, Long.MAX_VALUE);
+        return new Channel(name, first, account, money, given.value("bill", null, text -> DatedPath.parse(file, text), DatedPath.RULE),
+            format,
+            given.value("bill-date", "same", Map.of("same", true, "any", false)::get, "must be same or any"),
+            codes, correctionCode, keys(given), suspense, (int) given.number("carry-days", "1", 0, MOST_DAYS), stopAbove,
+            given.number("carry-up-to", Long.toString(stopAbove), 0, Long.MAX_VALUE));
+    }
+
+    private static ReconcileSettings.Keys keys(final Section given) {
+        final KeyField field = choice(given, "key", "user_data_128",
+            new KeyField[] {KeyField.USER_DATA_128, KeyField.USER_DATA_64, KeyField.TRANSFER_ID});
+        final OrderNumber form = choice(given, "number", field == KeyField.USER_DATA_64 ? "decimal" : "hash", OrderNumber.values());
+        given.require(form != OrderNumber.HASH || field != KeyField.USER_DATA_64, "number", "user_data_64 has no room for a hash");
+        return new ReconcileSettings.Keys(field, form,
+            given.value("by", "merchant", Map.of("merchant", false, "channel", true)::get, "must be merchant or channel"),
+            given.value("add-legs", "false", Map.of("true", true, "false", false)::get, "must be true or false"), null);
+    }
+
+    private Bank bank(final Section all, final String ledger) {
+        all.require(Money.parse(ledger) != null, ledger, Money.RULE);
+        final Section given = all.section(ledger, "statements", "accounts", "code", "customer-codes", "receivable-codes", "transit-days");
+        final Bank bank = new Bank(Money.parse(ledger),
+            given.list("statements", List.of(), text -> DatedPath.parse(file, text), DatedPath.RULE),
+            given.list("accounts", List.of(), text -> text.replace(" ", ""), "must be the bank's numbers of accounts"),
+            (int) given.number("code", "1002", 1, MOST_CODE),
+            given.list("customer-codes", List.of(2001, 2002, 2003, 2004, 2005), NightPlan::code, CODES),
+            given.list("receivable-codes", List.of(1001), NightPlan::code, CODES), (int) given.number("transit-days", "7", 0, MOST_DAYS));
+        given.require(!bank.statements().isEmpty(), "statements", "needs at least one file, such as [\"bank/camt-{date}.xml\"]");
+        given.require(!bank.customerCodes().isEmpty() && !bank.customerCodes().contains(bank.code()), "customer-codes",
+            "needs at least one code, and not that of the bank's mirror");
+        given.require(Collections.disjoint(bank.receivableCodes(), bank.customerCodes()) && !bank.receivableCodes().contains(bank.code()),
+            "receivable-codes", "has a code of the customers or of the bank's mirror");
+        return bank;
+    }
+
+    private static <T extends Enum<T>> T choice(final Section given, final String name, final String otherwise, final T[] choices) {
+        return given.value(name, otherwise,
+            text -> Stream.of(choices).filter(each -> each.name().equalsIgnoreCase(text)).findFirst().orElse(null),
+            Stream.of(choices).map(each -> each.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", ", "must be one of ", "")));
+    }
+
+    private static Integer code(final String text) {
+        return text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= MOST_CODE ? Integer.valueOf(text) : null;
+    }
+
+    private Path path(final String name) {
+        try {
+            return name.isEmpty() ? null : file.resolveSibling(name);
+        } catch (final InvalidPathException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.settle.SettleException;
+import io.suanpan.engine.command.NightNote;
+import io.suanpan.engine.command.NightNote.State;
+import io.suanpan.engine.command.NightNote.Step;
+import io.suanpan.text.JsonBytes;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Result of a night: what it did and found, and the state of each closed book date. */
+public final class NightReport {
+    /** Older dates are printed only while something is open. */
+    private static final int RECENT_DAYS = 7;
+    /** Of several channels, plans or banks, the first of these states counts. */
+    private static final List<State> PRECEDENCE = List.of(State.STOPPED, State.WAITING, State.DONE, State.COVERED, State.OFF);
+    private static final String COLUMNS = "%-10s  %-10s  %-8s  %8s  %-8s  %-8s  %11s  %8s%n";
+
+    private final LocalDate today;
+    private final List<LocalDate> dates;
+    private final NavigableMap<LocalDate, Map<Step, NightNote>> notes = new TreeMap<>();
+    private final Set<Step> unknown = EnumSet.noneOf(Step.class);
+    private final List<Message> messages = new ArrayList<>();
+
+    /** End of a night. The last one that applies counts. */
+    public enum Outcome {
+        /** Each closed date is reconciled and settled. */
+        DONE,
+        /** A bill has not come. */
+        WAITING,
+        /** A person must decide. */
+        STOPPED,
+        /** A file is not valid. */
+        BAD_INPUT,
+        /** The node or the disk has failed. */
+        FAILED;
+
+        /** Outcome of a step that has thrown an exception. Throws those again that are defects. */
+        static Outcome of(final Exception fault) {
+            if (fault instanceof BadInputException) {
+                return BAD_INPUT;
+            }
+            if (fault instanceof RuntimeException defect && !(fault instanceof SettleException || fault instanceof UncheckedIOException)) {
+                throw defect;
+            }
+            return FAILED;
+        }
+
+        String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    NightReport(final LocalDate first, final LocalDate today) {
+        this.today = today;
+        dates = first.isBefore(today) ? first.datesUntil(today).toList() : List.of();
+        dates.forEach(date -> notes.put(date, new EnumMap<>(Step.class)));
+    }
+
+    /** The worst that has happened. */
+    public Outcome outcome() {
+        return messages.stream().map(Message::outcome).max(Outcome::compareTo).orElse(Outcome.DONE);
+    }
+
+    /** State of a step; {@code NONE} = this night could not find out. Dates outside the plan are {@code OFF}. */
+    public NightNote note(final LocalDate date, final Step step) {
+        final NightNote note = notes.getOrDefault(date, Map.of()).get(step);
+        if (unknown.contains(step) && (note == null || note.state() != State.STOPPED)) {
+            return new NightNote((int) date.toEpochDay(), step, State.NONE, 0);
+        }
+        return note != null ? note : new NightNote((int) date.toEpochDay(), step, State.OFF, 0);
+    }
+
+    /** Closed book dates of the plan, oldest first. */
+    public List<LocalDate> dates() {
+        return dates;
+    }
+
+    /** Prints the report for people. What needs attention comes last. */
+    public void print(final PrintWriter out) {
+        messages.stream().filter(message -> message.outcome() == Outcome.DONE).forEach(message -> out.println(message.text()));
+        out.printf(Locale.ROOT, "%n" + COLUMNS, "book date", "reconciled", "settled", "payouts", "paid out", "proved", "differences",
+            "carried");
+        for (final LocalDate date : shown()) {
+            out.printf(Locale.ROOT, COLUMNS, date, state(date, Step.RECONCILED), state(date, Step.SETTLED),
+                note(date, Step.SETTLED).count(),
+                state(date, Step.PAID_OUT), state(date, Step.PROVED), note(date, Step.DIFFERENCES).count(),
+                note(date, Step.CARRIED).count());
+        }
+        messages.stream().filter(message -> message.outcome() != Outcome.DONE)
+            .forEach(message -> out.printf(Locale.ROOT, "%n%s: %s%n", message.outcome().name().replace('_', ' '), message.text()));
+        out.flush();
+    }
+
+    /** The report as a JSON object without a line break. */
+    public String json() {
+        final JsonBytes json = new JsonBytes(1_024).startObject().name("outcome").text(outcome().text()).name("messages").startArray();
+        messages.forEach(
+            message -> json.startObject().name("outcome").text(message.outcome().text()).name("text").escaped(message.text()).endObject());
+        json.endArray().name("nights").startArray();
+        for (final LocalDate date : shown()) {
+            json.startObject().name("book_date").text(date.toString());
+            for (final Step step : Step.values()) {
+                json.name(step.text()).text(state(date, step)).name(step.text() + "_count").plain(note(date, step).count());
+            }
+            json.endObject();
+        }
+        return json.endArray().endObject().toString();
+    }
+
+    /** Current book date. */
+    LocalDate today() {
+        return today;
+    }
+
+    /** Newest closed book date. */
+    LocalDate newest() {
+        return today.minusDays(1);
+    }
+
+    void add(final Outcome outcome, final String text) {
+        messages.add(new Message(outcome, text));
+    }
+
+    void add(final Outcome outcome, final Consumer<PrintWriter> printer) {
+        final StringWriter text = new StringWriter();
+        printer.accept(new PrintWriter(text));
+        add(outcome, text.toString().stripTrailing());
+    }
+
+    /** Adds the state of one channel, plan or bank. */
+    void note(final LocalDate date, final Step step, final State state, final long count) {
+        final Map<Step, NightNote> steps = notes.get(date);
+        if (steps != null) {
+            steps.merge(step, new NightNote((int) date.toEpochDay(), step, state, count),
+                (one, other) -> new NightNote(one.bookDate(), step,
+                    PRECEDENCE.get(Math.min(PRECEDENCE.indexOf(one.state()), PRECEDENCE.indexOf(other.state()))),
+                    one.count() + other.count()));
+        }
+    }
+
+    void stop(final Step step, final LocalDate date) {
+        note(date, step, State.STOPPED, 0);
+    }
+
+    /** Says that the state of steps could not be read, so that the node keeps their last notes. */
+    void unknown(final Step... steps) {
+        unknown.addAll(List.of(steps));
+    }
+
+    private List<LocalDate> shown() {
+        return dates.stream().filter(date -> !date.isBefore(today.minusDays(RECENT_DAYS))
+            || EnumSet.allOf(Step.class).stream().anyMatch(step -> !unknown.contains(step) && note(date, step).state().isOpen())).toList();
+    }
+
+    private String state(final LocalDate date, final Step step) {
+        return note(date, step).state().text();
+    }
+
+    private record Message(Outcome outcome, String text) {}
+}

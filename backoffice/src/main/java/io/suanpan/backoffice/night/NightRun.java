@@ -1,0 +1,243 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.night.NightReport.Outcome;
+import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.Books;
+import io.suanpan.backoffice.settle.Plan;
+import io.suanpan.backoffice.settle.SettleProgress;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.command.NightNote.State;
+import io.suanpan.engine.command.NightNote.Step;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * One run of the night. It does every step that a closed book date still lacks, oldest first, so it can be killed and repeated. It reads
+ * no clock. A step that fails holds back only the steps that need it. For one use, on one thread.
+ */
+public final class NightRun {
+    private final SuanpanClient client;
+    private final Books books;
+    private final NightPlan plan;
+    private final ReconcileProgress progress;
+    private final SettleProgress settling;
+    private final NightReport report;
+    private final List<ChannelNights> channels = new ArrayList<>();
+    private final List<Payouts> payouts = new ArrayList<>();
+    private final List<Differences> differences = new ArrayList<>();
+    private LocalDate last;
+    private LocalDate accepted;
+    private Set<String> cleared = Set.of();
+    /** Whether the reconciliation of each channel is known to be up to date. */
+    private boolean isChecked = true;
+
+    /**
+     * Creates a run. The client stays open.
+     *
+     * @param today current book date of the ledger
+     */
+    public NightRun(final SuanpanClient client, final NightPlan plan, final LocalDate today, final ReconcileProgress progress,
+        final SettleProgress settling) {
+        this.client = client;
+        this.books = new Books(client);
+        this.plan = plan;
+        this.progress = progress;
+        this.settling = settling;
+        report = new NightReport(plan.firstDate(), today);
+        last = report.newest();
+    }
+
+    /** Leaves out the dates after one. */
+    public NightRun until(final LocalDate date) {
+        last = closed("--book-date", date);
+        return this;
+    }
+
+    /** Lets the items that are open up to a date no longer stop a settlement. They stay open. */
+    public NightRun accepting(final LocalDate date) {
+        accepted = closed("--accept", date);
+        return this;
+    }
+
+    /** Ends open items, by their ids, without a correction. */
+    public NightRun clearing(final List<String> ids) {
+        cleared = Set.copyOf(ids.stream().map(id -> id.strip().toLowerCase(Locale.ROOT)).toList());
+        return this;
+    }
+
+    /**
+     * Runs the night.
+     *
+     * @throws BadInputException if the directory is that of other books, or an item to clear is not open
+     * @throws IOException       if the directory cannot be used
+     */
+    public NightReport run() throws IOException {
+        try (NightDirectory directory = new NightDirectory(plan.directory())) {
+            if (Files.exists(directory.file(report.today().toString()))) {
+                throw new BadInputException(plan.directory() + ": has results of " + report.today() + ", which the node has not closed. "
+                    + "Name the right node. After a restore, see docs/operate/end-of-day.md");
+            }
+            plan.channels().forEach(channel -> channels.add(new ChannelNights(channel, books, directory, report)));
+            plan.plans().forEach(each -> payouts.add(new Payouts(client, each, directory, report, settling)));
+            clear(directory);
+            final LocalDate settled = settled();
+            channels.forEach(channel -> reconcile(channel, settled));
+            accept(directory);
+            channels.forEach(channel -> review(channel, directory));
+            bookAnswers();
+            payouts.forEach(this::settle);
+            plan.banks()
+                .forEach(bank -> new BankProof(bank, books, plan.plans().stream().filter(each -> each.ledger() == bank.money().ledger())
+                    .map(Plan::bankAccount).distinct().toList(), directory, report).run(last));
+        }
+        return report;
+    }
+
+    private LocalDate closed(final String option, final LocalDate date) {
+        if (date.isBefore(plan.firstDate()) || !date.isBefore(report.today())) {
+            throw new BadInputException(
+                option + ": must be a closed book date from " + plan.firstDate() + " on; the current one is " + report.today());
+        }
+        return date;
+    }
+
+    private void clear(final NightDirectory directory) throws IOException {
+        final Set<String> left = new TreeSet<>(cleared);
+        final List<OpenItem> items = new ArrayList<>();
+        for (int i = 0; i < channels.size() && !left.isEmpty(); i++) {
+            try (Backlog backlog = channels.get(i).backlog()) {
+                for (OpenItem item = backlog.next(); item != null; item = backlog.next()) {
+                    if (left.remove(item.id().toString())) {
+                        items.add(item);
+                    }
+                }
+            }
+        }
+        left.removeIf(directory::hasCleared);
+        if (!left.isEmpty()) {
+            throw new BadInputException("--clear: " + BadInputException.quote(left.iterator().next())
+                + " is not the id of an open item. Nothing was done; the ids are in " + directory.file("open-CHANNEL.csv"));
+        }
+        if (!items.isEmpty()) {
+            directory.clear(items);
+        }
+    }
+
+    /** Newest date that all plans have settled. Without a plan, or if they cannot be read, the one before the newest. */
+    private LocalDate settled() {
+        final List<LocalDate> dates = new ArrayList<>();
+        for (final Payouts each : List.copyOf(payouts)) {
+            if (!attempt("settlement", Step.SETTLED, report::newest, () -> dates.add(each.settled()))) {
+                payouts.remove(each);
+                report.unknown(Step.SETTLED, Step.PAID_OUT);
+            }
+        }
+        return dates.isEmpty() ? report.newest().minusDays(1) : Collections.min(dates);
+    }
+
+    private void reconcile(final ChannelNights nights, final LocalDate settled) {
+        final String name = nights.channel().name();
+        attempt(name, Step.RECONCILED, () -> Collections.min(List.of(nights.next(), report.newest())),
+            () -> nights.reconcile(last, settled, progress));
+        isChecked &= nights.isChecked();
+        for (final LocalDate date : report.dates()) {
+            if (!date.isBefore(nights.channel().firstDate())) {
+                final boolean isDone = date.isBefore(nights.next());
+                report.note(date, Step.RECONCILED, isDone ? State.DONE : State.WAITING, isDone ? 0 : 1);
+                report.note(date, Step.DIFFERENCES, State.DONE, 0);
+                report.note(date, Step.CARRIED, State.DONE, 0);
+            }
+        }
+    }
+
+    /** A person can accept only what there was to see. */
+    private void accept(final NightDirectory directory) throws IOException {
+        if (accepted != null && isReconciled(accepted)) {
+            directory.accept(accepted);
+        } else if (accepted != null) {
+            report.add(Outcome.BAD_INPUT, "--accept: " + accepted + " is not reconciled yet, so nothing is accepted");
+        }
+    }
+
+    private void review(final ChannelNights nights, final NightDirectory directory) {
+        if (!attempt(nights.channel().name(), Step.RECONCILED, report::newest,
+            () -> differences.add(Differences.review(nights, directory, report)))) {
+            isChecked = false;
+            report.unknown(Step.DIFFERENCES, Step.CARRIED);
+        }
+    }
+
+    private boolean isReconciled(final LocalDate date) {
+        return isChecked && channels.stream().allMatch(nights -> date.isBefore(nights.next()));
+    }
+
+    /** Before the settlement, so that it pays again what the bank has given back. */
+    private void bookAnswers() {
+        if (plan.answers() != null) {
+            attempt("answers", Step.PAID_OUT, report::newest, () -> {
+                for (final Path file : Payouts.answers(plan.answers())) {
+                    payouts.forEach(each -> attempt("answers", Step.PAID_OUT, report::newest, () -> each.answer(file)));
+                }
+            });
+        }
+    }
+
+    private void settle(final Payouts each) {
+        final LocalDate[] date = {report.newest()};
+        attempt("settlement", Step.SETTLED, () -> date[0], () -> {
+            final LocalDate settled = each.settled();
+            if (settled.isAfter(LocalDate.EPOCH)) {
+                each.settle(settled);
+            }
+            date[0] = Collections.max(List.of(plan.firstDate(), settled.plusDays(1)));
+            for (; !date[0].isAfter(last) && maySettle(date[0]); date[0] = date[0].plusDays(1)) {
+                each.settle(date[0]);
+            }
+        });
+        if (!attempt("settlement", Step.SETTLED, report::newest, each::note)) {
+            report.unknown(Step.SETTLED, Step.PAID_OUT);
+        }
+    }
+
+    private boolean maySettle(final LocalDate date) {
+        if (!isReconciled(date)) {
+            return false;
+        }
+        final List<String> obstacles = differences.stream().map(channel -> channel.obstacle(date)).filter(Objects::nonNull).toList();
+        for (final String obstacle : obstacles) {
+            report.add(Outcome.STOPPED, date + " is not settled: " + obstacle);
+            report.stop(Step.SETTLED, date);
+        }
+        return obstacles.isEmpty();
+    }
+
+    /** Returns whether the work has succeeded. Otherwise the step has stopped at a date. */
+    private boolean attempt(final String subject, final Step step, final Supplier<LocalDate> date, final Work work) {
+        try {
+            work.run();
+            return true;
+        } catch (final IOException | RuntimeException e) {
+            report.add(Outcome.of(e), subject + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
+            report.stop(step, date.get());
+            return false;
+        }
+    }
+
+    @FunctionalInterface
+    private interface Work {
+        void run() throws IOException;
+    }
+}

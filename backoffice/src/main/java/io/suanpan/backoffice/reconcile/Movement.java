@@ -1,0 +1,53 @@
+package io.suanpan.backoffice.reconcile;
+
+import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.reconcile.bill.Status;
+import io.suanpan.engine.command.Id128;
+import java.io.IOException;
+
+/**
+ * Row of the statement of a channel's account.
+ *
+ * @param kind      as in an export, such as {@code transfer}
+ * @param isDebit   whether it debits the account
+ * @param amount    minor units
+ * @param reference order number, or that of its hold; empty = none
+ */
+public record Movement(Id128 id, String kind, boolean isDebit, int code, long amount, Id128 userData128, long userData64, String reference,
+    long timestampNs, long sequence) {
+
+    /** All movements of a closed book date. */
+    @FunctionalInterface
+    public interface Source {
+        /** Passes on each movement once. */
+        void read(Listener listener) throws IOException;
+    }
+
+    /** Receiver of movements. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Takes a movement. */
+        void onMovement(Movement movement) throws IOException;
+    }
+
+    /** Value by which it matches; zero = none. */
+    Id128 carried(final ReconcileSettings.Keys keys) {
+        return switch (keys.field()) {
+            case USER_DATA_128 -> keys.comparesReferences() && !reference.isEmpty() ? OrderNumber.hash(reference) : userData128;
+            case USER_DATA_64 -> new Id128(0, userData64);
+            case TRANSFER_ID, REGISTRY -> id;
+        };
+    }
+
+    /** Null = no bill contains it. */
+    Row row(final ReconcileSettings context) {
+        final Status status = OurExport.status(kind, isDebit);
+        if (status == null || !context.compares(code)) {
+            return null;
+        }
+        final Id128 carried = carried(context.keys());
+        return new Row(
+            (isDebit ? Kind.PAYMENT : Kind.REFUND).letter() + (carried.equals(Id128.ZERO) ? Row.noKey(sequence) : OrderNumber.hex(carried)),
+            status, amount, context.keys().comparesReferences() ? reference : "", id.toString(), Long.toString(timestampNs), sequence);
+    }
+}

@@ -1,0 +1,119 @@
+package io.suanpan.backoffice.reconcile;
+
+import io.suanpan.backoffice.reconcile.bill.Status;
+import io.suanpan.backoffice.sheet.Sheet;
+import io.suanpan.engine.command.Id128;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/** Payment or refund about which the books and the bills so far do not agree. Immutable. */
+public final class OpenItem {
+    /** Header for {@link #write}. */
+    public static final List<String> COLUMNS = List.of("id", "state", "since", "age_days", "outcome", "kind", "duplicate", "number",
+        "channel_no", "our_amount", "their_amount", "our_status", "their_status", "transfer_id", "their_time");
+
+    private static final String TAB = "\t";
+    private static final int OWN_FIELDS = 4;
+    private static final int ROW_FIELDS = 6;
+
+    private final Id128 id;
+    private final LocalDate since;
+    private final LocalDate changed;
+    private final Match match;
+
+    OpenItem(final Id128 id, final LocalDate since, final LocalDate changed, final Match match) {
+        this.id = id;
+        this.since = since;
+        this.changed = changed;
+        this.match = match;
+    }
+
+    /** Reads what {@link #line} has written. */
+    public static OpenItem ofLine(final String line) {
+        final String[] fields = line.split(TAB, -1);
+        return new OpenItem(OrderNumber.ofHex(fields[0]), LocalDate.parse(fields[1]), LocalDate.parse(fields[2]),
+            match(row(fields, OWN_FIELDS), row(fields, OWN_FIELDS + ROW_FIELDS), Boolean.parseBoolean(fields[3])));
+    }
+
+    /** The item as one line of text. */
+    public String line() {
+        return String.join(TAB, OrderNumber.hex(id), since.toString(), changed.toString(), Boolean.toString(match.duplicate()),
+            line(match.ours()), line(match.theirs()));
+    }
+
+    /** Permanent id of the item, and of its correction. */
+    public Id128 id() {
+        return id;
+    }
+
+    /** Book date on which it began. */
+    public LocalDate since() {
+        return since;
+    }
+
+    /** Book date of its newest row. */
+    public LocalDate changed() {
+        return changed;
+    }
+
+    /** Amount by which the channel owes us more than the books say; negative = less. */
+    public long owed() {
+        return match.owed();
+    }
+
+    /** Whether a later bill or book date can still end it: one side lacks it, or has it as pending. */
+    public boolean mayArrive() {
+        return match.ours() == null || match.theirs() == null || match.isPending();
+    }
+
+    /** Writes a row for people. */
+    public void write(final Sheet sheet, final String state, final long ageDays, final int decimals) throws IOException {
+        final Row ours = match.ours();
+        final Row theirs = match.theirs();
+        sheet.text(id.toString()).text(state).text(since.toString()).number(ageDays).text(match.outcome().text())
+            .text(match.kind().name().toLowerCase(Locale.ROOT)).text(match.duplicate() ? "yes" : "no")
+            .text(theirs == null ? ours.number() : theirs.number()).text(theirs == null ? null : theirs.reference());
+        for (final Row row : Arrays.asList(ours, theirs)) {
+            if (row == null) {
+                sheet.text(null);
+            } else {
+                sheet.amount(row.amount(), decimals);
+            }
+        }
+        sheet.text(ours == null ? null : ours.status().text()).text(theirs == null ? null : theirs.status().text())
+            .text(ours == null ? null : ours.reference()).text(theirs == null ? null : theirs.time()).endRow();
+    }
+
+    Match match() {
+        return match;
+    }
+
+    /** Whether a row of a later date can take the place of its side, on which no money has moved so far. */
+    boolean awaits(final Match lone) {
+        final Row own = lone.ours() == null ? match.theirs() : match.ours();
+        return own == null || own.status() != Status.SUCCESS;
+    }
+
+    /** The item with such a row. */
+    OpenItem with(final Match lone, final LocalDate date) {
+        return new OpenItem(id, since, date,
+            lone.ours() == null ? match(match.ours(), lone.theirs(), false) : match(lone.ours(), match.theirs(), false));
+    }
+
+    private static Match match(final Row ours, final Row theirs, final boolean duplicate) {
+        final MatchOutcome outcome = ours == null ? MatchOutcome.ONLY_THEIRS
+            : theirs == null ? MatchOutcome.ONLY_OURS : Matcher.outcome(ours, theirs);
+        return new Match(outcome, ours, theirs, duplicate, 0);
+    }
+
+    private static String line(final Row row) {
+        return row == null ? TAB.repeat(ROW_FIELDS - 1) : row.line();
+    }
+
+    private static Row row(final String[] fields, final int first) {
+        return fields[first].isEmpty() ? null : Row.ofLine(String.join(TAB, Arrays.copyOfRange(fields, first, first + ROW_FIELDS)));
+    }
+}

@@ -1,0 +1,195 @@
+package io.suanpan.backoffice.night;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.suanpan.backoffice.FlatJson;
+import io.suanpan.backoffice.input.AmountForm;
+import io.suanpan.backoffice.settle.SettleProgress;
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.command.NightNote.Step;
+import io.suanpan.testkit.TestLedger;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Acquirer with one channel, one merchant and one bank account, on a ledger of its own. Days count from 0; order numbers are decimal. */
+final class Shop implements AutoCloseable {
+    static final long CHANNEL = 1001;
+    static final long BANK = 1002;
+    static final long MERCHANT = 2001;
+    static final long SUSPENSE = 2901;
+    static final long COSTS = 5001;
+    /** A Monday. */
+    static final LocalDate FIRST = LocalDate.of(2020, 1, 6);
+    static final String SETTLES = "settlement { plans = [plan.conf], answers = answers }\n";
+    static final String PROVES = "banks.156.statements = [\"camt-{yyyymmdd}.xml\"]\n";
+
+    final TestLedger ledger = TestLedger.open();
+    final SuanpanClient client = ledger.client();
+    final Path home;
+
+    private int today;
+    private long ids;
+    private long bankBalance;
+
+    Shop(final Path home, final String settings) throws IOException {
+        this.home = home;
+        List.of(CHANNEL, BANK, MERCHANT, SUSPENSE, COSTS, 2909L)
+            .forEach(id -> send(Command.openAccount(id).ledger(156).code(id.intValue())));
+        send(Command.dayCut(FIRST));
+        Files.createDirectory(home.resolve("answers"));
+        write("map.conf", "columns { merchant-no = no, amount = amount, status = state }, unit = minor, refunds = negative\n"
+            + "statuses { ok = success, later = pending, no = failed }");
+        write("merchants.csv", "account,name,bank_account,terms\n" + MERCHANT + ",Shop,001,default\n");
+        write("plan.conf", "ledger = 156, bank-account = 1002, control-account = 2909, merchants = merchants.csv, output = out\n"
+            + "terms.default.cycle = \"T+0\", calendar.weekend = []");
+        plan(settings);
+    }
+
+    void plan(final String settings) throws IOException {
+        write("night.conf", "first-date = " + FIRST + "\nchannels.pay { account = 1001, ledger = 156, format = csv, map = map.conf, "
+            + "bill = \"bill-{date}.csv\", key = user_data_64, suspense = 2901, stop-above = 1000 }\n" + settings);
+    }
+
+    static LocalDate day(final int day) {
+        return FIRST.plusDays(day);
+    }
+
+    Path write(final String name, final String text) throws IOException {
+        return Files.writeString(home.resolve(name), text);
+    }
+
+    UUID send(final Command command) {
+        final Outcome outcome = client.execute(command);
+        assertEquals(Outcome.Status.SUCCEEDED, outcome.status(), outcome::toString);
+        return outcome.id();
+    }
+
+    Command posting(final Command command, final long debit, final long credit, final long amount, final int code) {
+        return command.id(++ids).debitAccountId(debit).creditAccountId(credit).amount(amount).ledger(156).code(code);
+    }
+
+    void move(final long debit, final long credit, final long amount, final int code) {
+        send(posting(Command.transfer(), debit, credit, amount, code));
+    }
+
+    UUID pay(final long order, final long amount) {
+        return send(posting(Command.transfer(), CHANNEL, MERCHANT, amount, 1).userData64(order));
+    }
+
+    void refund(final UUID payment, final long number, final long amount) {
+        send(Command.refund(payment).id(++ids).amount(amount).userData64(number));
+    }
+
+    /** Closes the day, whose bill has rows such as {@code 7,100} or {@code 7,100,later}. */
+    void end(final String... rows) throws IOException {
+        bill(today, rows);
+        cut();
+    }
+
+    void cut() {
+        ledger.advance(Duration.ofDays(1));
+        send(Command.dayCut(day(++today)));
+    }
+
+    Path bill(final int day, final String... rows) throws IOException {
+        return write("bill-" + day(day) + ".csv", "no,amount,state\n"
+            + List.of(rows).stream().map(row -> row + (row.matches(".*[a-z]") ? "\n" : ",ok\n")).collect(Collectors.joining()));
+    }
+
+    /** Writes the bank's statement that follows the last one. An entry is an amount, and can have an end-to-end id behind a blank. */
+    Path statement(final int day, final String... entries) throws IOException {
+        final StringBuilder xml = new StringBuilder();
+        final String opening = balance("OPBD", day);
+        for (final String entry : entries) {
+            final String[] parts = entry.split(" ", -1);
+            bankBalance += Long.parseLong(parts[0]);
+            xml.append("<Ntry>").append(amount(Long.parseLong(parts[0]))).append("<Sts>BOOK</Sts><NtryDtls><TxDtls><Refs><EndToEndId>")
+                .append(parts.length > 1 ? parts[1] : "NOTPROVIDED").append("</EndToEndId></Refs></TxDtls></NtryDtls></Ntry>");
+        }
+        return write("camt-" + day(day).toString().replace("-", "") + ".xml",
+            "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'><BkToCstmrStmt><Stmt><Id>1</Id><Acct><Id><Othr><Id>42</Id></Othr></Id></Acct>"
+                + opening + balance("CLBD", day) + xml + "</Stmt></BkToCstmrStmt></Document>");
+    }
+
+    private String balance(final String type, final int day) {
+        return "<Bal><Tp><CdOrPrtry><Cd>" + type + "</Cd></CdOrPrtry></Tp>" + amount(bankBalance) + "<Dt><Dt>" + day(day)
+            + "</Dt></Dt></Bal>";
+    }
+
+    private static String amount(final long minor) {
+        return "<Amt Ccy='CNY'>" + AmountForm.text(Math.abs(minor), 2) + "</Amt><CdtDbtInd>" + (minor < 0 ? "DBIT" : "CRDT")
+            + "</CdtDbtInd>";
+    }
+
+    static String payout(final int day) {
+        return day(day).toString().replace("-", "") + '-' + MERCHANT;
+    }
+
+    void answer(final int day, final String status) throws IOException {
+        write("answers/" + day + ".csv", "payout_id,status\n" + payout(day) + ',' + status + '\n');
+    }
+
+    NightReport night() throws IOException {
+        return night(run -> run);
+    }
+
+    NightReport night(final UnaryOperator<NightRun> options) throws IOException {
+        return options.apply(new NightRun(client, NightPlan.read(home.resolve("night.conf")), day(today), (task, rows, part, whole) -> {},
+            SettleProgress.NONE)).run();
+    }
+
+    /** States of a step for all dates, each with its count unless that is 0. */
+    static String states(final NightReport report, final Step step) {
+        return report.dates().stream().map(date -> report.note(date, step))
+            .map(note -> note.state().text() + (note.count() == 0 ? "" : ":" + note.count())).collect(Collectors.joining(" "));
+    }
+
+    /** Cells of the list of open items, without its header. */
+    List<List<String>> open() throws IOException {
+        return Files.readAllLines(home.resolve("nights/open-pay.csv")).stream().skip(1)
+            .map(line -> List.of(line.replaceAll("[\"\t]", "").split(",", -1))).toList();
+    }
+
+    /** State, age, outcome and both amounts of each open item, sorted. */
+    List<String> items() throws IOException {
+        return open().stream().map(row -> String.join(" ", row.get(1), row.get(3), row.get(4), row.get(9) + '/' + row.get(10))).sorted()
+            .toList();
+    }
+
+    /** Books the proposed corrections. Returns their effects on the channel's debt, sorted. */
+    List<Long> correct() throws IOException {
+        final List<Long> amounts = new ArrayList<>();
+        for (final String line : Files.readAllLines(home.resolve("nights/corrections-pay.ndjson"))) {
+            final Map<String, String> command = FlatJson.of(line);
+            final long debit = Long.parseLong(command.get("debit_account_id"));
+            final long amount = Long.parseLong(command.get("amount"));
+            send(posting(Command.transfer(), debit, Long.parseLong(command.get("credit_account_id")), amount,
+                Integer.parseInt(command.get("code")))
+                .id(UUID.fromString(command.get("id"))));
+            amounts.add(debit == CHANNEL ? amount : -amount);
+        }
+        return amounts.stream().sorted().toList();
+    }
+
+    /** Sum of the payouts that wait for the bank. */
+    long held() {
+        return client.execute(Account.read(BANK)).creditsPending();
+    }
+
+    @Override
+    public void close() {
+        ledger.close();
+    }
+}

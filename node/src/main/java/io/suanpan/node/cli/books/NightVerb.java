@@ -1,0 +1,100 @@
+package io.suanpan.node.cli.books;
+
+import io.suanpan.backoffice.night.NightPlan;
+import io.suanpan.backoffice.night.NightReport;
+import io.suanpan.backoffice.night.NightRun;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.OutputFormat;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.cli.settle.NodeAddresses;
+import io.suanpan.node.cluster.Deadline;
+import io.suanpan.node.compose.ProgressReport;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code suanpan night}: does all that the closed book dates still lack, and tells the node how far each has come. */
+@Command(name = "night", sortOptions = false,
+    description = "Reconciles each channel, settles, and proves the bank's balance, for all closed book dates.",
+    footer = {"", "Run it as often as you like, and kill it at any moment: nothing is paid twice.",
+        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 a person must decide, 75 a bill has not come.",
+        "See docs/operate/end-of-day.md."})
+public final class NightVerb extends Verb {
+    @Option(names = "--plan", paramLabel = "FILE", defaultValue = "night.conf", description = "Plan of the nights (default: ./night.conf).")
+    private Path planFile;
+
+    @Option(names = "--node", paramLabel = "URL", defaultValue = "http://127.0.0.1:8711",
+        description = "The running node, or any member of the cluster (default: ${DEFAULT-VALUE}).")
+    private URI node;
+
+    @Option(names = "--accept", paramLabel = "D", description = "Settle in spite of the differences up to this book date. They stay open.")
+    private String accept;
+
+    @Option(names = "--clear", paramLabel = "ID", arity = "1..*", description = "End these open differences without a correction.")
+    private List<String> clear = List.of();
+
+    @Mixin
+    private OutputFormat.Choice output;
+
+    @Option(names = "--book-date", order = Verb.RARE, paramLabel = "D", description = "Leave out the book dates after this one.")
+    private String bookDate;
+
+    @Option(names = "--tcp", order = Verb.RARE, paramLabel = "HOST:PORT",
+        description = "TCP port of the node, if a proxy hides the one that it names.")
+    private String tcp;
+
+    @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "60",
+        description = "How long to wait for each answer of the node (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (seconds < 1) {
+            throw usage("--wait: must be at least 1, is " + seconds);
+        }
+        final LocalDate last = date("--book-date", bookDate);
+        final LocalDate accepted = date("--accept", accept);
+        final NightPlan plan = NightPlan.read(planFile);
+        final NodeNights nights = new NodeNights(node, () -> new Deadline(Duration.ofSeconds(seconds), err()));
+        final NightReport report;
+        try (SuanpanClient client = NodeAddresses.connect(seconds, tcp == null ? nights.tcpAddress() : tcp);
+            TaskReports progress = new TaskReports(isInteractive());
+            ProgressReport settling = ProgressReport.ofThings("settling", "merchants", isInteractive())) {
+            final NightRun run = new NightRun(client, plan, nights.today(), progress, (done, all) -> {
+                progress.end();
+                settling.onProgress(0, done, done, all);
+            }).clearing(clear);
+            if (last != null) {
+                run.until(last);
+            }
+            report = (accepted == null ? run : run.accepting(accepted)).run();
+        }
+        if (output.isJson()) {
+            out().println(report.json());
+        } else {
+            report.print(out());
+        }
+        nights.note(report);
+        return switch (report.outcome()) {
+            case DONE -> ExitCode.OK;
+            case WAITING -> ExitCode.TRY_AGAIN;
+            case STOPPED -> ExitCode.NEEDS_PERSON;
+            case BAD_INPUT -> ExitCode.USAGE;
+            case FAILED -> ExitCode.FAILED;
+        };
+    }
+
+    private LocalDate date(final String option, final String text) {
+        if (text != null && NightPlan.date(text) == null) {
+            throw usage(option + ": must be a date such as 2026-11-24, is " + text);
+        }
+        return text == null ? null : NightPlan.date(text);
+    }
+}
