@@ -1,8 +1,9 @@
 package io.suanpan.analytics;
 
+import io.suanpan.analytics.tables.Database;
 import io.suanpan.analytics.tables.ParquetFolder;
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.node.cli.BookDate;
+import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
@@ -52,7 +53,7 @@ final class BookOptions {
             throw VerbException.badInput("--temp: " + temporary + " is no directory");
         }
         final JournalFiles files = replays ? journal.files() : null;
-        final int first = from == null ? 0 : BookDate.epochDay("--from", from);
+        final int first = from == null ? 0 : DateText.epochDay("--from", from);
         final Database books = new Database(temporary);
         try (progress) {
             books.load(folder, files, first, check, progress);

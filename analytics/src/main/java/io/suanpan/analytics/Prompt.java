@@ -1,8 +1,8 @@
 package io.suanpan.analytics;
 
-import java.io.Console;
-
 import io.suanpan.analytics.output.ResultFormat;
+import io.suanpan.analytics.tables.Database;
+import java.io.Console;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

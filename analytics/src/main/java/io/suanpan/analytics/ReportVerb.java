@@ -1,9 +1,10 @@
 package io.suanpan.analytics;
 
 import io.suanpan.analytics.report.ReportPage;
+import io.suanpan.analytics.tables.Database;
 import io.suanpan.analytics.tables.Day;
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.node.cli.BookDate;
+import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
@@ -35,7 +36,7 @@ public final class ReportVerb extends Verb {
 
     @Override
     public Integer call() throws IOException {
-        final int date = BookDate.epochDay("--book-date", bookDate);
+        final int date = DateText.epochDay("--book-date", bookDate);
         final Path file = out == null ? Path.of("report-" + Day.text(date) + ".html") : out;
         try (WholeFile page = new WholeFile(file); Database opened = books.open(progress("reading"))) {
             final List<Day> days = opened.days();

@@ -1,8 +1,7 @@
 package io.suanpan.analytics;
 
-import picocli.CommandLine.Parameters;
-
 import io.suanpan.analytics.output.ResultFormat;
+import io.suanpan.analytics.tables.Database;
 import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.node.cli.ExitCode;
@@ -24,6 +23,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code suanpan sql}: runs SQL on the books. */
 @Command(name = "sql", description = "Runs SQL on the books, offline: payments, postings, holds, declines, accounts and closing balances.",

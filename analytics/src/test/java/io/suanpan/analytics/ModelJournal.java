@@ -1,7 +1,21 @@
 package io.suanpan.analytics;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Numbering;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.model.ModelLedger;
+import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.JournalContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Journal that the model of the ledger writes, so that no result in it comes from the code under test. */
 public final class ModelJournal implements AutoCloseable {

@@ -4,12 +4,36 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.journal.JournalFiles;
+import io.suanpan.journal.file.FileTree;
+import io.suanpan.node.EmbeddedNode;
+import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs on three days of a small acquirer, whose figures can be calculated in the head. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -51,7 +75,7 @@ class VerbsTest {
         try (ModelJournal journal = new ModelJournal(data)) {
             journal.passMs(lateMs);
             journal.write(account(BANK, 0), account(FEES, 0), account(TEA, 0), account(BOOKS, 0),
-                account(BUYER, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS), Names.ofAccount(TEA).withName(DANGEROUS).withOwner("m-1").command(),
+                account(BUYER, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS), Names.ofAccount(TEA).withName(DANGEROUS).command(),
                 Command.of(Operation.SET_RULE).rule("card").fees(List.of(Fee.to(FEES, 9).withRatePpm(10_000))).build(), cut(0));
             journal.write(move(Operation.TRANSFER, BANK, BUYER, 50_000).code(2).id(1).userData64(-1).build(),
                 move(Operation.PAY, BUYER, TEA, 10_000).rule("card").id(2).merchantReference("1234567890123456789012345678").build(),

@@ -1,7 +1,6 @@
 package io.suanpan.analytics.output;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-
 import io.suanpan.backoffice.sheet.Sheet;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -1,21 +1,17 @@
 package io.suanpan.analytics.output;
 
-import java.sql.Types;
-
-import java.sql.Blob;
-
-import java.time.OffsetDateTime;
-
-import java.sql.ResultSetMetaData;
-
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
+import java.sql.Blob;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,11 +1,5 @@
 package io.suanpan.analytics.tables;
 
-import org.duckdb.DuckDBDriver;
-
-import org.duckdb.DuckDBConnection;
-
-import org.duckdb.DuckDBAppender;
-
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,6 +7,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import org.duckdb.DuckDBAppender;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
 
 /** DuckDB in memory, without a network. Beyond {@link #MEMORY} it uses a temporary directory. */
 public final class Duck implements AutoCloseable {

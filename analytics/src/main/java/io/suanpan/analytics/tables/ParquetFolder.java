@@ -84,6 +84,10 @@ public final class ParquetFolder {
         return root.resolve("_work");
     }
 
+    void deleteWork() throws IOException {
+        delete(work());
+    }
+
     /** States from which the replay goes on. */
     SavedReplays states() {
         return new SavedReplays(root.resolve("_state"));
@@ -110,7 +114,7 @@ public final class ParquetFolder {
         for (final Table table : Table.values()) {
             if (table.layout == Table.Layout.BY_LEDGER_AND_DATE) {
                 for (final Path ledger : children(root.resolve(table.text()))) {
-                    FileTree.delete(ledger.resolve(partition(date)));
+                    delete(ledger.resolve(partition(date)));
                 }
             }
         }
@@ -198,6 +202,12 @@ public final class ParquetFolder {
             throw VerbException.failed(path + ": is missing" + CURE, null);
         }
         return path;
+    }
+
+    private static void delete(final Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            FileTree.delete(directory);
+        }
     }
 
     private static List<Path> children(final Path directory) throws IOException {

@@ -1,7 +1,5 @@
 package io.suanpan.analytics.tables;
 
-import org.duckdb.DuckDBAppender;
-
 import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -10,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import org.duckdb.DuckDBAppender;
 
 /** Rows of one table on their way into files. They wait in a table of DuckDB. */
 final class Rows implements AutoCloseable {

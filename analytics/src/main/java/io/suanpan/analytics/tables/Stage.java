@@ -2,7 +2,6 @@ package io.suanpan.analytics.tables;
 
 import io.suanpan.backoffice.events.DayCutEvent;
 import io.suanpan.engine.command.TrialBalanceRecord;
-import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -38,7 +37,7 @@ final class Stage implements AutoCloseable {
         this.duck = duck;
         this.folder = folder;
         this.partRows = partRows;
-        FileTree.delete(folder.work());
+        folder.deleteWork();
         for (final Table table : Table.values()) {
             rows.put(table, new Rows(duck, table));
             if (table.summed != null) {
@@ -152,7 +151,7 @@ final class Stage implements AutoCloseable {
                 table.close();
             }
         } finally {
-            FileTree.delete(folder.work());
+            folder.deleteWork();
         }
     }
 }

@@ -113,6 +113,11 @@ public final class NodeSettings {
         return reader().number("node.checkpoint-commands", 0);
     }
 
+    /** Times at which the node cuts the day; null = it does not. */
+    public DayCutSchedule dayCut() {
+        return DayCutSchedule.read(reader());
+    }
+
     /** Limits for the free space on the disk of the data directory. */
     public DiskLimits disk() {
         return new DiskLimits(reader().bytes("node.warn-free-bytes"), reader().bytes("node.reserve-free-bytes"));
@@ -356,6 +361,7 @@ public final class NodeSettings {
         durability();
         checkpointCommands();
         disk();
+        dayCut();
         ledger(new TreeMap<>());
         journal();
         retention();

@@ -1,10 +1,14 @@
 package io.suanpan.node.cli.books;
 
+import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.Selection;
+import io.suanpan.node.cli.DateText;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.FolderExport;
+import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.VerbException;
+import io.suanpan.node.compose.ProgressReport;
 import java.io.IOException;
-import java.time.DateTimeException;
-import java.time.LocalDate;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,27 +30,40 @@ public final class ExportVerb extends PostingVerb {
     @Option(names = "--account", paramLabel = "N", arity = "1..*", description = "Write only the lines of these accounts.")
     private Set<Long> accounts = Set.of();
 
+    @Option(names = "--format", paramLabel = "csv|ndjson|xlsx|spreadsheet|parquet", description = FORMATS + " For SQL: parquet.")
+    private Format format;
+
+    /** Each {@link LineFormat}, and the folder of tables. */
+    enum Format {
+        CSV, NDJSON, XLSX, SPREADSHEET, PARQUET
+    }
+
+    @Override
+    LineFormat chosenFormat() {
+        return format == null ? null : LineFormat.valueOf(format.name());
+    }
+
     @Override
     public Integer call() throws IOException {
-        if (isFolder()) {
+        if (format == Format.PARQUET) {
             return writeFolder();
         }
         if (bookDate == null || from != null) {
             throw usage(bookDate == null ? "Missing required option: '--book-date=D'" : "--from: needs --format parquet");
         }
-        return write(Selection.ofBookDate(BookDate.epochDay("--book-date", bookDate)), accounts);
+        return write(Selection.ofBookDate(DateText.epochDay("--book-date", bookDate)), accounts);
     }
 
     private int writeFolder() throws IOException {
         if (!accounts.isEmpty()) {
             throw usage("--account: Parquet has all accounts. Select some with suanpan sql");
         }
-        final int first = from == null ? 0 : BookDate.epochDay("--from", from);
-        final Integer last = bookDate == null ? null : BookDate.epochDay("--book-date", bookDate);
+        final int first = from == null ? 0 : DateText.epochDay("--from", from);
+        final Integer last = bookDate == null ? null : DateText.epochDay("--book-date", bookDate);
         final FolderExport export = Tools.load(FolderExport.class).findFirst().orElseThrow(
             () -> VerbException.failed("--format parquet: needs the directory tools beside the program's jars. Use the whole package", null));
         try (ProgressReport progress = progress("reading")) {
-            export.write(files(), folder(), first, last, progress, out());
+            export.write(files(), outPath(), first, last, progress, out());
         }
         return ExitCode.OK;
     }

@@ -3,6 +3,7 @@ package io.suanpan.node.cli.books;
 import io.suanpan.backoffice.reconcile.KeyField;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
+import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ final class MatchOptions {
     }
 
     int epochDay() {
-        return BookDate.epochDay("--book-date", bookDate);
+        return DateText.epochDay("--book-date", bookDate);
     }
 
     long account() {

@@ -21,25 +21,36 @@ import picocli.CommandLine.Option;
 
 /** Subcommand that writes postings from a journal: {@code export} or {@code statement}. */
 abstract class PostingVerb extends Verb {
+    static final String FORMATS =
+        "For programs: csv (default) or ndjson. For people: xlsx (default for --out FILE.xlsx), or spreadsheet (a CSV).";
+
     private static final String STANDARD_OUTPUT = "-";
 
     @Mixin
     private JournalChoice journal;
 
-    @Option(names = "--format", paramLabel = "csv|ndjson", defaultValue = "csv",
-        description = "csv (default; RFC 4180) or ndjson (one JSON object in each line).")
-    private LineFormat format;
-
     @Option(names = "--out", paramLabel = "FILE|-", defaultValue = STANDARD_OUTPUT,
         description = "Output file; - is standard output (default). The file appears when it is complete.")
     private String out;
 
+    /** Format that the options name; null = none. */
+    abstract LineFormat chosenFormat();
+
+    final JournalFiles files() {
+        return journal.files();
+    }
+
+    /** Path that {@code --out} names; null = none. */
+    final Path outPath() {
+        return out.equals(STANDARD_OUTPUT) ? null : Path.of(out);
+    }
+
     final Integer write(final Selection selection, final Set<Long> accounts) throws IOException {
-        final JournalFiles files = journal.files();
+        final JournalFiles files = files();
         try (ProgressReport progress = progress("reading")) {
             final PostingExport export = new PostingExport(selection, accounts, progress);
             if (out.equals(STANDARD_OUTPUT)) {
-                export.run(files, format, new FileOutputStream(FileDescriptor.out));
+                export.run(files, format(), new FileOutputStream(FileDescriptor.out));
             } else {
                 writeFile(export, files);
             }
@@ -47,9 +58,13 @@ abstract class PostingVerb extends Verb {
         }
     }
 
+    private LineFormat format() {
+        return chosenFormat() == null ? LineFormat.CSV : chosenFormat();
+    }
+
     private void writeFile(final PostingExport export, final JournalFiles files) throws IOException {
         try (WholeFile file = new WholeFile(Path.of(out))) {
-            final ExportSummary summary = export.run(files, format, file.stream());
+            final ExportSummary summary = export.run(files, format(), file.stream());
             file.complete();
             out().printf(Locale.ROOT, "%s: %,d lines of %,d postings, %s, sha256 %s%n",
                 out, summary.lines(), summary.postings(), summary.complete() ? "complete" : "more postings may follow", summary.sha256());

@@ -1,5 +1,6 @@
 package io.suanpan.node.cli.books;
 
+import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.node.cli.TimeText;
 import java.io.IOException;
@@ -20,6 +21,14 @@ public final class StatementVerb extends PostingVerb {
 
     @Option(names = "--to", paramLabel = "T", description = "Last time of the statement, inclusive (default: the end).")
     private String to;
+
+    @Option(names = "--format", paramLabel = "csv|ndjson|xlsx|spreadsheet", description = FORMATS)
+    private LineFormat format;
+
+    @Override
+    LineFormat chosenFormat() {
+        return format;
+    }
 
     @Override
     public Integer call() throws IOException {

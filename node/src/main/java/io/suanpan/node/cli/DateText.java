@@ -4,10 +4,10 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 
 /** Book dates in options. */
-public final class BookDate {
+public final class DateText {
     private static final String NONE = "none";
 
-    private BookDate() {}
+    private DateText() {}
 
     /** The value of an option as an epoch day; 0 before the first day-cut. */
     public static int epochDay(final String option, final String bookDate) {
