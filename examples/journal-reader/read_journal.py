@@ -22,6 +22,9 @@ FIELDS = ("block_length", "template", "schema", "version", "op", "control", "fla
           "debit_account_id", "credit_account_id", "amount", "reference_id", "user_data_128", "user_data_64",
           "user_data_32", "timeout_s", "ledger", "book_date", "timestamp", "sequence")
 FEE_FIELDS = ("rounding", "code", "credit_account_id", "from", "fixed", "min", "max", "rate_ppm", "of")
+# Versions of a header that has the number of a key instead of the schema, and the kinds of a key's bounds.
+WITH_KEY = (0x4B01, 0x4B02, 0x4B03)
+BOUNDS = (None, "ledgers", "accounts", "account-codes", "codes", "amounts", "rules", "guarded-only")
 # Names of the fields that commands of these templates use for something else.
 ACCOUNT, BOOK, REFERENCE = 1, 4, 6
 OTHER_NAMES = {
@@ -95,6 +98,12 @@ def command(frame):
     fields = dict(zip(FIELDS, FRAME.unpack(frame)))
     names = OTHER_NAMES.get(fields["template"], {})
     line = {"sequence": fields.pop("sequence"), "timestamp": fields.pop("timestamp"), "op": OPERATIONS[fields.pop("op")]}
+    if fields["version"] in WITH_KEY:
+        line["key"] = fields["schema"]
+    if fields["template"] == REFERENCE and frame[12] == 3:
+        kinds = int.from_bytes(frame[13:16], "little")
+        ranges = enumerate(struct.iter_unpack("<QQ", frame[16:112]))
+        return {**line, "bounds": [f"{BOUNDS[kinds >> 4 * i & 15]} {first}-{last}" for i, (first, last) in ranges if kinds >> 4 * i]}
     if fields["template"] == REFERENCE:
         line["of_sequence"] = line["sequence"] - fields["flags"] // 2
         if frame[12] == 1:

@@ -188,7 +188,8 @@ async function holdRoles(page) {
   await signIn(reader);
   await see('needs a key with the role audit', panel('Hot accounts'));
   await page.goto(`${node.url}/console#account?id=${WALLET}`);
-  await see('console:alice', panel('Statement'));
+  await see(/console:alicealice #1/, panel('Statement'));
+  await see('alice #1', fact('Opened with the key'));
   assert.deepEqual(await page.locator('main button').allTextContents(), ['Refresh', 'Show']);
   assert.equal(await total(/^suanpan_refused_total.*role_too_low/), 0);
   await assert.rejects(send({ ...node, key: reader }, { op: 'freeze', account_id: 1, side: 'both' }), /role_too_low/);
@@ -204,7 +205,7 @@ async function stopAndReturn(page) {
   await node.ended;
   const journal = await suanpan('journal', 'dump', '--data', data, '--from', sequenceBeforeActs);
   assert.deepEqual([...journal.matchAll(/"op":"(?:act","act":")?(\w+)".*"key":1}/g)].map(match => match[1]),
-    ['set_limit', 'day_cut', 'night', 'freeze', 'set_velocity', 'unfreeze', 'release', 'release', 'snapshot']);
+    ['set_limit', 'day_cut', 'night', 'freeze', 'set_velocity', 'unfreeze', 'release', 'snapshot']);
   node = await serve('node', SETTINGS + new URL(node.url).port, node.key);
   await page.locator('.banner').waitFor({ state: 'detached' });
   await suanpan('keys', 'revoke', 'bob', '--data', data);

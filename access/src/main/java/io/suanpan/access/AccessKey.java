@@ -1,5 +1,8 @@
 package io.suanpan.access;
 
+import io.suanpan.engine.command.Bounds;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.KeyFrames;
 import java.time.Instant;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -9,17 +12,19 @@ public final class AccessKey {
     private final String name;
     private final Role role;
     private final int rate;
+    private final Bounds bounds;
     private final RateLimit limit;
     private final LongAdder requests = new LongAdder();
     private final LongAdder refusals = new LongAdder();
     private volatile Refusal fault;
     private volatile Instant expiresAt;
 
-    AccessKey(final int number, final String name, final Role role, final int rate, final Refusal fault) {
+    AccessKey(final int number, final String name, final Role role, final int rate, final Bounds bounds, final Refusal fault) {
         this.number = number;
         this.name = name;
         this.role = role;
         this.rate = rate;
+        this.bounds = bounds;
         this.limit = new RateLimit(rate, System.nanoTime());
         this.fault = fault;
     }
@@ -40,6 +45,23 @@ public final class AccessKey {
     /** Most commands a second; 0 = no limit. */
     public int rate() {
         return rate;
+    }
+
+    /** Bounds within which the key may use its role. */
+    public Bounds bounds() {
+        return bounds;
+    }
+
+    /** Most frames that a batch of this key can have, because its bounds follow them. */
+    public int mostCommands() {
+        return CommandBatch.MAX_COMMANDS - bounds.frames();
+    }
+
+    /** Writes this key and its bounds into a batch that it may send, and that has room for them. The rules must know keys. */
+    public void sign(final CommandBatch batch) {
+        if (number != 0) {
+            KeyFrames.sign(batch, role == Role.OPERATE ? number | KeyFrames.OPERATOR : number, bounds);
+        }
     }
 
     /** Counts commands against the rate limit. False = they are too many. */
@@ -88,6 +110,9 @@ public final class AccessKey {
         return switch (refusal) {
             case ROLE_TOO_LOW -> "the key " + name + " has the role " + role.text() + "; this needs " + Role.of(operations).text();
             case RATE_EXCEEDED -> "the key " + name + " may send " + rate + " commands a second; send this request again later";
+            case OUT_OF_BOUNDS -> "this is outside the bounds of the key " + name + ": " + bounds;
+            case NO_ROOM_FOR_BOUNDS ->
+                "the key " + name + " has bounds, so a request can have " + mostCommands() + " commands and references; split it";
             default -> refusal.detail();
         };
     }

@@ -3,6 +3,8 @@ package io.suanpan.access;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.HistoryReader;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -54,6 +56,26 @@ public final class Entrance {
     /** Entrance for {@link Node#read}. Thread-safe. */
     public static Entrance forReads(final Node node) {
         return new Entrance(node, node::read, false);
+    }
+
+    /** Caller for the lookups of a search. It passes on only the records that the key may see. */
+    public static Caller insideBounds(final Caller caller) {
+        return new Caller() {
+            @Override
+            public void onResults(final ResultBatch results) {
+                caller.onResults(results.without(ResultCode.OUT_OF_BOUNDS));
+            }
+
+            @Override
+            public void onUnknown(final Throwable cause) {
+                caller.onUnknown(cause);
+            }
+
+            @Override
+            public void onRefused(final Submission reason, final CommandBatch batch) {
+                caller.onRefused(reason, batch);
+            }
+        };
     }
 
     /** Sends a batch. You may reuse it when this method returns. */

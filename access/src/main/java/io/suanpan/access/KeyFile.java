@@ -1,5 +1,6 @@
 package io.suanpan.access;
 
+import io.suanpan.engine.command.Bounds;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -27,10 +28,11 @@ import java.util.regex.Pattern;
  * enough: nobody can try them all.
  *
  * <pre>
- *  number name role created revoked hash [rate] [expires=time]
+ *  number name role created revoked hash [rate] [expires=time] [bounds]
  * </pre>
  *
- * <p>Revoked keys stay in the file, so that no number is used twice. Each change replaces the whole file.
+ * <p>Revoked keys stay in the file, so that no number is used twice. Each change replaces the whole file. A build
+ * that does not know a bound cannot read the file, so it never takes a key for less confined than it is.
  */
 public final class KeyFile {
     /** Size of a key. */
@@ -39,7 +41,8 @@ public final class KeyFile {
     private static final int MOST_KEYS = 65_535;
     private static final String HEADING = "# Change keys with `suanpan keys`. The journal has their numbers: delete no line.";
     private static final Pattern LINE = Pattern.compile(
-        "([1-9][0-9]{0,4}) ([A-Za-z0-9._-]{1,64}) ([a-z]+) (\\S+) (\\S+) ([0-9a-f]{64})(?: ([1-9][0-9]{0,9}))?(?: expires=(\\S+))?");
+        "([1-9][0-9]{0,4}) ([A-Za-z0-9._-]{1,64}) ([a-z]+) (\\S+) (\\S+) ([0-9a-f]{64})(?: ([1-9][0-9]{0,9}))?(?: expires=(\\S+))?"
+            + "(?: (.+))?");
     private static final String VALID = "-";
     private static final HexFormat HEX = HexFormat.of();
 
@@ -72,7 +75,7 @@ public final class KeyFile {
                 final KeyRow row = row(text);
                 if (row == null || (!rows.isEmpty() && row.number() <= rows.get(rows.size() - 1).number())) {
                     throw new IOException(path + ", line " + line + ": must be a rising number, name, role, time of creation, time of "
-                        + "revocation or -, hash, and optionally a rate and expires=TIME");
+                        + "revocation or -, hash, and optionally a rate, expires=TIME and bounds");
                 }
                 rows.add(row);
             }
@@ -86,7 +89,8 @@ public final class KeyFile {
             return !fields.matches() ? null : new KeyRow(Integer.parseInt(fields.group(1)), fields.group(2),
                 Role.valueOf(fields.group(3).toUpperCase(Locale.ROOT)), fields.group(7) == null ? 0 : Integer.parseInt(fields.group(7)),
                 Instant.parse(fields.group(4)), fields.group(5).equals(VALID) ? null : Instant.parse(fields.group(5)),
-                fields.group(8) == null ? null : Instant.parse(fields.group(8)), fields.group(6));
+                fields.group(8) == null ? null : Instant.parse(fields.group(8)), fields.group(6),
+                Bounds.parse(fields.group(9) == null ? "" : fields.group(9)));
         } catch (final IllegalArgumentException | DateTimeException e) {
             return null;
         }
@@ -102,6 +106,11 @@ public final class KeyFile {
         return createUntil(name, role, rate, null);
     }
 
+    /** Creates a key without bounds. */
+    public String createUntil(final String name, final Role role, final int rate, final Instant expiresAt) throws IOException {
+        return createWithin(name, role, rate, expiresAt, Bounds.NONE);
+    }
+
     /**
      * Creates a key.
      *
@@ -109,15 +118,22 @@ public final class KeyFile {
      * @param role      what the key may do
      * @param rate      most commands a second; 0 = no limit
      * @param expiresAt time from which it is refused; null = never
+     * @param bounds    bounds within which it may use its role
      * @return the key, which is stored nowhere: 64 hexadecimal digits
      * @throws IOException              if the file cannot be read or written
-     * @throws IllegalArgumentException if the name cannot be used
+     * @throws IllegalArgumentException if the name cannot be used, or the role cannot have these bounds
      */
-    public String createUntil(final String name, final Role role, final int rate, final Instant expiresAt) throws IOException {
+    public String createWithin(final String name, final Role role, final int rate, final Instant expiresAt, final Bounds bounds)
+        throws IOException {
         final byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
-        change(rows -> add(rows, name, role, rate, expiresAt, hash(key)));
+        change(rows -> add(rows, name, role, rate, expiresAt, hash(key), bounds));
         return HEX.formatHex(key);
+    }
+
+    /** Creates an entry without bounds for a certificate. */
+    public void create(final String name, final Role role, final int rate, final X509Certificate certificate) throws IOException {
+        create(name, role, rate, certificate, Bounds.NONE);
     }
 
     /**
@@ -125,8 +141,9 @@ public final class KeyFile {
      *
      * @param certificate what the client shows; may be signed by itself
      */
-    public void create(final String name, final Role role, final int rate, final X509Certificate certificate) throws IOException {
-        change(rows -> add(rows, name, role, rate, null, hash(encoded(certificate))));
+    public void create(final String name, final Role role, final int rate, final X509Certificate certificate, final Bounds bounds)
+        throws IOException {
+        change(rows -> add(rows, name, role, rate, null, hash(encoded(certificate)), bounds));
     }
 
     static byte[] encoded(final X509Certificate certificate) {
@@ -138,12 +155,12 @@ public final class KeyFile {
     }
 
     private static KeyRow add(final List<KeyRow> rows, final String name, final Role role, final int rate, final Instant expiresAt,
-        final byte[] hash) {
+        final byte[] hash, final Bounds bounds) {
         if (rate < 0) {
             throw new IllegalArgumentException("rate: must not be negative, is " + rate);
         }
         final int number = rows.isEmpty() ? 1 : rows.get(rows.size() - 1).number() + 1;
-        final KeyRow row = new KeyRow(number, name, role, rate, now(), null, expiresAt, HEX.formatHex(hash));
+        final KeyRow row = new KeyRow(number, name, role, rate, now(), null, expiresAt, HEX.formatHex(hash), bounds);
         if (row(text(row)) == null) {
             throw new IllegalArgumentException("name: must be 1 to 64 letters, digits, dots, dashes or underscores, is " + name);
         }
@@ -173,7 +190,8 @@ public final class KeyFile {
         for (int i = 0; i < rows.size(); i++) {
             final KeyRow row = rows.get(i);
             if (row.name().equals(name) && row.revokedAt() == null) {
-                rows.set(i, new KeyRow(row.number(), name, row.role(), row.rate(), row.createdAt(), now(), row.expiresAt(), row.hash()));
+                rows.set(i, new KeyRow(row.number(), name, row.role(), row.rate(), row.createdAt(), now(), row.expiresAt(), row.hash(),
+                    row.bounds()));
                 return row;
             }
         }
@@ -210,7 +228,8 @@ public final class KeyFile {
     private static String text(final KeyRow row) {
         return row.number() + " " + row.name() + ' ' + row.role().text() + ' ' + row.createdAt() + ' '
             + (row.revokedAt() == null ? VALID : row.revokedAt().toString()) + ' ' + row.hash()
-            + (row.rate() == 0 ? "" : " " + row.rate()) + (row.expiresAt() == null ? "" : " expires=" + row.expiresAt());
+            + (row.rate() == 0 ? "" : " " + row.rate()) + (row.expiresAt() == null ? "" : " expires=" + row.expiresAt())
+            + (row.bounds().isNone() ? "" : " " + row.bounds());
     }
 
     static byte[] hash(final byte[] key) {

@@ -1,5 +1,7 @@
 package io.suanpan.access;
 
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
 import java.time.Instant;
 
 /**
@@ -13,5 +15,18 @@ import java.time.Instant;
  * @param revokedAt time from which it is refused; null = it is valid
  * @param expiresAt time from which it is refused without being revoked; null = never
  * @param hash      SHA-256 of the key or of the certificate, hexadecimal
+ * @param bounds    bounds within which it may use its role
  */
-public record KeyRow(int number, String name, Role role, int rate, Instant createdAt, Instant revokedAt, Instant expiresAt, String hash) {}
+public record KeyRow(
+    int number, String name, Role role, int rate, Instant createdAt, Instant revokedAt, Instant expiresAt, String hash, Bounds bounds) {
+
+    /** Refuses bounds that would not confine the role. */
+    public KeyRow {
+        for (final Bound bound : Bound.values()) {
+            if (bounds.has(bound) && role != Role.TRANSACT && (bound.isOfChanges() || (role != Role.READ && role != Role.AUDIT))) {
+                throw new IllegalArgumentException(bound.text() + ": needs the role " + (bound.isOfChanges() ? "" : "read, audit or ")
+                    + "transact, not " + role.text());
+            }
+        }
+    }
+}

@@ -1,6 +1,9 @@
 package io.suanpan.access;
 
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,12 +31,13 @@ public final class Keys {
 
     private final KeyFile file;
     private final boolean areNeeded;
-    private final AccessKey anyone = new AccessKey(0, "anyone", Role.OPERATE, 0, null);
-    private final AccessKey missing = new AccessKey(0, "", Role.READ, 0, Refusal.KEY_MISSING);
-    private final AccessKey unknown = new AccessKey(0, "", Role.READ, 0, Refusal.KEY_UNKNOWN);
-    private final AccessKey expired = new AccessKey(0, "", Role.READ, 0, Refusal.CERTIFICATE_EXPIRED);
+    private final AccessKey anyone = new AccessKey(0, "anyone", Role.OPERATE, 0, Bounds.NONE, null);
+    private final AccessKey missing = new AccessKey(0, "", Role.READ, 0, Bounds.NONE, Refusal.KEY_MISSING);
+    private final AccessKey unknown = new AccessKey(0, "", Role.READ, 0, Bounds.NONE, Refusal.KEY_UNKNOWN);
+    private final AccessKey expired = new AccessKey(0, "", Role.READ, 0, Bounds.NONE, Refusal.CERTIFICATE_EXPIRED);
     private final AtomicLongArray refusals = new AtomicLongArray(Refusal.values().length);
     private volatile Map<Long, Held> held = Map.of();
+    private volatile Map<Integer, String> names = Map.of();
     private String version = "";
 
     /** A key with its hash. */
@@ -67,6 +72,11 @@ public final class Keys {
         held.values().forEach(one -> keys.add(one.key));
         keys.sort((a, b) -> Integer.compare(a.number(), b.number()));
         return keys;
+    }
+
+    /** Name of the key with a number; null = the file has none. */
+    public String name(final int number) {
+        return names.get(number);
     }
 
     /** Whether the key with this number may be used now. */
@@ -134,22 +144,44 @@ public final class Keys {
         return refusal == null ? null : refuse(key, refusal);
     }
 
+    /** As {@link #check(AccessKey, int)}, for something that cannot be kept within bounds. */
+    public Refusal checkUnconfined(final AccessKey key, final int operations) {
+        final Refusal refusal = check(key, operations);
+        return refusal != null || key.bounds().isNone() ? refusal : refuse(key, Refusal.OUT_OF_BOUNDS);
+    }
+
+    /** As {@link #check(AccessKey, int)}, for a ledger that follows some rules. */
+    public Refusal check(final AccessKey key, final int operations, final RulesVersion rules) {
+        final Refusal refusal = check(key, operations);
+        return refusal != null || key.bounds().isNone() || rules.has(RuleChange.KEYS_AND_BOUNDS) ? refusal
+            : refuse(key, Refusal.BOUNDS_NEED_UPGRADE);
+    }
+
     /**
-     * Checks whether a key may send a batch. Writes its number into the commands of operators, so that the journal has it.
-     * Counts refusals.
+     * Checks whether a key may send a batch. Writes its number and its bounds into it, so that the journal has them. Counts refusals.
      *
      * @param operations those of the batch
+     * @param rules      those that the ledger follows
      * @return null = it may
      */
-    public Refusal check(final AccessKey key, final int operations, final CommandBatch batch) {
-        final Refusal refusal = check(key, operations);
+    public Refusal check(final AccessKey key, final int operations, final CommandBatch batch, final RulesVersion rules) {
+        final Refusal refusal = check(key, operations, rules);
         if (refusal != null) {
             return refusal;
+        }
+        if (batch.count() > key.mostCommands()) {
+            return refuse(key, Refusal.NO_ROOM_FOR_BOUNDS);
+        }
+        if (!key.take(batch.count() - batch.references())) {
+            return refuse(key, Refusal.RATE_EXCEEDED);
         }
         if ((operations & Role.ACTS) != 0) {
             batch.askedBy(key.number());
         }
-        return key.take(batch.count() - batch.references()) ? null : refuse(key, Refusal.RATE_EXCEEDED);
+        if (batch.count() > 0 && rules.has(RuleChange.KEYS_AND_BOUNDS)) {
+            key.sign(batch);
+        }
+        return null;
     }
 
     private Refusal refuse(final AccessKey key, final Refusal refusal) {
@@ -201,8 +233,8 @@ public final class Keys {
             final long index = index(HEX.parseHex(row.hash()));
             final Held before = held.get(index);
             final boolean isSame = before != null && before.row.number() == row.number() && before.row.role() == row.role()
-                && before.row.rate() == row.rate();
-            final AccessKey key = isSame ? before.key : new AccessKey(row.number(), row.name(), row.role(), row.rate(), null);
+                && before.row.rate() == row.rate() && before.row.bounds().equals(row.bounds());
+            final AccessKey key = isSame ? before.key : new AccessKey(row.number(), row.name(), row.role(), row.rate(), row.bounds(), null);
             key.follow(row, Instant.now());
             next.put(index, new Held(row, key));
         }
@@ -211,6 +243,7 @@ public final class Keys {
                 before.key.fault(Refusal.KEY_UNKNOWN);
             }
         });
+        names = rows.stream().collect(Collectors.toUnmodifiableMap(KeyRow::number, KeyRow::name));
         held = next;
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +88,20 @@ class KeysTest {
         assertEquals(end, file.revoke("gateway").expiresAt());
     }
 
+    /** The pattern is that of 0a681893, which refuses a file with any other line. */
+    @Test
+    void shouldWriteBoundsSoThatAReleasedBuildCannotOverlookThem() throws IOException {
+        final String released = "([1-9][0-9]{0,4}) ([A-Za-z0-9._-]{1,64}) ([a-z]+) (\\S+) (\\S+) ([0-9a-f]{64})(?: ([1-9][0-9]{0,9}))?";
+        file.create("free", Role.TRANSACT, 5);
+        for (final Bound bound : Bound.values()) {
+            final Bounds bounds = Bounds.NONE.with(bound, bound == Bound.RULES ? "标准 rate, 5" : "5");
+            file.createWithin(bound.text(), Role.TRANSACT, 5, null, bounds);
+            assertEquals(bounds, file.revoke(bound.text()).bounds());
+        }
+        assertEquals(1, Files.readAllLines(file.path()).stream().filter(line -> line.matches(released)).count());
+        assertEquals(1, file.read().stream().filter(row -> row.bounds().isNone()).count());
+    }
+
     @Test
     void shouldKeepTheKeysWhenTheFileIsLostOrInvalid() throws IOException {
         final String text = file.create("gateway", Role.TRANSACT);
@@ -124,6 +140,8 @@ class KeysTest {
     @ParameterizedTest
     @ValueSource(strings = {"1 a read 2026-01-01T00:00:00Z -", "0 a read 2026-01-01T00:00:00Z - HASH",
         "1 a king 2026-01-01T00:00:00Z - HASH", "1 a read yesterday - HASH",
+        "1 a read 2026-01-01T00:00:00Z - HASH hours=9-17", "1 a read 2026-01-01T00:00:00Z - HASH accounts=",
+        "1 a operate 2026-01-01T00:00:00Z - HASH accounts=1",
         "1 a read 2026-01-01T00:00:00Z - HASH\n1 b read 2026-01-01T00:00:00Z - HASH"})
     void shouldNameTheInvalidLine(final String lines) throws IOException {
         Files.createDirectories(file.path().getParent());

@@ -69,7 +69,12 @@ public class Node implements Submitter {
 
     /** Finds the ids of the records with a reference, oldest first; null = the history has lost some. Needs a history. */
     public final List<Id128> search(final String reference) {
-        return history().references().find(reference, CommandBatch.MAX_COMMANDS);
+        return search(reference, CommandBatch.MAX_COMMANDS);
+    }
+
+    /** As {@link #search(String)}, for a number of records at most. */
+    public final List<Id128> search(final String reference, final int most) {
+        return history().references().find(reference, most);
     }
 
     /** Reference of the record with a timestamp; null = it has none. */

@@ -206,6 +206,7 @@
         <field name="ledger" id="17" type="uint32" offset="108"/>
         <field name="code" id="18" type="uint16" offset="112"/>
         <field name="flags" id="19" type="uint16" offset="114"/>
+        <field name="key" id="23" type="uint16" offset="116" description="Number of the key that opened the account; 0: none"/>
         <field name="recordTimestamp" id="20" type="int64" offset="120" description="When the account was opened"/>
         <field name="recordSequence" id="21" type="int64" offset="128"/>
         <field name="available" id="22" type="int64" offset="136" description="What the guard still allows; -2^63: the account has none"/>
@@ -240,9 +241,9 @@
         <field name="overcaptureBps" id="23" type="uint16" offset="122"/>
         <field name="bookDate" id="24" type="int32" offset="124" description="Epoch day; 0 before the first day-cut"/>
         <field name="recordTimestamp" id="25" type="int64" offset="128"/>
-        <field name="remaining" id="26" type="int64" offset="136" description="What a live hold still holds; what was refunded of a posting"/>
+        <field name="remaining" id="26" type="int64" offset="136" description="What a live hold still holds; what was refunded of a posting. With a reason: number of the key that sent the command"/>
         <field name="recordSequence" id="27" type="int64" offset="144"/>
-        <field name="available" id="29" type="int64" offset="152" description="With a reason: as in DeclineResult; -2^63: the amount was not the reason"/>
+        <field name="available" id="29" type="int64" offset="152" description="With a reason: as in DeclineResult; -2^63: the amount was not the reason. Without one: number of the key that sent the command"/>
         <field name="ruleLimit" id="30" type="int64" offset="160" description="With legs, its lower half is the number of their first row"/>
     </sbe:message>
 

@@ -1,5 +1,6 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.ledger.books.RecordKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -12,9 +13,13 @@ import java.util.Arrays;
  * every value can be read as a whole word. A column begins with a byte that has its number of bits and two flags. Then follow
  * the line's base and its step (4 bytes each, only if the flag is set), and the values, up to a whole byte. A row's value is base
  * + row × step + its bits, modulo 2^32.
+ *
+ * <p>A number of bits above 32 marks a column whose values differ only in the key of their records. It has 32 bits less, and they count
+ * from the key's first bit. Only rules that know keys lead to such a column.
  */
 final class Columns {
     private static final int BITS = 63;
+    private static final int KEY_SHIFT = RecordKeys.SHIFT - Integer.SIZE;
     private static final int HAS_BASE = 64;
     private static final int HAS_STEP = 128;
     private static final int MOST_HEADER_BYTES = 1 + 2 * Integer.BYTES;
@@ -52,11 +57,19 @@ final class Columns {
 
     /** Adds the next words of all rows, from a table that has only these. */
     Columns add(final long[] words, final int stride) {
+        return add(words, stride, -1);
+    }
+
+    /** As {@link #add(long[], int)}, for rows that have a key in one word. */
+    Columns add(final long[] words, final int stride, final int keyWord) {
         compare(words, stride);
         for (int word = 0; word < stride; word++) {
             for (int shift = 0; shift < Long.SIZE; shift += Integer.SIZE) {
-                if ((int) (differences[word] >>> shift) == 0) {
+                final int differing = (int) (differences[word] >>> shift);
+                if (differing == 0) {
                     header(0, (int) (words[word] >>> shift), 0);
+                } else if (word == keyWord && shift > 0 && Integer.numberOfTrailingZeros(differing) >= KEY_SHIFT) {
+                    addKeys(words, word, stride);
                 } else {
                     addColumn(words, word, stride, shift);
                 }
@@ -96,6 +109,19 @@ final class Columns {
         if (bits > 0) {
             write(bits, least);
         }
+    }
+
+    private void addKeys(final long[] words, final int word, final int stride) {
+        int least = Integer.MAX_VALUE;
+        int most = 0;
+        for (int row = 0; row < rows; row++) {
+            distances[row] = (int) (words[word + row * stride] >>> RecordKeys.SHIFT);
+            least = Math.min(least, distances[row]);
+            most = Math.max(most, distances[row]);
+        }
+        final int bits = Integer.SIZE - Integer.numberOfLeadingZeros(most - least);
+        header(Integer.SIZE + bits, (int) (words[word] >>> Integer.SIZE) + ((least - distances[0]) << KEY_SHIFT), 0);
+        write(bits, least);
     }
 
     /** Step of the line from a column's first value to its last; 0 = the values in between are not near that line. */
@@ -167,11 +193,12 @@ final class Columns {
             at += (header & HAS_BASE) == 0 ? 0 : Integer.BYTES;
             final int step = (header & HAS_STEP) == 0 ? 0 : block.getInt(at);
             at += (header & HAS_STEP) == 0 ? 0 : Integer.BYTES;
-            final int bits = header & BITS;
+            final int shift = (header & BITS) > Integer.SIZE ? KEY_SHIFT : 0;
+            final int bits = (header & BITS) - (shift > 0 ? Integer.SIZE : 0);
             final long mask = (1L << bits) - 1;
             for (int row = first, i = column / 2; row < first + rows; row++, i += width) {
                 final int bit = row * bits;
-                final long value = (base + row * step + ((block.getLong(at + (bit >>> 3)) >>> (bit & 7)) & mask)) & HALF;
+                final long value = (base + row * step + (((block.getLong(at + (bit >>> 3)) >>> (bit & 7)) & mask) << shift)) & HALF;
                 words[i] = column % 2 == 0 ? value : words[i] | value << Integer.SIZE;
             }
             at += bytes(rows(block), bits);

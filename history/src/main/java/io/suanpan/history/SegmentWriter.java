@@ -47,7 +47,7 @@ final class SegmentWriter implements AutoCloseable {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
             portion.copy(i, count, words, balances);
-            columns.begin(count).add(words, ROW).add(balances, BALANCES);
+            columns.begin(count).add(words, ROW, RecordTable.SEQUENCE).add(balances, BALANCES);
             newestNs = RecordTable.insertionTime(words, (count - 1) * ROW);
             for (int row = 0; row < count; row++) {
                 ids.add(words[row * ROW + RecordHistory.ID_HI], words[row * ROW + RecordHistory.ID_LO]);

@@ -3,6 +3,7 @@ package io.suanpan.history;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.stream.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -49,6 +50,20 @@ class ColumnsTest {
         assertEquals(EMPTY + 8, bytes(row -> 1_000 + 7L * row), "a counter has a base and a step");
         assertEquals(EMPTY + 4 + ROWS * 2 / 8, bytes(row -> 1_022 + row % 3), "1,022 to 1,024 need two bits");
         assertEquals(EMPTY + ROWS * (1 + 2) / 8, bytes(row -> (long) (row % 2) << 32 | row % 3), "each half counts alone");
+    }
+
+    @Test
+    void shouldTakeOnlyTheBitsOfKeysAboveASequence() {
+        for (final long keys : new long[] {4, 1 << 11}) {
+            final long[] words = IntStream.range(0, ROWS)
+                .mapToLong(row -> (row * 7_919L % keys) << RecordKeys.SHIFT | 5L << Integer.SIZE | row).toArray();
+            final ByteBuffer block = new Columns(ByteBuffer.allocate(Columns.mostBytes(ROWS, 1)).order(ByteOrder.LITTLE_ENDIAN), ROWS, 1)
+                .begin(ROWS).add(words, 1, 0).finish();
+            final long[] unpacked = new long[ROWS - 1];
+            Columns.unpack(block, 1, ROWS - 1, 1, unpacked);
+            assertArrayEquals(Arrays.copyOfRange(words, 1, ROWS), unpacked);
+            assertEquals(EMPTY + 8 + ROWS * Long.numberOfTrailingZeros(keys) / 8, block.limit());
+        }
     }
 
     private static long anySize(final SplittableRandom random) {

@@ -65,11 +65,12 @@ class KeysServeTest {
         }
         final String dump = new Program(home).run("journal", "dump", "--data", data).out();
         assertTrue(dump.contains("\"op\":\"day_cut\",\"book_date\":\"2026-11-11\",\"key\":1}"), dump);
-        for (final String act : List.of("key_accepted 1", "key_accepted 2", "key_revoked 2", "snapshot 1", "release 1")) {
+        assertTrue(dump.lines().anyMatch(line -> line.contains("\"op\":\"release\"") && line.endsWith("\"key\":1}")), dump);
+        for (final String act : List.of("key_accepted 1", "key_accepted 2", "key_revoked 2", "snapshot 1")) {
             assertTrue(dump.contains("\"op\":\"act\",\"act\":\"" + act.replace(" ", "\",\"key\":") + "}"), dump);
         }
         final String list = new Program(home).run("keys", "list", "--data", data).out();
-        assertTrue(list.matches("(?s) *key .*\n *1  ops  .*  operate .* -  +-\n *2  auditor  .*  audit .*Z  -\n"), list);
+        assertTrue(list.matches("(?s) *key .*\n *1  ops  .*  operate .* -  +-  +-\n *2  auditor  .*  audit .*Z  -  +-\n"), list);
     }
 
     @Test

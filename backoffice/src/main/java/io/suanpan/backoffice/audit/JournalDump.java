@@ -1,8 +1,10 @@
 package io.suanpan.backoffice.audit;
 
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.journal.JournalFiles;
@@ -90,6 +92,7 @@ public final class JournalDump {
         final Map<Long, String> references = ReferenceFrames.bySequence(frames);
         final Map<Integer, List<Integer>> details = details(frames);
         long batch = 0;
+        String bounds = null;
         for (int i = 0; i < frames.count(); i++) {
             final int offset = frames.offset(i);
             final long sequence = CommandFrame.sequence(frames.buffer(), offset);
@@ -105,6 +108,10 @@ public final class JournalDump {
                 if (key != 0) {
                     text.name("key").plain(key);
                 }
+                if (KeyFrames.isConfined(frames.buffer(), offset)) {
+                    bounds = bounds == null ? bounds(frames, i) : bounds;
+                    text.name("bounds").text(bounds);
+                }
                 if (references.containsKey(sequence)) {
                     text.name("reference").escaped(references.get(sequence));
                 }
@@ -112,11 +119,21 @@ public final class JournalDump {
             }
             if ((CommandFrame.control(frames.buffer(), offset) & CommandFrame.END_OF_BATCH) != 0) {
                 batch = 0;
+                bounds = null;
             }
             if (text.length() >= FLUSH_BYTES) {
                 flush();
             }
         }
+    }
+
+    /** Text of the bounds in the batch of a command. */
+    private static String bounds(final FrameWindow frames, final int index) {
+        int last = index;
+        while ((CommandFrame.control(frames.buffer(), frames.offset(last)) & CommandFrame.END_OF_BATCH) == 0) {
+            last++;
+        }
+        return new Bounds().read(frames, last + 1).toString();
     }
 
     /** Offsets of previous ids and lines of fees, by the indexes of their commands. */

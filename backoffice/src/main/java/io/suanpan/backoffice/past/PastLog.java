@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.past;
 
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
@@ -114,7 +115,7 @@ final class PastLog extends NoLog {
         return new FrameWindow(CommandFrame.BYTES).wrap(copy, kept);
     }
 
-    /** Moves the references and details of the first commands up behind them, because results depend on them. Returns the new count. */
+    /** Moves the references, details and bounds of the first commands up behind them: results depend on them. Returns the new count. */
     private static int keepReferences(final UnsafeBuffer frames, final int count) {
         int kept = count;
         boolean isOpen = (CommandFrame.control(frames, (count - 1) * CommandFrame.BYTES) & CommandFrame.END_OF_BATCH) == 0;
@@ -122,11 +123,12 @@ final class PastLog extends NoLog {
             final int from = i * CommandFrame.BYTES;
             final int command = i - ReferenceFrames.distance(frames, from);
             isOpen = (CommandFrame.control(frames, from) & CommandFrame.END_OF_BATCH) == 0;
-            if (CommandFrame.operation(frames, from) == Operation.REFERENCE.number() && command < count) {
+            final boolean areBounds = Bounds.areIn(frames, from);
+            if (areBounds || (CommandFrame.operation(frames, from) == Operation.REFERENCE.number() && command < count)) {
                 final int to = kept * CommandFrame.BYTES;
                 final int before = to - CommandFrame.BYTES;
                 frames.putBytes(to, frames, from, CommandFrame.BYTES);
-                ReferenceFrames.distance(frames, to, kept - command);
+                ReferenceFrames.distance(frames, to, areBounds ? 0 : kept - command);
                 CommandFrame.stamp(frames, to, CommandFrame.timestamp(frames, before) + 1, CommandFrame.sequence(frames, before) + 1);
                 kept++;
             }

@@ -15,6 +15,7 @@ package io.suanpan.engine.command;
  * @param sequence    sequence of the command that opened the account
  * @param available   amount that the guard still lets the account debit, or credit, minor units; negative if the limit is lower
  *                    than what is used; null = the account has no guard
+ * @param key         number of the key that has opened the account; 0 = none
  */
 public record AccountRecord(
     Balances balances,
@@ -27,7 +28,15 @@ public record AccountRecord(
     int flags,
     long timestamp,
     long sequence,
-    Long available) {
+    Long available,
+    int key) {
+
+    /** Creates the record of an account that was opened without a key. */
+    public AccountRecord(
+        final Balances balances, final long creditLimit, final Id128 userData128, final long userData64, final int userData32,
+        final int ledger, final int code, final int flags, final long timestamp, final long sequence, final Long available) {
+        this(balances, creditLimit, userData128, userData64, userData32, ledger, code, flags, timestamp, sequence, available, 0);
+    }
 
     /**
      * Creates a record without {@code available}.

@@ -304,7 +304,8 @@ public final class CommandBatch {
         return index < 0 || index >= count ? 0 : CommandFrame.operation(buffer, index << CommandFrame.SHIFT);
     }
 
-    private int attach(final int index) {
+    /** Appends a frame that belongs to the command at an index. */
+    int attach(final int index) {
         final int offset = append(Operation.REFERENCE, (count - index) << 1);
         references++;
         return offset;

@@ -89,9 +89,10 @@ public final class CommandFrame {
         return FrameMemory.getShort(buffer, offset, CODE);
     }
 
-    /** Number of the key with which an operator's command came; 0 = none, or another command. */
+    /** Number of the key with which a command came; 0 = none. */
     public static int key(final UnsafeBuffer buffer, final int offset) {
-        return Operation.isOfOperators(operation(buffer, offset)) ? FrameMemory.getShort(buffer, offset, KEY) : 0;
+        return Operation.isOfOperators(operation(buffer, offset)) ? FrameMemory.getShort(buffer, offset, KEY)
+            : KeyFrames.author(buffer, offset) & KeyFrames.KEY;
     }
 
     /** Sets the number of the key that asked, if this is a command of an operator. */

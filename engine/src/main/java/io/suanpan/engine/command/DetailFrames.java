@@ -17,6 +17,8 @@ public final class DetailFrames {
     public static final int PREVIOUS = 1;
     /** Kind: a fee, or a band of the fee before it. */
     public static final int LINE = 2;
+    /** Kind: {@link Bounds} of the key that has sent the batch. They belong to no command. */
+    public static final int BOUNDS = 3;
 
     /** Words of a line, as {@link #word} reads them. */
     public static final int WORDS = 7;
@@ -42,7 +44,7 @@ public final class DetailFrames {
     /** Kind of a frame of the operation {@code reference}; 0 = it has a text. */
     public static int kind(final UnsafeBuffer buffer, final int offset) {
         final int first = buffer.getByte(offset + ReferenceFrames.TEXT);
-        return first == PREVIOUS || first == LINE ? first : 0;
+        return first >= PREVIOUS && first <= BOUNDS ? first : 0;
     }
 
     /** Reads a word of a line. */

@@ -75,7 +75,7 @@ public final class FrameCheck {
         if (available < CommandFrame.BYTES) {
             return FrameFault.TRUNCATED;
         }
-        final long header = buffer.getLong(offset, ORDER); // block length, template, schema and version
+        final long header = KeyFrames.withoutKey(buffer.getLong(offset, ORDER)); // block length, template, schema and version
         // Most frames are plain transfers. Only three of their words have bits that must be 0.
         if (header == TRANSFER_HEADER && (buffer.getLong(offset + CommandFrame.OPERATION, ORDER) & ~FREE_BITS) == TRANSFER
             && CommandFrame.amount(buffer, offset) >= 0 && CommandFrame.bookDate(buffer, offset) == 0) {

@@ -89,6 +89,9 @@ public final class ReferenceFrames {
 
     /** First fault of a frame, seen alone; null = it is well-formed. */
     static FrameFault fault(final UnsafeBuffer buffer, final int offset) {
+        if (DetailFrames.kind(buffer, offset) == DetailFrames.BOUNDS) {
+            return Bounds.isValid(buffer, offset) ? null : FrameFault.DETAIL_OUT_OF_RANGE;
+        }
         if ((CommandFrame.flags(buffer, offset) & TransferFlags.LINKED) != 0 || distance(buffer, offset) == 0) {
             return FrameFault.UNKNOWN_FLAG;
         }
@@ -122,7 +125,7 @@ public final class ReferenceFrames {
     }
 
     /**
-     * Whether the references and details of a batch are its last frames, each for a command that expects one.
+     * Whether the references and details of a batch are its last frames, each for a command that expects one. Only bounds may follow.
      *
      * @param buffer     buffer with well-formed frames
      * @param start      start of the batch
@@ -132,6 +135,15 @@ public final class ReferenceFrames {
      */
     public static boolean fit(final UnsafeBuffer buffer, final int start, final int end, final int references) {
         final int behind = end - references * CommandFrame.BYTES;
+        int bounds = end;
+        while (bounds > behind && Bounds.areIn(buffer, bounds - CommandFrame.BYTES)) {
+            bounds -= CommandFrame.BYTES;
+        }
+        return behind > start && end - bounds <= Bounds.MOST_FRAMES * CommandFrame.BYTES && belong(buffer, start, behind, bounds);
+    }
+
+    /** Whether each frame behind the commands belongs to one of them. */
+    private static boolean belong(final UnsafeBuffer buffer, final int start, final int behind, final int end) {
         int lastWithText = start - 1;
         int lastWithDetails = start - 1;
         int offset = behind;

@@ -1,5 +1,6 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
@@ -246,6 +247,21 @@ public final class ResultBatch {
                 position = copyRows(i, copy, position, older[i]);
             }
         }
+        return copy;
+    }
+
+    /** Copies the results that do not have a code, with their rows. Allocates. */
+    @Internal
+    public ResultBatch without(final ResultCode code) {
+        final ResultBatch copy = copy();
+        final UnsafeBuffer target = copy.frames.buffer();
+        int kept = 0;
+        for (int i = 0; i < count(); i++) {
+            if (resultCode(i) != code.number()) {
+                target.putBytes(kept++ * ResultFrame.BYTES, target, i * ResultFrame.BYTES, ResultFrame.BYTES);
+            }
+        }
+        copy.frames.wrap(target, kept);
         return copy;
     }
 

@@ -165,6 +165,8 @@ public enum ResultCode {
     BOOK_DATE_FORGOTTEN(113, false),
     /** The new book date is too far ahead of the node's clock, and the command does not say that it is meant. */
     BOOK_DATE_TOO_FAR(114, false),
+    /** The bounds of the key do not allow the command. Nothing was changed, and no id is burnt. */
+    OUT_OF_BOUNDS(120, false),
     /** The requested record does not exist. */
     NOT_FOUND(200, false),
     /** The table of accounts is full. Nothing was changed, and the id can be used again. */

@@ -118,7 +118,7 @@ final class ResultDecoding {
                 decoder.creditsPending(), decoder.creditsPosted()),
             decoder.creditLimit(), new Id128(decoder.userData128Hi(), decoder.userData128Lo()), decoder.userData64(),
             (int) decoder.userData32(), (int) decoder.ledger(), decoder.code(), decoder.flags(),
-            decoder.recordTimestamp(), decoder.recordSequence(), available(decoder.available()));
+            decoder.recordTimestamp(), decoder.recordSequence(), available(decoder.available()), decoder.key());
         return of(batch, index, Id128.of(decoder.accountId()), account, null, null, null);
     }
 
@@ -127,12 +127,12 @@ final class ResultDecoding {
         return new TransferRecord(new Id128(decoder.idHi(), decoder.idLo()), kind,
             kind == Operation.HOLD ? HoldStatus.ofNumber(decoder.status()) : null,
             kind == Operation.REVERSE ? Reversed.ofNumber(decoder.status()) : null,
-            decoder.debitAccountId(), decoder.creditAccountId(), decoder.amount(), decoder.remaining(),
+            decoder.debitAccountId(), decoder.creditAccountId(), decoder.amount(), decoder.reason() == 0 ? decoder.remaining() : 0,
             new Id128(decoder.referenceHi(), decoder.referenceLo()),
             new Id128(decoder.userData128Hi(), decoder.userData128Lo()), decoder.userData64(),
             (int) decoder.userData32(), kind == Operation.HOLD ? (int) decoder.timeoutS() : 0, decoder.overcaptureBps(),
             (int) decoder.ledger(), decoder.code(), decoder.flags(), decoder.bookDate(), decoder.recordTimestamp(),
-            decoder.recordSequence());
+            decoder.recordSequence(), ResultFrame.key(decoder));
     }
 
     private static Result closing(final ResultBatch batch, final int index) {

@@ -3,6 +3,7 @@ package io.suanpan.engine.command;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.engine.sbe.PostingResultEncoder;
+import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.sbe.TransferResultEncoder;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -86,6 +87,11 @@ public final class ResultFrame {
     /** High half of the id of a command that names no account: 0 below 2^64. */
     public static long idHi(final UnsafeBuffer buffer, final int offset) {
         return buffer.getLong(offset + ID_HI, ORDER);
+    }
+
+    /** Number of the key that has made a record; 0 = none. It stands in a field that a record of this kind does not need. */
+    public static int key(final TransferResultDecoder record) {
+        return (int) (record.reason() == 0 ? record.available() : record.remaining());
     }
 
     /** Marks of a result, such as {@link #DRY_RUN}. */

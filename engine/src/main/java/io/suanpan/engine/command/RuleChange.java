@@ -41,6 +41,8 @@ public enum RuleChange {
     ONE_ATTEMPT_SUCCEEDS(3, "another attempt, or another form of a payment, can move the money of one order number twice"),
     /** What a velocity limit leaves is at least 0, so it accepts an amount of 0. */
     VELOCITY_LEAVES_ZERO(3, "a velocity limit that was lowered below its use shows a negative available amount"),
+    /** Commands, records and accounts have the key that has sent them, and the ledger keeps a key within its {@link Bounds}. */
+    KEYS_AND_BOUNDS(3, null),
     /** Accounts, ledgers and codes have names, which the digest covers. */
     NAMES(3, null, Operation.SET_NAME, Operation.LOOKUP_NAME),
     /** The ledger keeps the {@link NightNote}s that acts carry, and the digest covers them. */

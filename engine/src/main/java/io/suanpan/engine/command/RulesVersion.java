@@ -76,7 +76,7 @@ public enum RulesVersion {
      */
     @Internal
     public boolean accepts(final UnsafeBuffer buffer, final int offset) {
-        if (!DayCuts.isAccepted(buffer, offset, this)) {
+        if (!DayCuts.isAccepted(buffer, offset, this) || (!has(RuleChange.KEYS_AND_BOUNDS) && KeyFrames.areIn(buffer, offset))) {
             return false;
         }
         if (has(RuleChange.ORDERS)) {

@@ -26,6 +26,7 @@ package io.suanpan.engine.command;
  * @param bookDate        epoch day, 0 before the first day-cut
  * @param timestamp       nanoseconds since 1970
  * @param sequence        sequence of the command
+ * @param key             number of the key that has sent the command; 0 = none
  */
 public record TransferRecord(
     Id128 id,
@@ -47,4 +48,16 @@ public record TransferRecord(
     int flags,
     int bookDate,
     long timestamp,
-    long sequence) {}
+    long sequence,
+    int key) {
+
+    /** Creates the record of a command that came without a key. */
+    public TransferRecord(
+        final Id128 id, final Operation kind, final HoldStatus status, final Reversed reversed, final long debitAccountId,
+        final long creditAccountId, final long amount, final long remaining, final Id128 reference, final Id128 userData128,
+        final long userData64, final int userData32, final int timeoutS, final int overcaptureBps, final int ledger, final int code,
+        final int flags, final int bookDate, final long timestamp, final long sequence) {
+        this(id, kind, status, reversed, debitAccountId, creditAccountId, amount, remaining, reference, userData128, userData64, userData32,
+            timeoutS, overcaptureBps, ledger, code, flags, bookDate, timestamp, sequence, 0);
+    }
+}

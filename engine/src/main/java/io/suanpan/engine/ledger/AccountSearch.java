@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger;
 
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.Postings;
@@ -25,14 +26,17 @@ public final class AccountSearch extends TableSearch {
 
     private final int ledger;
     private final int code;
+    private final Bounds bounds;
 
     /**
      * Creates a search.
      *
      * @param ledger ledger of the accounts; 0 = any
      * @param code   code of the accounts
+     * @param bounds the accounts are inside them
      */
-    public AccountSearch(final int ledger, final int code) {
+    public AccountSearch(final int ledger, final int code, final Bounds bounds) {
+        this.bounds = bounds;
         this.ledger = ledger;
         this.code = code;
     }
@@ -50,7 +54,7 @@ public final class AccountSearch extends TableSearch {
         return books.groups.code(group) == code && (ledger == 0 || books.groups.ledger(group) == ledger)
             && (rows[row + AccountTable.DEBITS_POSTED] != rows[row + AccountTable.CREDITS_POSTED]
                 || (rows[row + AccountTable.DEBITS_PENDING] | rows[row + AccountTable.CREDITS_PENDING]) != 0)
-            && isWantedNow(books.postings.youngest(row));
+            && books.isInside(row, bounds) && isWantedNow(books.postings.youngest(row));
     }
 
     /** Links are shorter than ordinals. From 2^32 on, only the history can tell which posting was the last. */

@@ -1,6 +1,8 @@
 package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.GroupTable;
 
@@ -45,6 +47,11 @@ public final class AccountWalk {
         final int found = accounts.find(id);
         row = found == AccountTable.NONE ? AccountTable.rowOf(0) : found;
         return found != AccountTable.NONE;
+    }
+
+    /** Moves as {@link #find} does, and returns whether the account is inside bounds. One that does not exist is inside if its id is. */
+    public boolean isInside(final long id, final Bounds bounds) {
+        return find(id) ? bounds.allowsAccount(id, ledger(), code()) : bounds.allows(Bound.ACCOUNTS, id);
     }
 
     /** Rank of opening, from 1. */

@@ -1,5 +1,7 @@
 package io.suanpan.engine.ledger;
 
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.HoldTable;
 import io.suanpan.engine.ledger.books.RecordTable;
@@ -12,13 +14,16 @@ public final class HoldSearch extends TableSearch {
     public static final int ID_HI = 3;
 
     private final int account;
+    private final Bounds bounds;
 
     /**
      * Creates a search.
      *
      * @param account ordinal of an account that the holds debit or credit; 0 = any
+     * @param bounds  the holds have one of these accounts, and one of these codes
      */
-    public HoldSearch(final int account) {
+    public HoldSearch(final int account, final Bounds bounds) {
+        this.bounds = bounds;
         this.account = account;
     }
 
@@ -43,6 +48,8 @@ public final class HoldSearch extends TableSearch {
         final long idHi = records.words[recordAt + RecordTable.ID_HI];
         if (!records.isLiveHold(recordAt) || records.words[recordAt + RecordTable.HOLD_SLOT] != slot
             || (account != 0 && records.debitOrdinal(recordAt) != account && records.creditOrdinal(recordAt) != account)
+            || !bounds.allows(Bound.CODES, records.code(recordAt))
+            || !(books.isInside(records.debitRow(recordAt), bounds) || books.isInside(records.creditRow(recordAt), bounds))
             || books.recordBooks.find(idLo, idHi) != record) {
             return false;
         }

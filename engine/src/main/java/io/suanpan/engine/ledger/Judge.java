@@ -2,24 +2,21 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.command.NightNote;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.RuleChange;
-import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.answers.LegRows;
 import io.suanpan.engine.ledger.answers.Reads;
 import io.suanpan.engine.ledger.answers.ResultWriter;
 import io.suanpan.engine.ledger.books.Books;
-import io.suanpan.engine.ledger.books.FormatOneBooks;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.rules.AccountRules;
 import io.suanpan.engine.ledger.rules.Attempts;
 import io.suanpan.engine.ledger.rules.BareRecords;
 import io.suanpan.engine.ledger.rules.CaptureRules;
+import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.ControlRules;
 import io.suanpan.engine.ledger.rules.FeeRuleRules;
 import io.suanpan.engine.ledger.rules.HoldRules;
@@ -55,17 +52,11 @@ final class Judge {
     private static final int SET_RULE = Operation.SET_RULE.number();
     private static final int OPEN_ACCOUNT = Operation.OPEN_ACCOUNT.number();
     private static final int SET_NAME = Operation.SET_NAME.number();
-    private static final int CHECKPOINT = Operation.CHECKPOINT.number();
-    private static final int RECALL = Operation.RECALL.number();
-    private static final int RECORD = Operation.RECORD.number();
-    private static final int GROW = Operation.GROW.number();
-    private static final int UPGRADE = Operation.UPGRADE.number();
-    private static final int ACT = Operation.ACT.number();
-    private static final int REFERENCE = Operation.REFERENCE.number();
 
     private final Books books;
     private final Lookahead lookahead;
     private final Idempotency idempotency;
+    private final Confinement confinement;
     private final AccountRules accountRules;
     private final SingleRules singleRules;
     private final OrderRules orderRules;
@@ -84,6 +75,7 @@ final class Judge {
     private final Reads reads;
     private final Checkpoints checkpoints;
     final Timeline timeline;
+    private final NodeCommands nodeCommands;
     private final Ruling ruling = new Ruling();
     private final RowMemory rows;
     private long declined;
@@ -93,6 +85,7 @@ final class Judge {
         this.lookahead = lookahead;
         this.rows = rows;
         idempotency = new Idempotency(books, ruling);
+        confinement = new Confinement(books, idempotency, batch);
         accountRules = new AccountRules(books);
         final VelocityRules velocityRules = new VelocityRules(books, ruling);
         final PostingChecks checks = new PostingChecks(books.accounts, velocityRules, ruling);
@@ -107,18 +100,19 @@ final class Judge {
         final RefundRules refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
         singleRules = new SingleRules(transferRules, holdRules, refundRules,
             new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling));
-        orderRules = new OrderRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, ruling);
+        orderRules = new OrderRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, confinement, ruling);
         feeRuleRules = new FeeRuleRules(books, batch, ruling);
-        attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, ruling);
+        attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, confinement, ruling);
         walk = new LegWalk(books, idempotency);
         references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
         nameRules = new NameRules(books);
         writer = new ResultWriter(books, ruling);
-        legRows = new LegRows(books, writer, recalls);
-        reads = new Reads(books, walk, writer, legRows);
+        legRows = new LegRows(books, writer, recalls, confinement);
+        reads = new Reads(books, walk, writer, legRows, confinement);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
         timeline = new Timeline(books);
+        nodeCommands = new NodeCommands(books, timeline, checkpoints, recalls, references, writer);
     }
 
     /** Sets the entry that is applied now. */
@@ -211,23 +205,40 @@ final class Judge {
     /** Result that follows from a command's id alone, in the current state; null = the id is new, or there is none. */
     ResultCode known(final UnsafeBuffer commands, final int command) {
         final int operation = CommandFrame.operation(commands, command);
+        confinement.enter(commands, command);
         if (operation == OPEN_ACCOUNT) {
-            return accountRules.known(commands, command);
+            final ResultCode code = accountRules.known(commands, command);
+            return code == null || confinement.allows(commands, command) ? code : ResultCode.OUT_OF_BOUNDS;
         }
         if (operation > REVERSE && operation != PAY) {
             return null;
         }
         final int record = idempotency.known(CommandFrame.idLo(commands, command),
             CommandFrame.idHi(commands, command), CommandFrame.timestamp(commands, command));
-        return record == IdIndex.NONE ? null : idempotency.compare(commands, command, record);
+        return record == IdIndex.NONE ? null : compare(commands, command, record);
+    }
+
+    private ResultCode compare(final UnsafeBuffer commands, final int command, final int record) {
+        return confinement.sees(record) ? idempotency.compare(commands, command, record) : ResultCode.OUT_OF_BOUNDS;
     }
 
     /** Judges one command, applies it if no rule forbids it, and writes its result. */
     ResultCode execute(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final int operation = CommandFrame.operation(commands, command);
+        confinement.enter(commands, command);
         if ((operation >= TRANSFER && operation <= REVERSE) || operation == PAY) {
             return executeTransferLike(commands, command, results, result, operation);
         }
+        if (Operation.isRead(operation)) {
+            reads.read(commands, command, results, result, rows);
+            return ResultCode.OK;
+        }
+        return confinement.allows(commands, command) ? executeOther(commands, command, results, result, operation)
+            : decline(commands, command, results, result, ResultCode.OUT_OF_BOUNDS);
+    }
+
+    private ResultCode executeOther(
+        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final int operation) {
         if (operation == OPEN_ACCOUNT) {
             return openAccount(commands, command, results, result);
         }
@@ -241,46 +252,7 @@ final class Judge {
             final ResultCode code = nameRules.apply(commands, command, results, result);
             return code == ResultCode.OK ? code : decline(commands, command, results, result, code);
         }
-        if (operation == CHECKPOINT) {
-            return checkpoints.apply(commands, command, results, result);
-        }
-        if (operation == RECALL || operation == RECORD || operation == REFERENCE) {
-            return support(commands, command, results, result, operation);
-        }
-        if (operation == GROW) {
-            books.grow(TableRows.decode(commands, command));
-            return answer(commands, command, results, result, ResultCode.OK);
-        }
-        if (operation == UPGRADE) {
-            final long wanted = CommandFrame.idLo(commands, command);
-            if (FormatOneBooks.isMarked(commands, command)) {
-                books.beginHistory();
-                books.formatOne.end(commands, command);
-            } else if (!books.rules().has(RuleChange.HISTORY)) {
-                books.formatOne.end(commands, command);
-            }
-            books.rules(RulesVersion.of(Math.max(books.rules().number(), wanted)));
-            timeline.onRules(CommandFrame.timestamp(commands, command));
-            return answer(commands, command, results, result, ResultCode.OK);
-        }
-        if (operation == ACT) {
-            timeline.onAct(commands, command);
-            noteNight(commands, command);
-            return answer(commands, command, results, result, ResultCode.OK);
-        }
-        if (Operation.isRead(operation)) {
-            reads.read(commands, command, results, result, rows);
-            return ResultCode.OK;
-        }
-        throw new IllegalStateException("operation: " + operation + " at sequence "
-            + CommandFrame.sequence(commands, command) + " is unknown to this ledger");
-    }
-
-    private void noteNight(final UnsafeBuffer commands, final int command) {
-        final long idLo = CommandFrame.idLo(commands, command);
-        if (NightNote.isNote(idLo) && books.rules().has(RuleChange.NIGHTS)) {
-            books.nights.set(NightNote.of(CommandFrame.idHi(commands, command), idLo), CommandFrame.timestamp(commands, command));
-        }
+        return nodeCommands.apply(commands, command, results, result, operation);
     }
 
     private ResultCode executeTransferLike(
@@ -297,7 +269,7 @@ final class Judge {
         final long now = CommandFrame.timestamp(commands, command);
         final int record = idempotency.claim(lookahead.idHash(idLo, idHi), idLo, idHi, now);
         if (record != IdIndex.NONE) {
-            final ResultCode code = idempotency.compare(commands, command, record);
+            final ResultCode code = compare(commands, command, record);
             if (code == ResultCode.EXISTS) {
                 writer.replayed(commands, command, results, result, record);
                 if (operation > HOLD) {
@@ -309,6 +281,9 @@ final class Judge {
         }
         if (books.retention.isExpired(idHi, now)) {
             return decline(commands, command, results, result, ResultCode.ID_EXPIRED);
+        }
+        if (!confinement.allows(commands, command)) {
+            return decline(commands, command, results, result, ResultCode.OUT_OF_BOUNDS);
         }
         final boolean isPlain = operation <= HOLD && (CommandFrame.flags(commands, command) & TransferFlags.HAS_REFERENCE) == 0
             && !CommandFrame.namesOther(commands, command);
@@ -346,18 +321,6 @@ final class Judge {
         }
         writer.ruleSet(commands, command, results, result);
         return code;
-    }
-
-    /** Applies a frame that serves other commands, and changes nothing itself. */
-    private ResultCode support(
-        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final int operation) {
-        if (operation == RECORD) {
-            recalls.take(commands, command);
-        } else if (operation == REFERENCE) {
-            references.take(commands, command);
-        }
-        writer.plain(commands, command, results, result, ResultCode.OK);
-        return ResultCode.OK;
     }
 
     private ResultCode openAccount(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {

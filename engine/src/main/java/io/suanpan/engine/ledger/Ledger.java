@@ -124,8 +124,8 @@ public final class Ledger {
      * Answers reads outside the order of commands, without changing the state or its digest. Results show the state
      * after the last applied command, with its sequence and timestamp: a hold that is due since then is still live.
      *
-     * @param frames  checked reads that are not linked; they receive that sequence and timestamp
-     * @param results receives one result for each read; the same count
+     * @param frames  checked reads that are not linked, and then the bounds of their key; they receive that sequence and timestamp
+     * @param results receives one result for each read
      * @param target  receives the rows of page reads, instead of {@link #rows()}
      */
     public void read(final FrameWindow frames, final FrameWindow results, final RowMemory target) {

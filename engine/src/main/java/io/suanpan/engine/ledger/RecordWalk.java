@@ -4,6 +4,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.RecordBooks;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordTable;
 
 /**
@@ -77,6 +78,6 @@ public final class RecordWalk {
 
     /** Sequence of its command, from 1. */
     public long sequence() {
-        return records.words[at + RecordTable.SEQUENCE];
+        return RecordKeys.sequence(records, at);
     }
 }

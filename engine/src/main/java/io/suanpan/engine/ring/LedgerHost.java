@@ -246,6 +246,11 @@ public final class LedgerHost implements Submitter, AutoCloseable {
         return booksCheck;
     }
 
+    /** Version of the rules that the ledger followed a moment ago. Allocates nothing. */
+    public RulesVersion rules() {
+        return progress.rules();
+    }
+
     /** Names of ledgers and codes, as they were a moment ago. */
     public CodeNames codeNames() {
         return progress.codeNames();

@@ -20,11 +20,12 @@ final class LocalRead {
     LocalRead(final CommandBatch batch, final ResultHandler handler) {
         this.handler = handler;
         frames.wrap(batch.copy().buffer(), batch.count());
-        results.wrap(new UnsafeBuffer(new byte[batch.count() * ResultFrame.BYTES]), batch.count());
+        final int reads = batch.count() - batch.references();
+        results.wrap(new UnsafeBuffer(new byte[reads * ResultFrame.BYTES]), reads);
     }
 
     int count() {
-        return frames.count();
+        return results.count();
     }
 
     ResultHandler handler() {

@@ -1,9 +1,11 @@
 package io.suanpan.engine.ring;
 
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
@@ -61,17 +63,18 @@ public final class LocalReads {
         this.read = new OneToOneConcurrentArrayQueue<>(capacity + 1);
     }
 
-    /** Whether a batch has only well-formed reads, none of them linked. */
+    /** Whether a batch has only well-formed reads, none of them linked, and perhaps the bounds of their key. */
     public static boolean areReads(final CommandBatch batch) {
+        final int reads = batch.count() - batch.references();
         for (int i = 0; i < batch.count(); i++) {
             final int offset = i << CommandFrame.SHIFT;
             if (FrameCheck.fault(batch.buffer(), offset, CommandFrame.BYTES) != null
-                || !Operation.isRead(CommandFrame.operation(batch.buffer(), offset))
+                || !(i < reads ? Operation.isRead(CommandFrame.operation(batch.buffer(), offset)) : Bounds.areIn(batch.buffer(), offset))
                 || (CommandFrame.flags(batch.buffer(), offset) & TransferFlags.LINKED) != 0) {
                 return false;
             }
         }
-        return batch.count() > 0;
+        return ReferenceFrames.fit(batch.buffer(), 0, batch.count() << CommandFrame.SHIFT, batch.references());
     }
 
     Submission submit(final CommandBatch batch, final ResultHandler handler) {

@@ -3,7 +3,9 @@ package io.suanpan.engine.ring;
 import static io.suanpan.engine.ledger.TableSearch.AGE;
 import static io.suanpan.engine.ledger.TableSearch.RANK;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
@@ -47,6 +49,7 @@ public final class OperatorLists {
 
     private final Consumer<Consumer<Ledger>> onLedger;
     private final Supplier<RecordHistory> history;
+    private Bounds bounds = Bounds.NONE;
     private long sequence;
 
     /**
@@ -100,6 +103,19 @@ public final class OperatorLists {
      */
     public record MovedAccount(int ledger, int code, Balances balances, long available, long movedAt) {}
 
+    /** Leaves the holds and accounts outside the bounds of a key out of the next lists. */
+    @Internal
+    public OperatorLists within(final Bounds value) {
+        bounds = value;
+        return this;
+    }
+
+    /** Whether an account is inside these bounds. One that does not exist is inside if its id is. */
+    @Internal
+    public boolean isInside(final long accountId) {
+        return bounds.isNone() || read(ledger -> new AccountWalk(ledger).isInside(accountId, bounds));
+    }
+
     /**
      * Lists live holds in the order of their creation.
      *
@@ -113,7 +129,7 @@ public final class OperatorLists {
         if (accountId != 0 && account == 0) {
             return null;
         }
-        final List<long[]> found = search(new HoldSearch(account), row -> {}, after, limit);
+        final List<long[]> found = search(new HoldSearch(account, bounds), row -> {}, after, limit);
         return new Holds(lookUp(found.subList(0, Math.min(limit, found.size()))), next(found, limit), sequence);
     }
 
@@ -127,7 +143,7 @@ public final class OperatorLists {
      * @return the page
      */
     public Accounts accounts(final int ledger, final int code, final Place after, final int limit) {
-        final List<long[]> found = search(new AccountSearch(ledger, code), row -> {
+        final List<long[]> found = search(new AccountSearch(ledger, code, bounds), row -> {
             if (row[AGE] >>> Integer.SIZE != 0) { // otherwise the ledger knows the age exactly
                 date(row);
             }

@@ -39,7 +39,7 @@ public final class Account extends Balances {
     private static List<Account> all(final Answer answer) {
         final List<Account> accounts = new ArrayList<>();
         for (int i = 0; i < answer.results(); i++) {
-            accounts.add(answer.reason(i) == Reason.OK ? new Account(answer.frame(i)) : null);
+            accounts.add(answer.isFound(i) ? new Account(answer.frame(i)) : null);
         }
         return accounts;
     }
@@ -92,6 +92,11 @@ public final class Account extends Balances {
     /** Time at which the account was opened, in nanoseconds since 1970. */
     public long timestampNs() {
         return frame.getLong(128);
+    }
+
+    /** Number of the key that has opened the account, as {@code suanpan keys list} shows it; 0 = none. */
+    public int key() {
+        return frame.getChar(124);
     }
 
     /** Amount that the account can still spend; empty = nothing limits it. */

@@ -86,6 +86,7 @@ public enum Reason {
     BOOK_DATE_NOT_CLOSED(112, false),
     BOOK_DATE_FORGOTTEN(113, false),
     BOOK_DATE_TOO_FAR(114, false),
+    OUT_OF_BOUNDS(120, false),
     NOT_FOUND(200, false),
     ACCOUNTS_EXHAUSTED(201, false),
     HOLDS_EXHAUSTED(202, false),

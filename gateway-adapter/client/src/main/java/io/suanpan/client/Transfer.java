@@ -156,7 +156,12 @@ public class Transfer {
 
     /** Sum of the refunds. It has this meaning only for a transfer or capture. */
     public long refunded() {
-        return frame.getLong(144);
+        return reason() == Reason.OK ? frame.getLong(144) : 0;
+    }
+
+    /** Number of the key that has sent the command, as {@code suanpan keys list} shows it; 0 = none. */
+    public int key() {
+        return frame.getChar(reason() == Reason.OK ? 160 : 144);
     }
 
     /** State of a hold: {@code held}, {@code captured}, {@code released} or {@code expired}; empty for other records. */

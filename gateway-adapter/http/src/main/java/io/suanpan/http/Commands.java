@@ -55,9 +55,9 @@ final class Commands {
             return;
         }
         if (body.length() <= SHORT_BYTES) {
-            run(exchange, body.bytes(), body.length(), false, ordered);
+            run(exchange, body.bytes(), body.length(), PendingReply.Kind.COMMANDS, ordered);
         } else {
-            exchange.onWorker(() -> run(exchange, body.bytes(), body.length(), false, ordered));
+            exchange.onWorker(() -> run(exchange, body.bytes(), body.length(), PendingReply.Kind.COMMANDS, ordered));
         }
     }
 
@@ -68,7 +68,7 @@ final class Commands {
         try {
             final Query query = Query.of(exchange);
             freshness = Freshness.of(query);
-            line = path.isSearch() ? search(query, freshness) : constant(path.line(query));
+            line = path.isSearch() ? search(query, freshness, exchange.key().mostCommands()) : constant(path.line(query));
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));
             return;
@@ -90,7 +90,7 @@ final class Commands {
         if (text == null) {
             exchange.problem(Problem.recallNeeded());
         } else {
-            run(exchange, text, text.length, isOfOne, answering);
+            run(exchange, text, text.length, isOfOne ? PendingReply.Kind.READ : PendingReply.Kind.SEARCH, answering);
         }
     }
 
@@ -102,7 +102,7 @@ final class Commands {
      * Prepares a search by reference. The history has the ids; the ledger then reads the transfers. The line is null if the
      * history has lost some of them.
      */
-    private Supplier<byte[]> search(final Query query, final Freshness freshness) throws TextFault {
+    private Supplier<byte[]> search(final Query query, final Freshness freshness, final int most) throws TextFault {
         final String reference = ReadPath.reference(query);
         if (node.history() == null) {
             throw new TextFault(-1, "reference",
@@ -112,7 +112,7 @@ final class Commands {
             throw new TextFault(-1, "consistency", "must be local for a search; use min_sequence to see your own payments");
         }
         return () -> {
-            final List<Id128> found = node.search(reference);
+            final List<Id128> found = node.search(reference, most);
             return found == null ? null : ReadPath.lookups(found);
         };
     }
@@ -126,7 +126,7 @@ final class Commands {
         return node.status().isRunning() ? null : Problem.stopped(node.status().fault());
     }
 
-    private void run(final Exchange exchange, final byte[] text, final int length, final boolean isRead, final Entrance answering) {
+    private void run(final Exchange exchange, final byte[] text, final int length, final PendingReply.Kind kind, final Entrance answering) {
         final Workbench bench = borrow();
         try {
             final TextLine line = bench.parser.parse(text, 0, length, bench.batch);
@@ -137,7 +137,7 @@ final class Commands {
                 exchange.send(new HttpAnswer(200, EMPTY_ARRAY));
             } else if (exchange.takeRows(bench.batch.mostRows())) {
                 keys.journalRelease(exchange.key(), bench.batch);
-                answering.send(bench.batch, new PendingReply(exchange, line, isRead, answering != ordered, node, metrics));
+                answering.send(bench.batch, new PendingReply(exchange, line, kind, answering != ordered, node, keys, metrics));
             }
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));

@@ -40,8 +40,12 @@ final class ConsoleApi {
     private static void sendKey(final Exchange exchange) throws TextFault {
         Query.of(exchange).only();
         final AccessKey key = exchange.key();
-        exchange.send(new JsonBytes(KEY_BYTES).startObject().name("key").plain(key.number()).name("name").escaped(key.name())
-            .name("role").text(key.role().text()).endObject());
+        final JsonBytes json = new JsonBytes(KEY_BYTES).startObject().name("key").plain(key.number()).name("name").escaped(key.name())
+            .name("role").text(key.role().text());
+        if (!key.bounds().isNone()) {
+            json.name("bounds").text(key.bounds().toString());
+        }
+        exchange.send(json.endObject());
     }
 
     private void sendTrends(final Exchange exchange) throws TextFault {

@@ -23,11 +23,11 @@ public final class HttpDoor implements AutoCloseable {
         listener = new Listener(context);
         metrics = new HttpMetrics(context, node, listener.admission);
         final SequenceWait sequences = new SequenceWait(node.status()::sequence, context.sequenceTimeoutMs(), listener.timer);
-        final KeyCheck keys = new KeyCheck(context.keys(), new ActJournal(node));
+        final KeyCheck keys = new KeyCheck(context.keys(), node, new ActJournal(node));
         final Commands commands = new Commands(context, keys, node, sequences, metrics);
         trends = new Trends(metrics::read);
         final ConsoleApi console = new ConsoleApi(new Summaries(node), trends);
-        router = new Router(keys, commands, new Lists(node, sequences), console, context, node, metrics);
+        router = new Router(keys, commands, new Lists(node, keys, sequences), console, context, node, metrics);
     }
 
     /**

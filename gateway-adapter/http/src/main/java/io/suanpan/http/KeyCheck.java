@@ -6,9 +6,12 @@ import io.suanpan.access.ActJournal;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.text.RecordTexts;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -26,10 +29,17 @@ final class KeyCheck {
     private static final String SNAPSHOTS = "/v1/snapshots";
     private static final String HISTORY = "/v1/cluster/history";
 
+    /** Paths that keep a key within its bounds, or that show no account, payment or amount. Other paths refuse a key with bounds. */
+    private static final Set<String> FOR_BOUNDS = Set.of(Router.COMMANDS, ListPath.ACCOUNTS, ListPath.HOLDS, Summaries.LEDGERS,
+        Summaries.LIMITS, NamePath.PATH, "/metrics", "/v1/key", "/v1/trends", "/v1/rules", "/v1/sizes", SNAPSHOTS,
+        "/v1/cluster", "/v1/cluster/members", "/v1/standby", "/v1/stop-notice", "/v1/books", "/v1/nights");
+
     private final Keys keys;
+    private final Node node;
     private final ActJournal acts;
 
-    KeyCheck(final Keys keys, final ActJournal acts) {
+    KeyCheck(final Keys keys, final Node node, final ActJournal acts) {
+        this.node = node;
         this.keys = keys;
         this.acts = acts;
     }
@@ -46,7 +56,8 @@ final class KeyCheck {
         key.onRequest();
         exchange.key(key);
         final Role role = path.equals(Router.COMMANDS) ? Role.READ : role(path, exchange.method());
-        final Problem refusal = explain(key, keys.check(key, role.operations()), role.operations());
+        final Problem refusal = explain(key, key.bounds().isNone() || FOR_BOUNDS.contains(path) || ReadPath.of(path) != null
+            ? keys.check(key, role.operations(), node.host().rules()) : keys.checkUnconfined(key, role.operations()), role.operations());
         if (refusal == null && (role.operations() & Role.ACTS) != 0 && key.number() > 0) {
             LOG.info("Key {} ({}) asks for {} {}", key.number(), key.name(), exchange.method(), exchange.target());
         }
@@ -64,7 +75,7 @@ final class KeyCheck {
     /** Returns why a key may not send a batch; null = it may. */
     Problem refusal(final AccessKey key, final CommandBatch batch) {
         final int operations = batch.operations();
-        return explain(key, keys.check(key, operations, batch), operations);
+        return explain(key, keys.check(key, operations, batch, node.host().rules()), operations);
     }
 
     /**
@@ -79,9 +90,15 @@ final class KeyCheck {
         }
     }
 
-    /** Journals which operator asks for a release. Call it before the batch is submitted; it does not wait. */
+    /** Texts for the records of an answer. */
+    RecordTexts texts() {
+        return RecordTexts.of(node).withKeys(keys::name);
+    }
+
+    /** Journals which operator asks for a release, if payments have no key yet. Call it before the batch is sent; it does not wait. */
     void journalRelease(final AccessKey key, final CommandBatch batch) {
-        if (key.number() > 0 && key.role() == Role.OPERATE && (batch.operations() & (1 << Operation.RELEASE.number())) != 0) {
+        if (key.number() > 0 && key.role() == Role.OPERATE && (batch.operations() & (1 << Operation.RELEASE.number())) != 0
+            && !node.host().rules().has(RuleChange.KEYS_AND_BOUNDS)) {
             acts.add(Act.RELEASE, key, isJournaled -> warnUnless(isJournaled, key));
         }
     }

@@ -9,7 +9,6 @@ import io.suanpan.engine.ring.OperatorLists.Holds;
 import io.suanpan.engine.ring.OperatorLists.Place;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.ListWriter;
-import io.suanpan.text.RecordTexts;
 import io.suanpan.text.TextFault;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,6 +26,7 @@ final class Lists {
     private static final int FIRST_BYTES = 4_096;
 
     private final Node node;
+    private final KeyCheck keys;
     private final SequenceWait sequences;
     /** Has no threads while there is nothing to do, and no queue. */
     private final Executor threads = new ThreadPoolExecutor(0, AT_ONCE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
@@ -35,7 +35,8 @@ final class Lists {
         return thread;
     });
 
-    Lists(final Node node, final SequenceWait sequences) {
+    Lists(final Node node, final KeyCheck keys, final SequenceWait sequences) {
+        this.keys = keys;
         this.node = node;
         this.sequences = sequences;
     }
@@ -66,11 +67,14 @@ final class Lists {
     }
 
     private void search(final Exchange exchange, final ListPath page, final OperatorLists lists) {
-        if (page.path().equals(ListPath.HOLDS)) {
+        lists.within(exchange.key().bounds());
+        if (page.accountId() != 0 && !lists.isInside(page.accountId())) {
+            exchange.problem(Problem.outOfBounds(exchange.key()));
+        } else if (page.path().equals(ListPath.HOLDS)) {
             sendHolds(exchange, page, lists.holds(page.accountId(), page.after(), page.limit()));
         } else {
             final Accounts accounts = lists.accounts(page.ledger(), page.code(), page.after(), page.limit());
-            send(exchange, page, body -> ListWriter.writeAccounts(accounts.accounts(), RecordTexts.of(node), body),
+            send(exchange, page, body -> ListWriter.writeAccounts(accounts.accounts(), keys.texts(), body),
                 accounts.next(), accounts.sequence());
         }
     }
@@ -92,7 +96,7 @@ final class Lists {
         if (holds == null) {
             exchange.problem(Problem.notFound("there is no account with this id"));
         } else {
-            send(exchange, page, body -> ListWriter.writeHolds(holds.holds(), RecordTexts.of(node), body), holds.next(), holds.sequence());
+            send(exchange, page, body -> ListWriter.writeHolds(holds.holds(), keys.texts(), body), holds.next(), holds.sequence());
         }
     }
 

@@ -1,8 +1,11 @@
 package io.suanpan.http;
 
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Names.Subject;
+import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.LedgerNames;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.text.JsonBytes;
@@ -33,24 +36,30 @@ record NamePath(List<Long> accountIds) {
         return new NamePath(Stream.of(ids).map(Long::valueOf).toList());
     }
 
-    /** Reads the names, and writes the answer. Accounts that do not exist are left out. */
-    JsonBytes answer(final OperatorLists lists) {
+    /** Reads the names, and writes the answer. Leaves out accounts that do not exist, and all that is outside the bounds of the key. */
+    JsonBytes answer(final OperatorLists lists, final Bounds bounds) {
         final CodeNames codes = lists.read(LedgerNames::ofCodes);
         final JsonBytes json = new JsonBytes(FIRST_BYTES).startObject();
-        write(codes, Subject.LEDGER, "ledger", json.name("ledgers"));
-        write(codes, Subject.ACCOUNT_CODE, "code", json.name("account_codes"));
-        write(codes, Subject.TRANSFER_CODE, "code", json.name("transfer_codes"));
+        write(codes, bounds, Subject.LEDGER, "ledger", json.name("ledgers"));
+        write(codes, bounds, Subject.ACCOUNT_CODE, "code", json.name("account_codes"));
+        write(codes, bounds, Subject.TRANSFER_CODE, "code", json.name("transfer_codes"));
         json.name("accounts").startArray();
         final List<Names> accounts = lists.read(
-            ledger -> accountIds.stream().map(id -> LedgerNames.ofAccount(ledger, id)).filter(Objects::nonNull).toList());
+            ledger -> accountIds.stream().filter(id -> new AccountWalk(ledger).isInside(id, bounds))
+                .map(id -> LedgerNames.ofAccount(ledger, id)).filter(Objects::nonNull).toList());
         accounts.forEach(account -> json.startObject().name("id").unsigned(account.number()).name("name").escaped(account.name())
             .name("owner").escaped(account.owner()).endObject());
         return json.endArray().endObject();
     }
 
-    private static void write(final CodeNames codes, final Subject subject, final String member, final JsonBytes json) {
+    private static void write(final CodeNames codes, final Bounds bounds, final Subject subject, final String member,
+        final JsonBytes json) {
         json.startArray();
-        codes.all(subject).forEach((number, name) -> json.startObject().name(member).plain(number).name("name").escaped(name).endObject());
+        codes.all(subject).forEach((number, name) -> {
+            if (bounds.allows(Bound.of(subject), number)) {
+                json.startObject().name(member).plain(number).name("name").escaped(name).endObject();
+            }
+        });
         json.endArray();
     }
 }

@@ -8,7 +8,6 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.text.JsonBytes;
-import io.suanpan.text.RecordTexts;
 import io.suanpan.text.ResultFormatter;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
@@ -24,7 +23,8 @@ final class PendingReply implements Entrance.Caller {
 
     private final Exchange exchange;
     private final TextLine line;
-    private final boolean isRead;
+    private final Kind kind;
+    private final KeyCheck keys;
     private final boolean isLocal;
     private final Node node;
     private final HttpMetrics metrics;
@@ -33,20 +33,30 @@ final class PendingReply implements Entrance.Caller {
     private ResultBatch results;
     private Throwable unknown;
 
+    /** Kind of request. */
+    enum Kind {
+        /** Commands in a body. */
+        COMMANDS,
+        /** Read by path, for which a missing record is a 404. */
+        READ,
+        /** Search by reference, which leaves out what the key may not see. */
+        SEARCH
+    }
+
     /**
      * Creates a reply.
      *
      * @param line     description of the request, from the parser
-     * @param isRead   whether the request was a read by path, for which a missing record is a 404
      * @param isLocal  whether a member or standby answers from its own state
      */
-    PendingReply(final Exchange exchange, final TextLine line, final boolean isRead, final boolean isLocal, final Node node,
-        final HttpMetrics metrics) {
+    PendingReply(final Exchange exchange, final TextLine line, final Kind kind, final boolean isLocal, final Node node,
+        final KeyCheck keys, final HttpMetrics metrics) {
         this.exchange = exchange;
         this.line = line;
         this.isLocal = isLocal;
         this.node = node;
-        this.isRead = isRead;
+        this.kind = kind;
+        this.keys = keys;
         this.metrics = metrics;
     }
 
@@ -106,6 +116,11 @@ final class PendingReply implements Entrance.Caller {
             sequence = Math.max(sequence, results.sequence(i));
         }
         exchange.appliedSequence(sequence);
+        final boolean isRead = kind == Kind.READ;
+        if (isRead && results.resultCode(0) == ResultCode.OUT_OF_BOUNDS.number()) {
+            exchange.problem(Problem.outOfBounds(exchange.key()));
+            return;
+        }
         if (isRead && results.resultCode(0) == ResultCode.NOT_FOUND.number()) {
             exchange.problem(Problem.notFound("there is no record with this id"));
             return;
@@ -118,10 +133,13 @@ final class PendingReply implements Entrance.Caller {
             exchange.problem(Problem.recallNeeded());
             return;
         }
+        if (kind == Kind.SEARCH) {
+            results = results.without(ResultCode.OUT_OF_BOUNDS);
+        }
         final int rows = results.rowCount();
         exchange.releaseSpareRows(rows);
         final JsonBytes body = new JsonBytes((count + rows) * BYTES_OF_A_RESULT);
-        ResultFormatter.write(line, results, RecordTexts.of(node), body);
+        ResultFormatter.write(line, results, keys.texts(), body);
         exchange.send(body);
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.http;
 
+import io.suanpan.access.AccessKey;
 import io.suanpan.access.Refusal;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
@@ -172,8 +173,17 @@ record Problem(
         if (refusal == Refusal.RATE_EXCEEDED) {
             return new Problem(429, refusal.text(), "The key has sent too many commands", detail, Applied.NO, null, 1, null);
         }
-        return new Problem(refusal == Refusal.ROLE_TOO_LOW ? 403 : 401, refusal.text(), "The key does not allow this request", detail,
-            Applied.NO, null, 0, null);
+        final int status = switch (refusal) {
+            case ROLE_TOO_LOW, OUT_OF_BOUNDS, BOUNDS_NEED_UPGRADE -> 403;
+            case NO_ROOM_FOR_BOUNDS -> 413;
+            default -> 401;
+        };
+        return new Problem(status, refusal.text(), "The key does not allow this request", detail, Applied.NO, null, 0, null);
+    }
+
+    /** Of a read outside the bounds of its key. */
+    static Problem outOfBounds(final AccessKey key) {
+        return locked(Refusal.OUT_OF_BOUNDS, key.explain(Refusal.OUT_OF_BOUNDS, 0));
     }
 
     /** Of a fault while a request was handled: how far that had come is not known. */

@@ -2,6 +2,8 @@ package io.suanpan.http;
 
 import io.suanpan.engine.Node;
 import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.ledger.DailyLimits;
 import io.suanpan.engine.ledger.LedgerSums;
 import io.suanpan.engine.ledger.PostingSample;
@@ -9,6 +11,8 @@ import io.suanpan.engine.ledger.PostingSample.HotAccount;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
+import java.math.BigInteger;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -25,7 +29,7 @@ import java.util.function.Consumer;
 final class Summaries {
     static final String LEDGERS = "/v1/ledgers";
     static final String HOT_ACCOUNTS = "/v1/hot-accounts";
-    private static final String LIMITS = "/v1/limits";
+    static final String LIMITS = "/v1/limits";
     private static final Set<String> PATHS = Set.of(LEDGERS, HOT_ACCOUNTS, LIMITS, NamePath.PATH);
     private static final String ACCOUNT_ID = "account_id";
     private static final long HOT_NS = TimeUnit.MINUTES.toNanos(1);
@@ -51,15 +55,18 @@ final class Summaries {
     }
 
     void read(final Exchange exchange, final String path) throws TextFault {
+        final Bounds bounds = exchange.key().bounds();
         if (path.equals(LIMITS)) {
             final long accountId = Query.of(exchange).only(ACCOUNT_ID).id(ACCOUNT_ID);
-            start(exchange, lists -> sendLimits(exchange, lists.read(ledger -> DailyLimits.of(ledger, accountId))));
+            start(exchange, lists -> sendLimits(exchange, lists.within(bounds), accountId));
         } else if (path.equals(NamePath.PATH)) {
             final NamePath names = NamePath.of(Query.of(exchange));
-            start(exchange, lists -> exchange.send(names.answer(lists)));
+            start(exchange, lists -> exchange.send(names.answer(lists, bounds)));
+        } else if (bounds.has(Bound.ACCOUNTS) || bounds.has(Bound.ACCOUNT_CODES)) {
+            exchange.problem(Problem.outOfBounds(exchange.key())); // these sums include other accounts
         } else {
             Query.of(exchange).only();
-            start(exchange, lists -> exchange.send(path.equals(LEDGERS) ? ledgers(lists) : hotAccounts(lists)));
+            start(exchange, lists -> exchange.send(path.equals(LEDGERS) ? ledgers(lists, bounds) : hotAccounts(lists)));
         }
     }
 
@@ -71,7 +78,12 @@ final class Summaries {
         }
     }
 
-    private static void sendLimits(final Exchange exchange, final DailyLimits limits) {
+    private static void sendLimits(final Exchange exchange, final OperatorLists lists, final long accountId) {
+        if (!lists.isInside(accountId)) {
+            exchange.problem(Problem.outOfBounds(exchange.key()));
+            return;
+        }
+        final DailyLimits limits = lists.read(ledger -> DailyLimits.of(ledger, accountId));
         if (limits == null) {
             exchange.problem(Problem.notFound("there is no account with this id"));
             return;
@@ -81,9 +93,11 @@ final class Summaries {
             .name("max_debit_count").plain(limits.maxCount()).name("used_debit_count").plain(limits.usedCount()).endObject());
     }
 
-    private static JsonBytes ledgers(final OperatorLists lists) {
+    private static JsonBytes ledgers(final OperatorLists lists, final Bounds bounds) {
         final JsonBytes json = new JsonBytes(FIRST_BYTES).startObject().name("ledgers").startArray();
-        lists.read(LedgerSums::new).byLedger().forEach((ledger, sums) -> json.startObject().name("ledger").plain(ledger)
+        final Map<Long, BigInteger[]> ledgers = lists.read(LedgerSums::new).byLedger();
+        ledgers.keySet().removeIf(ledger -> !bounds.allows(Bound.LEDGERS, ledger));
+        ledgers.forEach((ledger, sums) -> json.startObject().name("ledger").plain(ledger)
             .name("debits_pending").sum(sums[0]).name("debits_posted").sum(sums[1])
             .name("credits_pending").sum(sums[2]).name("credits_posted").sum(sums[3]).endObject());
         return json.endArray().endObject();

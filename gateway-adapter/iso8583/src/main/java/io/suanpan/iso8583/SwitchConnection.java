@@ -78,7 +78,7 @@ final class SwitchConnection extends SimpleChannelInboundHandler<byte[]> {
 
     /** Closes the connection unless its certificate may move money now. */
     private boolean admit(final Channel channel, final AccessKey key) {
-        final Refusal refusal = settings.keys().check(key, Role.TRANSACT.operations());
+        final Refusal refusal = settings.keys().checkUnconfined(key, Role.TRANSACT.operations());
         if (refusal != null) {
             metrics.onDrop(Drop.REFUSED, channel, refusal.text());
             channel.close();

@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.suanpan.access.AccessKey;
 import io.suanpan.access.Admission;
 import io.suanpan.access.Entrance;
 import io.suanpan.access.SequenceWait;
@@ -57,37 +58,41 @@ final class LocalRequests {
             : null;
     }
 
-    /** Answers a request without a fault, as soon as the node has applied a sequence. */
-    void answer(final CommandBatch frames, final boolean isSearch, final long minSequence, final Reply reply) {
+    /**
+     * Answers a request without a fault, as soon as the node has applied a sequence.
+     *
+     * @param searcher key of a search; null = the frames are reads
+     */
+    void answer(final CommandBatch frames, final AccessKey searcher, final long minSequence, final Reply reply) {
         if (sequences.hasReached(minSequence)) {
-            answer(frames, isSearch, reply);
+            answer(frames, searcher, reply);
             return;
         }
         final CommandBatch copy = frames.copy();
         sequences.await(minSequence, reached -> {
             if (reached >= minSequence) {
-                answer(copy, isSearch, reply);
+                answer(copy, searcher, reply);
             } else {
                 reply.refuse(Wire.NOT_LEADER, "min_sequence: this node has applied only sequence " + reached + "; ask another, or later");
             }
         });
     }
 
-    private void answer(final CommandBatch frames, final boolean isSearch, final Reply reply) {
-        if (!isSearch) {
+    private void answer(final CommandBatch frames, final AccessKey searcher, final Reply reply) {
+        if (searcher == null) {
             reads.send(frames, reply);
             return;
         }
         final String reference = reference(frames);
-        if (!node.host().reader().runLong(() -> search(reference, reply))) {
+        if (!node.host().reader().runLong(() -> search(reference, searcher, reply))) {
             reply.onRefused(Submission.STOPPED, frames);
         }
     }
 
-    private void search(final String reference, final Reply reply) {
+    private void search(final String reference, final AccessKey key, final Reply reply) {
         final List<Id128> ids;
         try {
-            ids = node.search(reference);
+            ids = node.search(reference, key.mostCommands());
         } catch (final RuntimeException e) {
             reply.onUnknown(e);
             return;
@@ -101,9 +106,10 @@ final class LocalRequests {
         } else if (!reply.takeMore(admission, (long) ids.size() * (CommandFrame.BYTES + ResultFrame.BYTES + Wire.REFERENCE_BYTES))) {
             reply.refuse(Wire.OVERLOADED, "the node has no memory for so many results");
         } else {
-            final CommandBatch lookups = CommandBatch.onHeap(ids.size());
+            final CommandBatch lookups = CommandBatch.onHeap(ids.size() + key.bounds().frames());
             ids.forEach(id -> lookups.lookup(Operation.LOOKUP_TRANSFER).idLo(id.lo()).idHi(id.hi()));
-            reads.send(lookups, reply);
+            key.sign(lookups);
+            reads.send(lookups, Entrance.insideBounds(reply));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.suanpan.access.Entrance;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
 import java.nio.ByteBuffer;
@@ -56,9 +57,9 @@ final class Requests {
         if (reply == null) {
             admission.giveBack(taken);
         } else if (has(Wire.LOCAL)) {
-            service.local.answer(batch, has(Wire.SEARCH), minSequence, reply);
+            service.local.answer(batch, has(Wire.SEARCH) ? key : null, minSequence, reply);
         } else {
-            entrance.send(batch, open.reserve(reply, count - batch.references(), received.readableBytes()));
+            entrance.send(batch, open.reserve(reply, batch.count() - batch.references(), received.readableBytes()));
         }
     }
 
@@ -76,16 +77,19 @@ final class Requests {
         if (fault != null) {
             return refuse(Wire.BAD_INPUT, fault);
         }
+        if (!has(Wire.SEARCH) && KeyFrames.areIn(batch.buffer(), 0, batch.count())) {
+            return refuse(Wire.BAD_INPUT, "header: must have schema 8711 and version 1; only the node writes keys and their bounds");
+        }
         key.onRequest();
-        final Refusal refusal = has(Wire.SEARCH) ? service.keys.check(key, operations, searchAsCommand())
-            : service.keys.check(key, operations, batch);
-        return refusal == null
-            || refuse(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED : Wire.NOT_ALLOWED, key.explain(refusal, operations));
+        final Refusal refusal = service.keys.check(key, operations, has(Wire.SEARCH) ? searchAsCommand(key) : batch,
+            service.node.host().rules());
+        return refusal == null || refuse(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED
+            : refusal == Refusal.NO_ROOM_FOR_BOUNDS ? Wire.BAD_INPUT : Wire.NOT_ALLOWED, key.explain(refusal, operations));
     }
 
     /** A search counts as one lookup against the rate of its key. */
-    private static CommandBatch searchAsCommand() {
-        final CommandBatch lookup = CommandBatch.onHeap(1);
+    private static CommandBatch searchAsCommand(final AccessKey key) {
+        final CommandBatch lookup = CommandBatch.onHeap(1 + key.bounds().frames());
         lookup.lookup(Operation.LOOKUP_TRANSFER);
         return lookup;
     }

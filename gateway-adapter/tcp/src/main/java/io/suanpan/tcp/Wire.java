@@ -85,7 +85,7 @@ final class Wire {
             case KEY_MISSING -> KEY_MISSING;
             case KEY_REVOKED, KEY_EXPIRED -> KEY_REVOKED;
             case CERTIFICATE_EXPIRED -> CERTIFICATE_EXPIRED;
-            case KEY_UNKNOWN, ROLE_TOO_LOW, RATE_EXCEEDED, TLS_FAILED -> KEY_UNKNOWN;
+            default -> KEY_UNKNOWN;
         };
     }
 

@@ -1,6 +1,5 @@
 package io.suanpan.text;
 
-import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.Operation;
@@ -37,14 +36,14 @@ final class PageWriter {
     }
 
     /** Writes the legs that the ledger has made of one command, and their rule. */
-    static void writeLegs(final RowPage legs, final CodeNames names, final JsonBytes out) {
+    static void writeLegs(final RowPage legs, final RecordTexts texts, final JsonBytes out) {
         final String rule = legs.rule();
         if (!rule.isEmpty()) {
             out.name("rule").escaped(rule).name("rule_version").plain(legs.transfer(0).timeoutS());
         }
         out.name("legs").startArray();
         for (int i = 0; i < legs.count(); i++) {
-            writeTransfer(legs.transfer(i), new RecordTexts(timestamp -> null, names), out.startObject());
+            writeTransfer(legs.transfer(i), new RecordTexts(timestamp -> null, texts.names(), texts.keys()), out.startObject());
             out.endObject();
         }
         out.endArray();

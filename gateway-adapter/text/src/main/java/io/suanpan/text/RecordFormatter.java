@@ -28,6 +28,7 @@ final class RecordFormatter {
         writeAvailable(account.available(), out);
         out.name("version").unsigned(account.version())
             .name("timestamp").plain(account.recordTimestamp());
+        texts.writeKey(account.key(), out);
     }
 
     /**
@@ -73,6 +74,7 @@ final class RecordFormatter {
         out.name("book_date");
         writeBookDate(transfer.bookDate(), out);
         out.name("timestamp").plain(transfer.recordTimestamp());
+        texts.writeKey(ResultFrame.key(transfer), out);
     }
 
     /** Writes the four balances. */
@@ -132,7 +134,7 @@ final class RecordFormatter {
     }
 
     private static void writeRefunded(final TransferResultDecoder posting, final JsonBytes out) {
-        if (posting.remaining() != 0) {
+        if (posting.reason() == 0 && posting.remaining() != 0) {
             out.name("refunded").unsigned(posting.remaining());
         }
     }

@@ -126,7 +126,7 @@ public final class ResultFormatter {
             out.name("leg").plain(ResultFrame.leg(buffer, offset));
         }
         if (ResultFrame.legs(buffer, offset) != 0) {
-            PageWriter.writeLegs(results.rows(index), texts.names(), out);
+            PageWriter.writeLegs(results.rows(index), texts, out);
         }
         writeMark(results, index, ResultFrame.LEGS_OMITTED, "legs_omitted", out);
         writeMark(results, index, ResultFrame.DRY_RUN, Field.DRY_RUN.text(), out);
@@ -226,6 +226,7 @@ public final class ResultFormatter {
         if (code == ResultCode.ALREADY_REVERSED) {
             out.name("reversed_by").id(transfer.referenceHi(), transfer.referenceLo())
                 .name("timestamp").plain(transfer.recordTimestamp());
+            texts.writeKey(ResultFrame.key(transfer), out);
             return;
         }
         writeReason(transfer.reason(), out);

@@ -21,7 +21,8 @@ import org.agrona.collections.LongHashSet;
 
 /**
  * Authenticates sessions by the keys of the ports, and decides which cluster operations they may request. A key with a
- * rate limit opens no session, because the log accepts commands before anything could count them.
+ * rate limit opens no session, because the log accepts commands before anything could count them. Neither does a key with
+ * bounds, because only a port adds them to a batch.
  *
  * <p>While the cluster is read-only, a new client gets the {@link DiskNotice} as a challenge. So it knows before it can send.
  *
@@ -67,7 +68,7 @@ final class SessionDoor implements Authenticator, AuthorisationService {
 
     private void authenticate(final SessionProxy session) {
         final AccessKey key = connecting.get(session.sessionId());
-        if (key == null || keys.check(key, 0) != null || key.rate() > 0) {
+        if (key == null || keys.check(key, 0) != null || key.rate() > 0 || !key.bounds().isNone()) {
             refused.incrementAndGet();
             connecting.remove(session.sessionId());
             session.reject();

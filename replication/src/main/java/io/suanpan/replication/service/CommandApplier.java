@@ -5,11 +5,13 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.FrameCheck;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.Numbering;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
@@ -161,7 +163,8 @@ public final class CommandApplier {
         if (operations == 0 || (principal != Principal.NODE && !isAccepted(operations))) {
             return MessageRefusal.MALFORMED;
         }
-        return Principal.allows(principal, operations) ? null : MessageRefusal.NOT_AUTHORISED;
+        final boolean isForged = !Principal.isOperator(principal) && KeyFrames.areIn(commands, 0, message.count());
+        return Principal.allows(principal, operations) && !isForged ? null : MessageRefusal.NOT_AUTHORISED;
     }
 
     /** Whether the active rules know these operations. Members of another build decide alike, because the build does not count. */
@@ -208,6 +211,9 @@ public final class CommandApplier {
         if ((operations & Role.ACTS) != 0) {
             complete(count, caller.principal());
         }
+        if (Principal.key(caller.principal()) != 0 && ledger.rules().has(RuleChange.KEYS_AND_BOUNDS)) {
+            sign(count, caller.principal());
+        }
         timestamp = timestampNs;
         positionAfter = logPosition;
         final boolean needsOldRecords = oldRecords != null && oldRecords.mayBeNeeded(commands, count);
@@ -241,11 +247,21 @@ public final class CommandApplier {
      * Gives day-cuts the widest bound, because a client of the cluster writes none.
      */
     private void complete(final int count, final long principal) {
-        final boolean mayBeMember = Principal.allows(principal, Role.ACTS);
+        final boolean mayBeMember = Principal.isOperator(principal);
         for (int offset = 0; offset < count << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
             DayCuts.bound(commands, offset, DayCuts.MOST_DAYS_AHEAD, ledger.rules());
             if (CommandFrame.key(commands, offset) == 0 || !mayBeMember) {
                 CommandFrame.key(commands, offset, Principal.key(principal));
+            }
+        }
+    }
+
+    /** Writes the session's key into the commands that open accounts or move money, unless a member's port has named its client. */
+    private void sign(final int count, final long principal) {
+        final int author = Principal.key(principal) | (Principal.isOperator(principal) ? KeyFrames.OPERATOR : 0);
+        for (int offset = 0; offset < count << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
+            if (KeyFrames.author(commands, offset) == 0) {
+                KeyFrames.sign(commands, offset, author);
             }
         }
     }

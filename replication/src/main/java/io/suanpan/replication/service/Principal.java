@@ -46,6 +46,11 @@ public final class Principal {
         return (operations & ~(int) principal) == 0;
     }
 
+    /** Whether a principal has the role {@code operate}, as members do. An older build has given it fewer operations. */
+    static boolean isOperator(final long principal) {
+        return allows(principal, 1 << Operation.FREEZE.number());
+    }
+
     /** Number of the principal's key; 0 = it has none. */
     static int key(final long principal) {
         return (int) (principal >>> Integer.SIZE);

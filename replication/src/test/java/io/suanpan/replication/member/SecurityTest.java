@@ -10,6 +10,7 @@ import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.replication.driver.SessionKey;
@@ -34,6 +35,7 @@ class SecurityTest {
         final SessionKey tillKey = new SessionKey(file.create("till", Role.TRANSACT));
         final SessionKey auditorKey = new SessionKey(file.create("auditor", Role.AUDIT));
         final String limited = file.create("limited", Role.TRANSACT, 10);
+        final String confined = file.createWithin("confined", Role.TRANSACT, 0, null, Bounds.parse("accounts=1"));
         final Keys keys = new Keys(file);
         final Command opening = Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1).build();
         final Command reading = Command.of(Operation.LOOKUP_ACCOUNT).id(1).build();
@@ -50,12 +52,12 @@ class SecurityTest {
                 assertEquals(MessageRefusal.NOT_AUTHORISED, auditor.askOne(opening).refusal());
             }
             assertEquals(0, rig.member(0).refused());
-            for (final String wrong : List.of("", "0".repeat(64), limited)) {
+            for (final String wrong : List.of("", "0".repeat(64), limited, confined)) {
                 try (PlainClient stranger = new PlainClient(rig.addresses(), new SessionKey(wrong))) {
                     assertThrows(AuthenticationException.class, stranger::connect);
                 }
             }
-            assertEquals(3, rig.member(0).refused());
+            assertEquals(4, rig.member(0).refused());
             try (PlainClient till = new PlainClient(rig.addresses(), tillKey)) {
                 final AeronCluster session = till.connect();
                 assertTrue(session.sendAdminRequestToTakeASnapshot(1));

@@ -8,15 +8,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.ledger.DivergenceException;
 import io.suanpan.engine.ledger.Ledger;
@@ -37,6 +43,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandApplierTest {
     private static final long EVERYTHING = Principal.ANYONE;
@@ -244,6 +251,46 @@ class CommandApplierTest {
         assertEquals(EgressMessage.RESULTS, answer.kind());
         send(Messages.checkpoint(9, 0, 0), 2, new Hearing(Principal.ANYONE));
         assertEquals(MessageRefusal.NOT_AUTHORISED, answer.refusal());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1_023, 1_024, 65_535})
+    void shouldWriteTheKeyOfASessionIntoAccountsAndRecords(final int key) {
+        final Hearing session = new Hearing(Principal.of(key, Role.TRANSACT));
+        send(Messages.of(1, open(1), open(2), transfer(10, 7)), 1, session);
+        send(Messages.of(2, Command.of(Operation.SET_VELOCITY).id(1).amount(5).build()), 2);
+        final TransferRecord record = read(Operation.LOOKUP_TRANSFER, 10).transfer();
+        assertEquals(List.of(key, 0, 3L), List.of(record.key(), record.flags(), record.sequence()));
+        assertEquals(key, read(Operation.LOOKUP_ACCOUNT, 1).account().key());
+    }
+
+    @Test
+    void shouldTakeTheKeyInAFrameOnlyFromASessionThatMayBeAMember() {
+        final UnsafeBuffer message = Messages.of(1, open(1));
+        KeyFrames.sign(message, message.capacity() - CommandFrame.BYTES, 7);
+        assertEquals(MessageRefusal.NOT_AUTHORISED, send(message, 1, new Hearing(Principal.of(2, Role.TRANSACT))).refusal());
+        final long ofAnOlderLeader = Principal.of(1, Role.OPERATE) & ~(1L << Operation.SET_RULE.number());
+        send(message, 2, new Hearing(ofAnOlderLeader));
+        assertEquals(7, read(Operation.LOOKUP_ACCOUNT, 1).account().key());
+    }
+
+    @Test
+    void shouldKnowNoKeysUnderOlderRules() {
+        applier.ledger().rules(RulesVersion.V2);
+        final UnsafeBuffer message = Messages.of(1, open(1));
+        send(message, 1, new Hearing(Principal.of(2, Role.TRANSACT)));
+        assertEquals(0, read(Operation.LOOKUP_ACCOUNT, 1).account().key());
+        KeyFrames.sign(message, message.capacity() - CommandFrame.BYTES, 7);
+        assertEquals(MessageRefusal.MALFORMED, send(message, 2).refusal());
+    }
+
+    private Result read(final Operation operation, final long id) {
+        final CommandBatch batch = CommandBatch.onHeap(1);
+        batch.lookup(operation).idLo(id);
+        final ResultBatch results = new ResultBatch();
+        results.frames().wrap(new UnsafeBuffer(new byte[ResultFrame.BYTES]), 1);
+        applier.ledger().read(new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), 1), results.frames(), applier.ledger().rows());
+        return results.toList().get(0);
     }
 
     /** A released client counts the rows of its pages, and sends a message again if it gets others. */

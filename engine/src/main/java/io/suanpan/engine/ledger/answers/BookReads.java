@@ -16,6 +16,7 @@ import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.PageSelection;
 import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.NameRules;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,13 +33,15 @@ public final class BookReads {
     private final ResultWriter writer;
     private final BookWriter bookWriter;
     private final PageSelection selection;
+    private final Confinement confinement;
     /** One record from the history. */
     private final RecordTable past = new RecordTable(1, 0);
 
-    public BookReads(final Books books, final ResultWriter writer) {
+    public BookReads(final Books books, final ResultWriter writer, final Confinement confinement) {
         this.books = books;
         this.nameRules = new NameRules(books);
         this.writer = writer;
+        this.confinement = confinement;
         this.bookWriter = new BookWriter(books);
         this.selection = new PageSelection(books.records);
     }
@@ -183,7 +186,8 @@ public final class BookReads {
         int count = 0;
         for (int rank = 0; rank < groups.size(); rank++) {
             final int group = groups.sorted(rank);
-            final int sums = date == 0 ? groups.sums(group) : groups.sumsAt(group, date);
+            final int sums = !confinement.seesGroup(group) ? GroupTable.NOT_OPEN
+                : date == 0 ? groups.sums(group) : groups.sumsAt(group, date);
             if (sums == GroupTable.FORGOTTEN) {
                 return ResultCode.BOOK_DATE_FORGOTTEN;
             }
@@ -207,6 +211,9 @@ public final class BookReads {
         }
         if (rule == FeeRules.NONE) {
             return ResultCode.NOT_FOUND;
+        }
+        if (!confinement.seesRule(rule)) {
+            return ResultCode.OUT_OF_BOUNDS;
         }
         final int count = rules.lines(rule);
         if (count > rows.free()) {

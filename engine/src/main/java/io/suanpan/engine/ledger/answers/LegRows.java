@@ -7,20 +7,23 @@ import io.suanpan.engine.command.Zeros;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Recalls;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Adds the legs of a payment to a result, as rows. If there is no room for them, the result says so; it never fails. */
+/** Adds the legs of a payment to a result, as rows. If there is no room for them, or the key may not see one, the result says so. */
 public final class LegRows {
     private final Books books;
     private final ResultWriter writer;
     private final Recalls recalls;
+    private final Confinement confinement;
 
-    public LegRows(final Books books, final ResultWriter writer, final Recalls recalls) {
+    public LegRows(final Books books, final ResultWriter writer, final Recalls recalls, final Confinement confinement) {
         this.books = books;
         this.writer = writer;
         this.recalls = recalls;
+        this.confinement = confinement;
     }
 
     /**
@@ -38,7 +41,7 @@ public final class LegRows {
         final long first = rows.next();
         int count = 0;
         do {
-            if (count == room) {
+            if (count == room || !(confinement.sees(walk.records(), walk.at()) || confinement.namesRule(rule))) {
                 ResultFrame.mark(results, result, ResultFrame.LEGS_OMITTED);
                 return;
             }

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.log.RecordHistory;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,12 +21,14 @@ public final class Lookups {
     private final LegWalk walk;
     private final ResultWriter writer;
     private final LegRows legRows;
+    private final Confinement confinement;
 
-    public Lookups(final Books books, final LegWalk walk, final ResultWriter writer, final LegRows legRows) {
+    public Lookups(final Books books, final LegWalk walk, final ResultWriter writer, final LegRows legRows, final Confinement confinement) {
         this.books = books;
         this.walk = walk;
         this.writer = writer;
         this.legRows = legRows;
+        this.confinement = confinement;
     }
 
     /**
@@ -42,6 +45,8 @@ public final class Lookups {
             account(commands, command, results, result);
         } else if (!walk.start(idLo, CommandFrame.idHi(commands, command), CommandFrame.timestamp(commands, command), history)) {
             writer.plain(commands, command, results, result, ResultCode.NOT_FOUND);
+        } else if (!confinement.sees(walk.records(), walk.at())) {
+            writer.plain(commands, command, results, result, ResultCode.OUT_OF_BOUNDS);
         } else if (walk.records().isBare(walk.at())) {
             writer.undone(commands, command, results, result, walk.records(), walk.record());
         } else {

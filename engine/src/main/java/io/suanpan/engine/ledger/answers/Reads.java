@@ -3,10 +3,12 @@ package io.suanpan.engine.ledger.answers;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.log.RecordHistory;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,11 +20,15 @@ public final class Reads {
     private final Lookups lookups;
     private final BookReads bookReads;
 
+    private final ResultWriter writer;
+    private final Confinement confinement;
     private RecordHistory history;
 
-    public Reads(final Books books, final LegWalk walk, final ResultWriter writer, final LegRows legRows) {
-        lookups = new Lookups(books, walk, writer, legRows);
-        bookReads = new BookReads(books, writer);
+    public Reads(final Books books, final LegWalk walk, final ResultWriter writer, final LegRows legRows, final Confinement confinement) {
+        this.writer = writer;
+        this.confinement = confinement;
+        lookups = new Lookups(books, walk, writer, legRows, confinement);
+        bookReads = new BookReads(books, writer, confinement);
     }
 
     /** Sets the history, where reads that are in no order of commands find old transfers. */
@@ -30,16 +36,13 @@ public final class Reads {
         history = value;
     }
 
-    /** Answers reads that are in no order of commands, as of the one that was applied last. */
+    /** Answers reads that are in no order of commands, as of the one that was applied last. Frames without a result are bounds. */
     public void read(
         final FrameWindow frames, final FrameWindow results, final RowMemory rows, final long sequence, final long timestamp) {
-        for (int i = 0; i < frames.count(); i++) {
+        confinement.enterReads(frames);
+        for (int i = 0; i < results.count(); i++) {
             CommandFrame.stamp(frames.buffer(), frames.offset(i), timestamp, sequence);
-            if (CommandFrame.operation(frames.buffer(), frames.offset(i)) <= LOOKUP_TRANSFER) {
-                lookups.read(frames.buffer(), frames.offset(i), results.buffer(), results.offset(i), rows, history);
-            } else {
-                bookReads.read(frames.buffer(), frames.offset(i), results.buffer(), results.offset(i), rows);
-            }
+            read(frames.buffer(), frames.offset(i), results.buffer(), results.offset(i), rows, history);
             if ((CommandFrame.flags(frames.buffer(), frames.offset(i)) & TransferFlags.DRY_RUN) != 0) {
                 ResultFrame.mark(results.buffer(), results.offset(i), ResultFrame.DRY_RUN);
             }
@@ -54,8 +57,16 @@ public final class Reads {
     /** Answers one read, as of the time of its command. */
     public void read(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final RowMemory rows) {
-        if (CommandFrame.operation(commands, command) <= LOOKUP_TRANSFER) {
-            lookups.read(commands, command, results, result, rows, null);
+        read(commands, command, results, result, rows, null);
+    }
+
+    private void read(
+        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final RowMemory rows,
+        final RecordHistory past) {
+        if (!confinement.allows(commands, command)) {
+            writer.plain(commands, command, results, result, ResultCode.OUT_OF_BOUNDS);
+        } else if (CommandFrame.operation(commands, command) <= LOOKUP_TRANSFER) {
+            lookups.read(commands, command, results, result, rows, past);
         } else {
             bookReads.read(commands, command, results, result, rows);
         }

@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Zeros;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.rules.Ruling;
@@ -120,7 +121,7 @@ public final class ResultWriter {
         final int at = books.records.at(record);
         clear(results, result);
         start(commands, command, results, result, ResultCode.EXISTS, ResultFrame.REPLAYED)
-            .sequence(words[at + RecordTable.SEQUENCE])
+            .sequence(RecordKeys.sequence(books.records, at))
             .timestamp(words[at + RecordTable.TIMESTAMP])
             .amount(words[at + RecordTable.AMOUNT])
             .reversed((short) (books.records.kind(at) == REVERSE ? books.records.status(at) : 0));
@@ -159,6 +160,7 @@ public final class ResultWriter {
             .ledger(books.groups.ledger(books.accounts.group(row)) & 0xFFFF_FFFFL)
             .code(books.groups.code(books.accounts.group(row)))
             .flags(books.accounts.flags(row))
+            .key(books.accounts.key(row))
             .recordTimestamp(details[row + AccountTable.TIMESTAMP])
             .recordSequence(details[row + AccountTable.SEQUENCE])
             .available(books.accounts.available(row));
@@ -177,7 +179,8 @@ public final class ResultWriter {
             return;
         }
         ruling.load(records, record);
-        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg).available(ruling.available);
+        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg).available(ruling.available)
+            .remaining(RecordKeys.key(records, at));
         if (ruling.isByAmount()) {
             transfer.amount(ruling.amount).ruleLimit(ruling.limit);
         }
@@ -225,7 +228,8 @@ public final class ResultWriter {
             .recordTimestamp(words[at + RecordTable.TIMESTAMP])
             .overcaptureBps(records.overcaptureBps(at))
             .remaining(remaining(records, at))
-            .recordSequence(words[at + RecordTable.SEQUENCE]);
+            .recordSequence(RecordKeys.sequence(records, at))
+            .available(RecordKeys.key(records, at));
     }
 
     /** Remaining amount of a live hold, or refunded amount of a posting. */

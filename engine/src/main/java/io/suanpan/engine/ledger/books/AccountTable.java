@@ -39,7 +39,7 @@ public final class AccountTable {
     public static final int SEQUENCE = 5;
     /** Links to the youngest notes in the index of the account's debits (bits 0 to 31) and credits (32 to 63). */
     public static final int INDEX_HEADS = 6;
-    /** Slot of the velocity limits, if the account has the flag for them. */
+    /** Slot of the velocity limits in bits 0 to 31, if the account has the flag for them; in 32 to 47 the key that opened it. */
     public static final int VELOCITY = 7;
 
     /** Internal flag: the account has velocity limits. */
@@ -217,6 +217,11 @@ public final class AccountTable {
     /** The flags that users know. */
     public int flags(final int row) {
         return (int) rows[row + TERMS] & PUBLIC_FLAGS;
+    }
+
+    /** Number of the key that has opened an account; 0 = none. */
+    public int key(final int row) {
+        return (int) (details[row + VELOCITY] >>> Integer.SIZE);
     }
 
     public boolean has(final int row, final int flag) {

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
@@ -207,6 +208,12 @@ public final class Books {
         groups.touch(accounts.group(row), dates.current());
         digest.enter(Mixing.mix(terms(row)));
         digest.enter(detailsHash(row));
+    }
+
+    /** Whether an account is inside the bounds of a key. */
+    public boolean isInside(final int row, final Bounds bounds) {
+        final int group = accounts.group(row);
+        return bounds.allowsAccount(accounts.rows[row + AccountTable.ID], groups.ledger(group), groups.code(group));
     }
 
     /** Book date of an account's opening; 0 = before all remembered day-cuts. */

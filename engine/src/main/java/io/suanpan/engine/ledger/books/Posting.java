@@ -27,6 +27,7 @@ import io.suanpan.engine.command.Operation;
  * @param paymentId   id of the command or entry of which it is a leg; its own id if there are no other legs; zero for an expiry
  * @param rule        name of the fee rule that its command has used, on the first leg; empty = none
  * @param ruleVersion version of that rule; 0 = none
+ * @param key         number of the key that has sent the command; 0 = none, or a hold has expired
  */
 public record Posting(
     Operation kind,
@@ -48,4 +49,5 @@ public record Posting(
     boolean endsHold,
     Id128 paymentId,
     String rule,
-    int ruleVersion) {}
+    int ruleVersion,
+    int key) {}

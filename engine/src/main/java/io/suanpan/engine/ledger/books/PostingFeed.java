@@ -61,7 +61,7 @@ public final class PostingFeed {
         if (listener != null && records.debitOrdinal(at) != 0) {
             add(posting(at, false, id(at, RecordTable.ID_LO), id(at, RecordTable.REFERENCE_LO),
                 records.words[at + RecordTable.AMOUNT], records.bookDate(at), records.words[at + RecordTable.TIMESTAMP],
-                records.words[at + RecordTable.SEQUENCE]));
+                RecordKeys.sequence(records, at)));
         }
     }
 
@@ -110,7 +110,7 @@ public final class PostingFeed {
             records.userData32(at), bookDate, timestamp, sequence, balances(records.debitOrdinal(at)),
             balances(records.creditOrdinal(at)), expired ? "" : references.getOrDefault(sequence, ""),
             expired || endsHold(at), expired ? Id128.ZERO : paymentId(sequence), rule == FeeRules.NONE ? "" : rules.name(rule),
-            rule == FeeRules.NONE ? 0 : rules.version(rule));
+            rule == FeeRules.NONE ? 0 : rules.version(rule), expired ? 0 : RecordKeys.key(records, at));
     }
 
     private Id128 paymentId(final long sequence) {

@@ -32,12 +32,12 @@ public final class RecordTable {
     public static final int USER_DATA_64 = 8;
     /** user_data_32 in bits 0 to 31; in 32 to 63 the timeout of a hold, or the {@link FeeRules fee rule} of a posting. */
     public static final int USER_DATA_32_TIMEOUT = 9;
-    /** Ledger in bits 0 to 31, code in 32 to 47, flags in 48 to 63. */
+    /** Ledger in bits 0 to 31, code in 32 to 47, flags in 48 to 57, a part of its {@linkplain RecordKeys key} in 58 to 63. */
     public static final int TERMS = 10;
     /** Book date in bits 0 to 31, kind in 32 to 36, status in 37 to 39, marks in 40 to 47, overcapture_bps in 48 to 63. */
     public static final int KIND = 11;
     public static final int TIMESTAMP = 12;
-    public static final int SEQUENCE = 13;
+    public static final int SEQUENCE = 13; // with the rest of its key: read it by RecordKeys
     /** Refunded amount of a transfer or capture. */
     public static final int REFUNDED = 14;
     /** Slot of a live hold, which is no part of the digest. In the same word as {@link #REFUNDED}. */
@@ -370,7 +370,7 @@ public final class RecordTable {
     }
 
     public int flags(final int at) {
-        return (int) (words[at + TERMS] >>> FLAGS_SHIFT);
+        return (int) (words[at + TERMS] >>> FLAGS_SHIFT) & RecordKeys.FLAGS;
     }
 
     public int userData32(final int at) {

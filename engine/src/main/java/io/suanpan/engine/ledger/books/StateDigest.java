@@ -100,7 +100,8 @@ public final class StateDigest {
     /** Hash of what postings never change in an account. */
     public static long accountDetails(final long id, final long creditLimit, final long[] words, final int at) {
         return Mixing.mix(ACCOUNT_DETAILS * K0 + id * K1 + words[at] * K2 + words[at + 1] * K3 + words[at + 2] * K4
-            + (words[at + 3] & 0xFFFF_FFFFL) * K5 + words[at + 4] * K6 + words[at + 5] * K7 + creditLimit * K8);
+            + (words[at + 3] & 0xFFFF_FFFFL) * K5 + words[at + 4] * K6 + words[at + 5] * K7 + creditLimit * K8
+            + (words[at + 7] >>> 32) * K9);
     }
 
     /** Hash of a remembered transfer or burnt id. */

@@ -7,6 +7,7 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.GroupTable;
+import io.suanpan.engine.ledger.books.RecordTable;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Rules of {@code open_account}. */
@@ -100,6 +101,7 @@ public final class AccountRules {
         details[row + AccountTable.USER_DATA_32_CLOSING] = CommandFrame.userData32(buffer, offset) & 0xFFFF_FFFFL;
         details[row + AccountTable.TIMESTAMP] = CommandFrame.timestamp(buffer, offset);
         details[row + AccountTable.SEQUENCE] = CommandFrame.sequence(buffer, offset);
+        details[row + AccountTable.VELOCITY] = RecordTable.pair(0, CommandFrame.key(buffer, offset));
         accounts.creditLimit(row, CommandFrame.creditLimit(buffer, offset));
         books.accountOpened(row);
     }

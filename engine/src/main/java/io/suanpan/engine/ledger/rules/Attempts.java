@@ -29,6 +29,7 @@ public final class Attempts {
     private final BareRecords bareRecords;
     private final OpenBatch batch;
     private final Recalls recalls;
+    private final Confinement confinement;
     private final Ruling ruling;
     private final AttemptIds derived = new AttemptIds();
     private final FirstPayments firstPayments;
@@ -40,13 +41,14 @@ public final class Attempts {
 
     public Attempts(
         final Books books, final Idempotency idempotency, final BareRecords bareRecords, final OpenBatch batch, final Recalls recalls,
-        final Ruling ruling) {
+        final Confinement confinement, final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
         this.bareRecords = bareRecords;
         this.batch = batch;
         this.recalls = recalls;
+        this.confinement = confinement;
         this.ruling = ruling;
         this.firstPayments = new FirstPayments(books.ids, batch, recalls.guesses);
     }
@@ -111,6 +113,9 @@ public final class Attempts {
 
     private ResultCode judgeForms(final UnsafeBuffer buffer, final int offset, final long now) {
         final int other = known(AttemptIds.OTHER_FORM, now);
+        if (!confinement.sees(other)) {
+            return ResultCode.OUT_OF_BOUNDS;
+        }
         if (other != IdIndex.NONE) {
             return records.isBare(records.at(other)) ? idempotency.compare(buffer, offset, other) : ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
@@ -119,7 +124,7 @@ public final class Attempts {
             return ResultCode.OK;
         }
         final int declined = decisive(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), now);
-        if (declined != IdIndex.NONE && records.isBurnt(records.at(declined))) {
+        if (declined != IdIndex.NONE && records.isBurnt(records.at(declined)) && confinement.sees(declined)) {
             ruling.load(records, declined);
             ruling.leg = leg;
         }
@@ -152,6 +157,9 @@ public final class Attempts {
             final int other = decisive(otherLo, otherHi, now);
             if (named == IdIndex.NONE ? !isOpen(other) : !isOpen(named) || (other != IdIndex.NONE && !isOpen(other))) {
                 return tooEarly(buffer, offset);
+            }
+            if (!confinement.sees(named) || !confinement.sees(other)) {
+                return ResultCode.OUT_OF_BOUNDS;
             }
         }
         claim(offset, lo, hi);

@@ -1,12 +1,14 @@
 package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -68,7 +70,7 @@ public final class BareRecords {
 
     /**
      * Burns the id of a payment of which older rules have burnt only a later leg, when its next attempt has come. The record is a copy
-     * of that leg's, with the time and the sequence of a command that is applied now.
+     * of that leg's, with the time, the sequence and the key of a command that is applied now.
      */
     void burnFollowed(final long idLo, final long idHi, final int legRecord, final int leg, final UnsafeBuffer buffer, final int offset) {
         final RecordTable records = books.records;
@@ -81,12 +83,12 @@ public final class BareRecords {
         copy[RecordTable.KIND] = RecordTable.kindWord(books.bookDate(), records.kind(records.at(legRecord)), 0, RecordTable.BURNT,
             records.overcaptureBps(records.at(legRecord)));
         copy[RecordTable.TIMESTAMP] = CommandFrame.timestamp(buffer, offset);
-        copy[RecordTable.SEQUENCE] = CommandFrame.sequence(buffer, offset);
         copy[RecordTable.REASON] = RecordTable.pair((int) copy[RecordTable.REASON], leg) | RecordRows.FOLLOWED;
         copy[RecordTable.LINKS] = 0;
         final int record = books.recordBooks.newRecord();
         System.arraycopy(copy, 0, records.words, records.at(record), RecordTable.ROW);
         System.arraycopy(copy, RecordTable.ROW, records.balances, records.balancesAt(record), RecordTable.BALANCES);
+        RecordKeys.sign(records, records.at(record), CommandFrame.sequence(buffer, offset), KeyFrames.author(buffer, offset));
         enter(record);
     }
 

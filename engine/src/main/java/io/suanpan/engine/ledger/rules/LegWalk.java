@@ -5,6 +5,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
@@ -57,7 +58,7 @@ public final class LegWalk {
             return false;
         }
         final int link = RecordRows.link(records.words, at());
-        sequence = records.words[at() + RecordTable.SEQUENCE];
+        sequence = RecordKeys.sequence(records, at());
         isOfEntry = link == RecordRows.CHAINED;
         mayHaveGaps = records.kind(at()) == HOLD; // an open hold can outlast the records of later legs
         mayGoOn = link != RecordRows.LAST;
@@ -103,7 +104,7 @@ public final class LegWalk {
     }
 
     private boolean isLeg() {
-        final long own = records.words[at() + RecordTable.SEQUENCE];
+        final long own = RecordKeys.sequence(records, at());
         return isOfEntry ? RecordRows.isOfEntry(records.words, at()) && own == sequence + leg - 1
             : !records.isBare(at()) && own == sequence;
     }

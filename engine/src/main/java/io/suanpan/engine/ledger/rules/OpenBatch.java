@@ -36,6 +36,17 @@ public final class OpenBatch {
         end = 0;
     }
 
+    /** The entry that is applied now. */
+    FrameWindow entry() {
+        return commands;
+    }
+
+    /** Index in the entry behind the last frame of a command's batch. */
+    int end(final int command) {
+        enter(index(command));
+        return end;
+    }
+
     /** Offset of the frame with the reference of a command, or {@link #NONE}. Of an {@code entry}, only the first leg has one. */
     int reference(final int command) {
         return offset(references, command);

@@ -12,6 +12,7 @@ import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.TransferCommandEncoder;
@@ -40,6 +41,7 @@ public final class OrderRules {
     private final Lookahead lookahead;
     private final OpenBatch batch;
     private final Recalls recalls;
+    private final Confinement confinement;
     private final Ruling ruling;
     private final LegWalk walk;
     private final FeeAmounts fees;
@@ -50,10 +52,12 @@ public final class OrderRules {
     private final long[] amounts = new long[Payment.MAX_LEGS + 1];
 
     private int count;
+    /** Whether the further legs are fees of a rule that the bounds of the key name. */
+    private boolean areFeesFree;
 
     public OrderRules(
         final Books books, final Idempotency idempotency, final SingleRules singleRules, final RecordWriter recordWriter,
-        final Lookahead lookahead, final OpenBatch batch, final Recalls recalls, final Ruling ruling) {
+        final Lookahead lookahead, final OpenBatch batch, final Recalls recalls, final Confinement confinement, final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
@@ -62,6 +66,7 @@ public final class OrderRules {
         this.lookahead = lookahead;
         this.batch = batch;
         this.recalls = recalls;
+        this.confinement = confinement;
         this.ruling = ruling;
         this.walk = new LegWalk(books, idempotency);
         this.fees = new FeeAmounts(books.feeRules);
@@ -96,6 +101,7 @@ public final class OrderRules {
     private void plan(final UnsafeBuffer buffer, final int offset, final int operation) {
         final int first = walk.at();
         targets[1] = 1;
+        areFeesFree = confinement.namesRule(RecordRows.rule(records.words, first));
         if (operation == REVERSE) {
             planReverse(buffer, offset, first);
         } else if (operation == REFUND) {
@@ -201,6 +207,7 @@ public final class OrderRules {
             return ResultCode.RULE_NOT_FOUND;
         }
         count = 1 + fees.count(rule);
+        areFeesFree = confinement.namesRule(rule);
         lookahead.fees(count - 1);
         if (!batch.take(offset, count - 1)) {
             return ResultCode.LEGS_EXHAUSTED;
@@ -253,7 +260,8 @@ public final class OrderRules {
         final long hi = CommandFrame.idHi(frame, 0);
         final boolean isTaken = number > 1
             && idempotency.claim(Mixing.mix(lo, hi), lo, hi, CommandFrame.timestamp(frame, 0)) != IdIndex.NONE;
-        final ResultCode code = isTaken ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS : singleRules.applyLeg(frame, 0);
+        final ResultCode code = isTaken ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS
+            : number == 1 || areFeesFree || confinement.allows(frame, 0) ? singleRules.applyLeg(frame, 0) : ResultCode.OUT_OF_BOUNDS;
         ruling.leg = code == ResultCode.OK || count == 1 ? 0 : named;
         return code;
     }

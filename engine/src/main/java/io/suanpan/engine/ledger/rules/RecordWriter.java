@@ -1,9 +1,11 @@
 package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordTable;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -63,7 +65,7 @@ public final class RecordWriter {
             books.bookDate(), CommandFrame.operation(buffer, offset), status, marks,
             CommandFrame.overcaptureBps(buffer, offset));
         words[at + RecordTable.TIMESTAMP] = CommandFrame.timestamp(buffer, offset);
-        words[at + RecordTable.SEQUENCE] = CommandFrame.sequence(buffer, offset);
+        RecordKeys.sign(records, at, CommandFrame.sequence(buffer, offset), KeyFrames.author(buffer, offset));
         words[at + RecordTable.REFUNDED] = 0;
         words[at + RecordTable.LINKS] = 0;
         last = record;

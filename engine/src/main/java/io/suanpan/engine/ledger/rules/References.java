@@ -7,6 +7,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
@@ -88,7 +89,7 @@ public final class References {
     /** Whether the decline of a later leg has burnt the id of a first leg. */
     private boolean isBurntAsPayment(final UnsafeBuffer buffer, final int command, final int code) {
         return code == ResultCode.LINKED_EVENT_FAILED.number() && start(buffer, command)
-            && walk.records().words[walk.at() + RecordTable.SEQUENCE] == CommandFrame.sequence(buffer, command);
+            && RecordKeys.sequence(walk.records(), walk.at()) == CommandFrame.sequence(buffer, command);
     }
 
     private boolean start(final UnsafeBuffer buffer, final int command) {

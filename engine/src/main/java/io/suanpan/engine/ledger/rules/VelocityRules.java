@@ -5,6 +5,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.VelocityTable;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -84,7 +85,7 @@ public final class VelocityRules {
             return ResultCode.VELOCITIES_EXHAUSTED;
         }
         final int slot = books.velocityBooks.add(AccountTable.ordinal(row), maxAmount, maxCount, books.bookDate());
-        books.detail(row, AccountTable.VELOCITY, slot);
+        books.detail(row, AccountTable.VELOCITY, RecordTable.pair(slot, accounts.key(row)));
         books.flag(row, AccountTable.HAS_VELOCITY, true);
         return ResultCode.OK;
     }

@@ -6,8 +6,8 @@ import { h } from './dom.js';
 import { nameOf, namesOf } from './names.js';
 import { LIVE_MS } from './node.js';
 import {
-  accountLink, accountName, badge, codeName, empty, facts, filter, heading, marked, note, pager, panel, paymentLink,
-  refreshButton, table, tiles, when,
+  accountLink, accountName, badge, codeName, empty, facts, filter, heading, keyName, marked, note, pager, panel,
+  paymentLink, refreshButton, table, tiles, when,
 } from './parts.js';
 import { term } from './terms.js';
 import { amount, balance, count, currency, money, t, time } from './text.js';
@@ -47,6 +47,7 @@ function details(node, found) {
     [t('Debits'), money(found.debits_posted, found.ledger)],
     [t('Credits'), money(found.credits_posted, found.ledger)],
     [t('Opened'), time(found.timestamp)],
+    found.key && [t('Opened with the key'), keyName(found)],
     ...['user_data_128', 'user_data_64', 'user_data_32'].map(key => String(found[key]) !== '0' && [key, found[key]]),
   ]));
 }
@@ -76,6 +77,7 @@ function statement({ id, ledger }, until, next) {
       [t('Kind'), row => [term(row.kind), row.status && h('small', ' ', term(row.status)),
         nameOf('transfer_codes', row.code) && [' · ', h('bdi', nameOf('transfer_codes', row.code))]]],
       [t('Order or id'), paymentLink],
+      page.transfers.some(row => row.key) && [t('Key'), keyName],
       [t('Other account'), row => accountLink(isDebit(row) ? row.credit_account_id : row.debit_account_id)],
       [t('Debits'), row => isDebit(row) && moved(row), 'number'],
       [t('Credits'), row => !isDebit(row) && moved(row), 'number'],

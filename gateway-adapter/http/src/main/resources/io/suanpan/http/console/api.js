@@ -62,6 +62,7 @@ export function use(name, everyMs, load = () => request(name)) {
       source.error = error;
       const canPass = error.status === 0 || error.status >= 429;
       if (canPass) source.due = Math.min(source.due, performance.now() + RETRY_MS);
+      if (error.status === 403) source.due = Infinity; // refusals raise an alarm
     }).finally(() => {
       source.isLoading = false;
       redraw();

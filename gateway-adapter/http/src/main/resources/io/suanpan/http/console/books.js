@@ -4,8 +4,8 @@ import { accepted, read, useOnce } from './api.js';
 import { h } from './dom.js';
 import { bookDate } from './node.js';
 import {
-  accountLink, badge, codeName, empty, filter, heading, needsAudit, note, pager, panel, paymentLink, refreshButton,
-  route, table, tiles, when,
+  accountLink, badge, codeName, empty, filter, heading, keyName, needsAudit, note, pager, panel, paymentLink,
+  refreshButton, route, table, tiles, when,
 } from './parts.js';
 import { amount, balance, count, currency, duration, money, t } from './text.js';
 import { isBalanced } from './verdicts.js';
@@ -59,6 +59,7 @@ export function holds(node, accountId) {
       [t('Age'), hold => duration(ageS(node, hold.timestamp))],
       [t('Expires in'), hold => hold.timeout_s ? duration(hold.timeout_s - ageS(node, hold.timestamp)) : t('no limit')],
       [t('Order or id'), paymentLink],
+      page.holds.some(hold => hold.key) && [t('Key'), keyName],
       [t('Amount'), hold => money(hold.remaining, hold.ledger), 'number'],
       [t('From'), hold => accountLink(hold.debit_account_id), 'number'],
       [t('To'), hold => accountLink(hold.credit_account_id)],

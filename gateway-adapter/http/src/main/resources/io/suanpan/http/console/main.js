@@ -144,7 +144,7 @@ const bottom = node => [
     button(isChinese ? 'English' : '中文', () => restart(localStorage, 'language', isChinese ? 'en' : 'zh'),
       { lang: isChinese ? 'en' : 'zh-CN' }),
     button(theme() === 'dark' ? t('Light') : t('Dark'), switchTheme),
-    node.key?.key > 0 && [h('span', `${node.key.name} (${node.key.role})`),
+    node.key?.key > 0 && [h('span', `${node.key.name} (${[node.key.role, node.key.bounds ?? []].flat().join(' ')})`),
       sessionStorage.accessKey && button(t('Sign out'), () => restart(sessionStorage, 'accessKey', ''))]),
 ];
 

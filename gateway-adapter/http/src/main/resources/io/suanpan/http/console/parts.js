@@ -82,6 +82,9 @@ export function accountName(id) {
   return (name ?? owner) && [' ', h('bdi', name ?? owner)];
 }
 
+/** Key that has made an account or a record, if it has one. */
+export const keyName = ({ key, key_name: name }) => key && [name && [h('bdi', name), ' '], h('small', `#${key}`)];
+
 export const accountLink = id => h('a.account', { href: href({ page: 'account', id }) }, id, accountName(id));
 export const paymentLink = ({ id, reference }) =>
   h('a.reference', { href: href({ page: 'search', q: id }) }, h('bdi', reference ?? id));

@@ -5,7 +5,8 @@ import { useOnce } from './api.js';
 import { h } from './dom.js';
 import { nameOf } from './names.js';
 import {
-  accountLink, accountName, badge, codeName, heading, href, marked, note, panel, paymentLink, refreshButton, when,
+  accountLink, accountName, badge, codeName, heading, href, keyName, marked, note, panel, paymentLink, refreshButton,
+  when,
 } from './parts.js';
 import { idOf, loadStory, parentOf } from './story.js';
 import { term } from './terms.js';
@@ -44,6 +45,7 @@ function step(node, record, all) {
       t('To'), ' ', accountLink(record.credit_account_id)),
     reason && h('p.effect', h('b', term(reason)), ' ', h('code', reason), h('br'),
       record.leg > 0 && [t('At leg {0}.', record.leg), ' '], figures(record, ledger)),
+    record.key && h('p', t('Key'), ' ', keyName(record)),
     record.rule && h('p', t('Fee rule'), ' ', h('bdi', record.rule), ' ',
       h('small', t('version {0}', record.rule_version))),
     record.refunded && h('p', t('Refunded so far: {0}', money(record.refunded, ledger))),

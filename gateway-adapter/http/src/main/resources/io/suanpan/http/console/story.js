@@ -27,15 +27,15 @@ export async function loadStory(text) {
     story.refusal = error.message; // the node has no history, or the text can be no reference
     return [];
   });
-  const [account, payment, order] = await Promise.all([
-    isAccountId(text) && read(`/v1/accounts/${text}`), isId(text) && read(`/v1/transfers/${text}`), byReference(text)]);
+  const [account, payment, order] = await Promise.all([isAccountId(text) && readInBounds(`/v1/accounts/${text}`),
+    isId(text) && readInBounds(`/v1/transfers/${text}`), byReference(text)]);
   add([payment, ...order]);
   if (payment?.reference && !payment.reference.startsWith('console:')) add(await byReference(payment.reference));
   let followed = 0;
   for (const step of story.steps.values()) { // also visits the steps that are added meanwhile
     const lacksParent = parentOf(step) && !story.steps.has(idOf(parentOf(step)));
     if ((lacksParent || lacksChildren(step, story.steps)) && ++followed > MOST_FOLLOWED) break;
-    if (lacksParent) add([await read(`/v1/transfers/${parentOf(step)}`)]);
+    if (lacksParent) add([await readInBounds(`/v1/transfers/${parentOf(step)}`)]);
     for (const accountId of [step.debit_account_id, step.credit_account_id]) {
       if (lacksChildren(step, story.steps)) add(await children(step, accountId));
     }
@@ -46,9 +46,15 @@ export async function loadStory(text) {
 }
 
 async function children(step, accountId) {
-  const page = await read(`/v1/accounts/${accountId}/transfers`, { from: step.timestamp, limit: LATER_ROWS });
-  return page.transfers.filter(row => idOf(parentOf(row)) === idOf(step.id));
+  const page = await readInBounds(`/v1/accounts/${accountId}/transfers`, { from: step.timestamp, limit: LATER_ROWS });
+  return page?.transfers.filter(row => idOf(parentOf(row)) === idOf(step.id)) ?? [];
 }
+
+/** A search finds nothing outside the bounds of its key. */
+const readInBounds = (path, parameters) => read(path, parameters).catch(error => {
+  if (!error.answer?.type?.endsWith('out_of_bounds')) throw error;
+  return null;
+});
 
 /** Whether the state of a record shows that more has happened to it than the known steps explain. */
 function lacksChildren(step, steps) {

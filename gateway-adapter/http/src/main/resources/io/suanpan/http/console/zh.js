@@ -218,6 +218,8 @@ export default {
   'Other account': '对方账户',
   'Other ledgers': '其他账本',
   'Other members are unknown': '其他成员状态未知',
+  'Opened with the key': '开户密钥',
+  'Outside the bounds of the key': '超出密钥的权限范围',
   'Overview': '总览',
   'Payer does not exist': '付款方不存在',
   'Payer is closed': '付款方已关闭',

@@ -52,6 +52,9 @@ public final class KeysVerb extends Verb {
         private Path certificate;
 
         @Mixin
+        private BoundOptions bounds;
+
+        @Mixin
         private KeyFileChoice file;
 
         @Override
@@ -61,13 +64,13 @@ public final class KeysVerb extends Verb {
             }
             if (certificate != null) {
                 file.change(keys -> {
-                    keys.create(name, role, rate, PemFile.certificates(certificate)[0]);
+                    keys.create(name, role, rate, PemFile.certificates(certificate)[0], bounds.bounds());
                     return null;
                 });
                 return ExitCode.OK;
             }
             final Instant expiresAt = expires == null ? null : expiresAt();
-            final String key = file.change(keys -> keys.createUntil(name, role, rate, expiresAt));
+            final String key = file.change(keys -> keys.createWithin(name, role, rate, expiresAt, bounds.bounds()));
             out().println(key);
             err().println("Nobody can read this key again: keep it in a safe place.");
             return ExitCode.OK;
@@ -122,9 +125,9 @@ public final class KeysVerb extends Verb {
             final PrintWriter out = out();
             switch (choice.format()) {
                 case TEXT -> {
-                    print(out, "key", "name", "role", "rate", "created", "revoked", "expires");
+                    print(out, "key", "name", "role", "rate", "created", "revoked", "expires", "bounds");
                     keys.forEach(key -> print(out, key.number(), key.name(), key.role().text(), key.rate() == 0 ? "-" : key.rate(),
-                        key.createdAt(), text(key.revokedAt()), text(key.expiresAt())));
+                        key.createdAt(), text(key.revokedAt()), text(key.expiresAt()), key.bounds().isNone() ? "-" : key.bounds()));
                 }
                 case JSON -> out.println(json(keys));
             }
@@ -132,7 +135,7 @@ public final class KeysVerb extends Verb {
         }
 
         private static void print(final PrintWriter out, final Object... cells) {
-            out.println(String.format(Locale.ROOT, "%5s  %-20s  %-8s  %9s  %-20s  %-20s  %s", cells));
+            out.println(String.format(Locale.ROOT, "%5s  %-20s  %-8s  %9s  %-20s  %-20s  %-20s  %s", cells));
         }
 
         private static String text(final Instant time) {
@@ -149,6 +152,9 @@ public final class KeysVerb extends Verb {
                 }
                 if (key.expiresAt() != null) {
                     json.name("expires").text(key.expiresAt().toString());
+                }
+                if (!key.bounds().isNone()) {
+                    json.name("bounds").text(key.bounds().toString());
                 }
                 json.endObject();
             }

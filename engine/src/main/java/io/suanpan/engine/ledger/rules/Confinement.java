@@ -1,0 +1,236 @@
+package io.suanpan.engine.ledger.rules;
+
+import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.KeyFrames;
+import io.suanpan.engine.command.NameFrames;
+import io.suanpan.engine.command.Names;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleNames;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FeeRules;
+import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.RecordKeys;
+import io.suanpan.engine.ledger.books.RecordTable;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Rules for the commands of a key that has {@link Bounds}. They only answer yes or no. For other commands, every answer is yes.
+ *
+ * <p>A key <em>sees</em> its own records, those that a statement of one of its accounts shows, and those that concern no account, such as
+ * tombstones. So the next key of a client can repeat what the one before has sent. A key <em>acts</em> on a record only if both accounts
+ * are inside, and no operator has made it.
+ */
+public final class Confinement {
+    private static final int HOLD = Operation.HOLD.number();
+    private static final int CAPTURE = Operation.CAPTURE.number();
+    private static final int INCREMENT = Operation.INCREMENT.number();
+    private static final int REFUND = Operation.REFUND.number();
+    private static final int GUARD = AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS;
+    private static final int CLOSING = TransferFlags.CLOSING_DEBIT | TransferFlags.CLOSING_CREDIT;
+    private static final long NO_BATCH = -1;
+
+    private final Books books;
+    private final AccountTable accounts;
+    private final RecordTable records;
+    private final Idempotency idempotency;
+    private final OpenBatch batch;
+    private final Bounds bounds = new Bounds();
+    /** Sequence of the last frame of the batch whose bounds were read. */
+    private long readFor = NO_BATCH;
+    /** Key of the current command; 0 = it has no bounds. */
+    private int key;
+
+    public Confinement(final Books books, final Idempotency idempotency, final OpenBatch batch) {
+        this.books = books;
+        this.accounts = books.accounts;
+        this.records = books.records;
+        this.idempotency = idempotency;
+        this.batch = batch;
+    }
+
+    /** Turns to a command of the open batch. */
+    public void enter(final UnsafeBuffer buffer, final int offset) {
+        key = 0;
+        if (KeyFrames.isConfined(buffer, offset)) {
+            confine(buffer, offset);
+        }
+    }
+
+    private void confine(final UnsafeBuffer buffer, final int offset) {
+        key = KeyFrames.author(buffer, offset);
+        final int end = batch.end(offset);
+        final long last = CommandFrame.sequence(buffer, batch.entry().offset(end - 1));
+        if (last != readFor) {
+            bounds.read(batch.entry(), end);
+            readFor = last;
+        }
+    }
+
+    /** Turns to a batch of reads that is in no order of commands. */
+    public void enterReads(final FrameWindow frames) {
+        key = KeyFrames.isConfined(frames.buffer(), frames.offset(0)) ? KeyFrames.author(frames.buffer(), frames.offset(0)) : 0;
+        if (key != 0) {
+            bounds.read(frames, frames.count());
+            readFor = NO_BATCH;
+        }
+    }
+
+    /** Whether the key may send a read, a command about an account, a transfer-like command with a new id, or a leg. */
+    public boolean allows(final UnsafeBuffer buffer, final int offset) {
+        return key == 0 || (!bounds.isNone() && isInside(buffer, offset));
+    }
+
+    /** Whether the key sees a record of any table. */
+    public boolean sees(final RecordTable table, final int at) {
+        if (key == 0 || RecordKeys.key(table, at) == key) {
+            return true;
+        }
+        if (bounds.isNone()) {
+            return false;
+        }
+        return table.debitOrdinal(at) != 0 ? isInStatement(table, at) : !table.isBurnt(at) || seesDecline(table, at);
+    }
+
+    /** Whether the key sees a record of the ledger's memory, or there is none. Only then may its id decide a command. */
+    public boolean sees(final int record) {
+        return key == 0 || record == IdIndex.NONE || sees(records, records.at(record));
+    }
+
+    /** Whether the fees of a version of a rule may leave the bounds, because these name the rule. */
+    public boolean namesRule(final int rule) {
+        return key != 0 && rule != FeeRules.NONE && bounds.has(Bound.RULES) && bounds.allows(Bound.RULES, books.feeRules.key(rule));
+    }
+
+    /** Whether the key may read a version of a fee rule. */
+    public boolean seesRule(final int rule) {
+        for (int line = 0; key != 0 && !bounds.has(Bound.RULES) && line < books.feeRules.lines(rule); line++) {
+            final long account = books.feeRules.words[books.feeRules.lineAt(rule, line) + DetailFrames.ACCOUNT];
+            if (account != 0 && !hasId(account)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the key may read the sums of a group of accounts. */
+    public boolean seesGroup(final int group) {
+        return key == 0 || bounds.allowsGroup(books.groups.ledger(group), books.groups.code(group));
+    }
+
+    private boolean isInStatement(final RecordTable table, final int at) {
+        return allowsTerms(table.ledger(at), table.code(at)) && (hasRow(table.debitRow(at)) || hasRow(table.creditRow(at)));
+    }
+
+    /** A decline can have the figures of either account. */
+    private boolean seesDecline(final RecordTable table, final int at) {
+        final long[] words = table.words;
+        if (table.kind(at) <= HOLD) {
+            return allowsTerms(table.ledger(at), table.code(at))
+                && hasId(words[at + RecordTable.ASKED_DEBIT]) && hasId(words[at + RecordTable.ASKED_CREDIT]);
+        }
+        final int named = books.recordBooks.find(words[at + RecordTable.REFERENCE_LO], words[at + RecordTable.REFERENCE_HI]);
+        if (named != IdIndex.NONE && records.debitOrdinal(records.at(named)) != 0) {
+            return hasBoth(records.at(named));
+        }
+        final int reason = (int) words[at + RecordTable.REASON];
+        return reason == ResultCode.HOLD_NOT_FOUND.number() || reason == ResultCode.ORIGINAL_NOT_FOUND.number();
+    }
+
+    private boolean hasBoth(final int at) {
+        return bounds.allows(Bound.CODES, records.code(at)) && hasRow(records.debitRow(at)) && hasRow(records.creditRow(at));
+    }
+
+    private boolean isInside(final UnsafeBuffer buffer, final int offset) {
+        final long id = CommandFrame.idLo(buffer, offset);
+        return switch (Operation.ofNumber(CommandFrame.operation(buffer, offset))) {
+            case TRANSFER, HOLD, PAY -> allowsRule(buffer, offset) && allowsPayment(buffer, offset);
+            case CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE -> allowsRule(buffer, offset) && allowsOnRecord(buffer, offset);
+            case OPEN_ACCOUNT -> accounts.find(id) == AccountTable.NONE ? allowsOpening(buffer, offset) : hasId(id);
+            case LOOKUP_ACCOUNT, BALANCES_AT -> hasId(id);
+            case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> hasId(id) && !bounds.has(Bound.CODES);
+            case TRIAL_BALANCE -> !bounds.has(Bound.ACCOUNTS);
+            case LOOKUP_TRANSFER -> true;
+            case LOOKUP_RULE -> bounds.allows(Bound.RULES, RuleNames.key(buffer, offset + RuleNames.NAME));
+            case SET_NAME -> NameFrames.subject(buffer, offset) == Names.Subject.ACCOUNT && hasId(id);
+            case LOOKUP_NAME -> NameFrames.subject(buffer, offset) == Names.Subject.ACCOUNT ? hasId(id)
+                : bounds.allows(Bound.of(NameFrames.subject(buffer, offset)), NameFrames.number(buffer, offset));
+            default -> false;
+        };
+    }
+
+    private boolean allowsOpening(final UnsafeBuffer buffer, final int offset) {
+        final int flags = CommandFrame.flags(buffer, offset);
+        return bounds.allowsAccount(CommandFrame.idLo(buffer, offset), CommandFrame.ledger(buffer, offset),
+            CommandFrame.code(buffer, offset))
+            && (!bounds.has(Bound.GUARDED_ONLY)
+                || ((flags & (GUARD | AccountFlags.CLOSED)) == GUARD && CommandFrame.creditLimit(buffer, offset) == 0));
+    }
+
+    private boolean allowsRule(final UnsafeBuffer buffer, final int offset) {
+        final long rule = CommandFrame.ruleKey(buffer, offset);
+        return rule == 0 || bounds.allows(Bound.RULES, rule);
+    }
+
+    private boolean allowsPayment(final UnsafeBuffer buffer, final int offset) {
+        final long debitId = CommandFrame.debitAccountId(buffer, offset);
+        return allowsTerms(CommandFrame.ledger(buffer, offset), CommandFrame.code(buffer, offset))
+            && hasId(debitId) && hasId(CommandFrame.creditAccountId(buffer, offset))
+            && allowsDebit(accounts.find(debitId), CommandFrame.flags(buffer, offset), CommandFrame.amount(buffer, offset));
+    }
+
+    private boolean allowsOnRecord(final UnsafeBuffer buffer, final int offset) {
+        final int record = idempotency.known(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset),
+            CommandFrame.timestamp(buffer, offset));
+        if (record == IdIndex.NONE) {
+            return true;
+        }
+        final int at = records.at(record);
+        if (records.debitOrdinal(at) == 0) {
+            return sees(records, at);
+        }
+        return !RecordKeys.isOfOperator(records, at) && hasBoth(at)
+            && allowsMove(CommandFrame.operation(buffer, offset), CommandFrame.amount(buffer, offset), at);
+    }
+
+    /** Judges what a command would move. If it does not fit its record, the other rules decline it. */
+    private boolean allowsMove(final int operation, final long named, final int at) {
+        if (records.isLiveHold(at) && operation != REFUND) {
+            final long held = books.holds.remaining((int) records.words[at + RecordTable.HOLD_SLOT]);
+            return allowsDebit(records.debitRow(at), records.flags(at),
+                operation == INCREMENT ? held + named : operation == CAPTURE && named != CommandFrame.ALL ? named : held);
+        }
+        if (records.isPosting(at) && operation >= REFUND) {
+            final long left = records.words[at + RecordTable.AMOUNT] - records.words[at + RecordTable.REFUNDED];
+            return allowsDebit(records.creditRow(at), 0, operation == REFUND && named != CommandFrame.ALL ? named : left);
+        }
+        return true;
+    }
+
+    /** A sum that has overflowed is negative, and so in no range. */
+    private boolean allowsDebit(final int row, final int flags, final long amount) {
+        return bounds.allows(Bound.MAX_AMOUNT, amount)
+            && (!bounds.has(Bound.GUARDED_ONLY) || ((flags & CLOSING) == 0 && (row == AccountTable.NONE || accounts.has(row, GUARD))));
+    }
+
+    private boolean allowsTerms(final int ledger, final int code) {
+        return bounds.allows(Bound.LEDGERS, Integer.toUnsignedLong(ledger)) && bounds.allows(Bound.CODES, code);
+    }
+
+    /** An account that does not exist is inside if its id is. */
+    private boolean hasId(final long id) {
+        final int row = accounts.find(id);
+        return row == AccountTable.NONE ? bounds.allows(Bound.ACCOUNTS, id) : hasRow(row);
+    }
+
+    private boolean hasRow(final int row) {
+        return books.isInside(row, bounds);
+    }
+}

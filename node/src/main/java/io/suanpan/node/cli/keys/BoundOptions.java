@@ -1,0 +1,65 @@
+package io.suanpan.node.cli.keys;
+
+import io.suanpan.engine.command.Bound;
+import io.suanpan.engine.command.Bounds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** Options with the bounds of a new key, for {@code @Mixin}. */
+final class BoundOptions {
+    @Option(names = "--ledgers", paramLabel = "LIST", description = "Use and read only these ledgers, such as 156,840.")
+    private List<String> ledgers = new ArrayList<>();
+
+    @Option(names = "--accounts", paramLabel = "LIST", description = "Use and read only these accounts, such as 7,100-199.")
+    private List<String> accounts = new ArrayList<>();
+
+    @Option(names = "--account-codes", paramLabel = "LIST", description = "Use and read only accounts with these codes.")
+    private List<String> accountCodes = new ArrayList<>();
+
+    @Option(names = "--codes", paramLabel = "LIST", description = "Make and read only transfers with these codes, and no statements.")
+    private List<String> codes = new ArrayList<>();
+
+    @Option(names = "--rules", paramLabel = "NAMES", description = "Use only these fee rules. Their fees may go to other accounts.")
+    private List<String> rules = new ArrayList<>();
+
+    @Option(names = "--max-amount", paramLabel = "N", description = "Largest amount of one posting, in the smallest unit.")
+    private String maxAmount;
+
+    @Option(names = "--guarded-only",
+        description = "Open and debit only accounts with debits_must_not_exceed_credits. Set no credit limit, and close no account.")
+    private boolean isGuardedOnly;
+
+    /**
+     * Reads the bounds.
+     *
+     * @throws IllegalArgumentException if one is wrong; names it and the rule
+     */
+    Bounds bounds() {
+        Bounds bounds = Bounds.NONE;
+        for (final Bound bound : Bound.values()) {
+            for (final String value : values(bound)) {
+                bounds = bounds.with(bound, value);
+            }
+        }
+        return bounds;
+    }
+
+    private List<String> values(final Bound bound) {
+        return switch (bound) {
+            case LEDGERS -> split(ledgers);
+            case ACCOUNTS -> split(accounts);
+            case ACCOUNT_CODES -> split(accountCodes);
+            case CODES -> split(codes);
+            case RULES -> split(rules);
+            case MAX_AMOUNT -> maxAmount == null ? List.of() : List.of(maxAmount);
+            case GUARDED_ONLY -> isGuardedOnly ? List.of("") : List.of();
+        };
+    }
+
+    /** Keeps empty values, so that an unset variable of a shell is an error, not a key without bounds. */
+    private static List<String> split(final List<String> lists) {
+        return lists.stream().flatMap(list -> Stream.of(list.split(",", -1))).map(String::strip).toList();
+    }
+}
