@@ -1,13 +1,13 @@
 package io.suanpan.backoffice.audit;
 
 import io.suanpan.backoffice.export.PostingLine;
+import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.postings.AccountWords;
 import io.suanpan.backoffice.postings.BalanceChange;
 import io.suanpan.engine.command.Operation;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
@@ -46,8 +46,8 @@ public final class ExportCheck {
     }
 
     private ExportReport check(final Path file) throws IOException {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            final ExportLines lines = new ExportLines(in);
+        try (InputStream in = new BufferedInputStream(InputFile.openBytes(file))) {
+            final ExportLines lines = new ExportLines(in, file.toString());
             long sequence = 0;
             while (lines.next()) {
                 if (lines.sequence() < sequence) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.export.Sha256;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +29,7 @@ final class ExportLines {
     private static final Pattern SHA_256 = Pattern.compile("[ \"]sha256\"?[=:]\"?([0-9a-f]{64})");
 
     private final InputStream in;
+    private final String file;
     private final JsonFactory json = new JsonFactory();
     private final ByteArrayOutputStream raw = new ByteArrayOutputStream();
     private final MessageDigest sha256 = Sha256.start();
@@ -36,7 +39,8 @@ final class ExportLines {
     private long postings;
     private String fault;
 
-    ExportLines(final InputStream in) {
+    ExportLines(final InputStream in, final String file) {
+        this.file = file;
         this.in = in;
     }
 
@@ -66,6 +70,9 @@ final class ExportLines {
         raw.reset();
         int next = in.read();
         while (next >= 0 && next != '\n') {
+            if (raw.size() == InputLimits.LINE_CHARACTERS) {
+                throw new BadInputException(file, number + 1, InputLimits.LINE_TOO_LONG);
+            }
             raw.write(next);
             next = in.read();
         }

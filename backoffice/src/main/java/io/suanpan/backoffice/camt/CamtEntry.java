@@ -63,6 +63,7 @@ final class CamtEntry {
 
     private void readDetails() {
         final long before = transactions;
+        final long passedBefore = passedOn;
         XmlElement batch = null;
         while (xml.nextChild()) {
             if (xml.name().equals("Btch")) {
@@ -78,6 +79,13 @@ final class CamtEntry {
         final XmlElement count = batch == null ? null : batch.child("NbOfTxs");
         if (count != null && transactions - before > 1 && count.count() != transactions - before) {
             throw count.bad("the batch has " + (transactions - before) + " transactions");
+        }
+        final XmlElement total = batch == null ? null : batch.child("TtlAmt");
+        if (money.owns(total) && before != 1 && transactions - before > 1 && !mayDiffer && !fields.containsKey("Chrgs")) {
+            final BigInteger sum = BigInteger.valueOf(passedOn).subtract(BigInteger.valueOf(passedBefore)).abs();
+            if (!sum.equals(BigInteger.valueOf(total.amount(money.decimals())))) {
+                throw total.bad("the transactions of the batch add up to " + money.text(sum));
+            }
         }
     }
 

@@ -108,7 +108,8 @@ public final class CamtFile {
         }
         // Banks differ in whether the summary counts pending entries.
         if (summary != null && booked.fault(summary, money) != null && all.fault(summary, money) != null) {
-            throw all.fault(summary, money);
+            final boolean countsBooked = summary.text("TtlNtries/NbOfNtries").equals(Long.toString(booked.credits + booked.debits));
+            throw (countsBooked ? booked : all).fault(summary, money);
         }
         final LocalDate date = CamtAccount.date(last.required("Dt"));
         final LocalDate firstDay = period != null ? CamtAccount.date(period.required("FrDtTm")) : CamtAccount.date(first.required("Dt"));

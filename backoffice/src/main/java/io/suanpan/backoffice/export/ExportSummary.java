@@ -7,6 +7,6 @@ package io.suanpan.backoffice.export;
  * @param lines        number of posting lines
  * @param lastSequence last sequence of the postings; 0 = no postings
  * @param complete     whether the export is final: no later posting can belong to it
- * @param sha256       SHA-256 of everything before the footer, in hexadecimal
+ * @param sha256       SHA-256 of everything before the footer, in hexadecimal; of a table for people, that of the whole file
  */
 public record ExportSummary(long postings, long lines, long lastSequence, boolean complete, String sha256) {}

@@ -93,12 +93,15 @@ public final class PostingExport {
             selection.requireSeen(ledger.bookDate());
             requireAccounts();
             writeTotals();
+            String sum = null;
+            if (format.isExact()) {
+                lines.flush();
+                sum = HexFormat.of().formatHex(sha256.digest());
+            }
+            writeFooter(isOver(ledger), sum);
             lines.flush();
-            final ExportSummary summary = new ExportSummary(postings, lineCount, lastSequence, isOver(ledger),
-                HexFormat.of().formatHex(sha256.digest()));
-            writeFooter(summary);
-            lines.flush();
-            return summary;
+            return new ExportSummary(postings, lineCount, lastSequence, isOver(ledger),
+                sum == null ? HexFormat.of().formatHex(sha256.digest()) : sum);
         } catch (final UncheckedIOException e) {
             throw e.getCause();
         } catch (final DamagedJournalException | BrokenChainException e) {
@@ -185,14 +188,16 @@ public final class PostingExport {
         }
     }
 
-    private void writeFooter(final ExportSummary summary) throws IOException {
+    private void writeFooter(final boolean complete, final String sha256) throws IOException {
         lines.startTrailer("footer");
         selection.describe(lines);
-        lines.flag("complete", summary.complete());
-        lines.plain("postings", summary.postings());
-        lines.plain("lines", summary.lines());
-        lines.plain("last_sequence", summary.lastSequence());
-        lines.text("sha256", summary.sha256());
+        lines.flag("complete", complete);
+        lines.plain("postings", postings);
+        lines.plain("lines", lineCount);
+        lines.plain("last_sequence", lastSequence);
+        if (sha256 != null) {
+            lines.text("sha256", sha256);
+        }
         lines.endLine();
     }
 }

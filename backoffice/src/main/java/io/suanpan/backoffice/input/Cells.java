@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class Cells {
     private static final int MOST_NUMBER = 64;
     private static final Pattern IGNORED_IN_NAMES = Pattern.compile("[\\s_]");
-    private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d\\d");
+    private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d\\d|\\d{16,}\\.0");
     /** No-break spaces, the space of zero width, a byte order mark, and the end mark of DOS. */
     private static final String INVISIBLE = "\u00a0\u202f\u200b\ufeff\u001a";
 
@@ -157,7 +157,7 @@ public final class Cells {
         if (number.length() > MOST_NUMBER || number.chars().anyMatch(Character::isISOControl)) {
             throw bad(column, "must have at most " + MOST_NUMBER + " characters and no control characters");
         }
-        if (number.indexOf('+') > 0 && ROUNDED.matcher(number).matches()) {
+        if ((number.indexOf('+') > 0 || number.endsWith(".0")) && ROUNDED.matcher(number).matches()) {
             throw bad(column, "has lost its digits in a spreadsheet. Use the original file");
         }
         return number;

@@ -89,8 +89,7 @@ public final class CsvRecords implements Closeable {
         if (cause.contains("closing quote")) {
             what = "a quote is not closed, or text follows the closing quote" + QUOTE_CURE;
         } else if (cause.contains(" fields")) {
-            what = String.format(Locale.ROOT, "has more than the limit of %,d columns; check that this is the right file",
-                InputLimits.COLUMNS);
+            what = InputLimits.TOO_MANY_COLUMNS;
         } else {
             what = String.format(Locale.ROOT, "a cell is longer than the limit of %,d characters, or the row than %,d; look for a quote"
                 + " that is not closed", InputLimits.CELL_CHARACTERS, InputLimits.LINE_CHARACTERS);

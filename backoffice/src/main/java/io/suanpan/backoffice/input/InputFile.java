@@ -58,6 +58,11 @@ public final class InputFile implements Closeable {
         return open(file, StandardCharsets.UTF_8, true);
     }
 
+    /** Opens the bytes of a file, unpacked but not decoded, for a checksum. The caller must close them, and limit the lines. */
+    public static InputStream openBytes(final Path file) {
+        return Unpacked.open(file, "csv");
+    }
+
     private static InputFile open(final Path file, final Charset charset, final boolean xml) throws IOException {
         final Unpacked bytes = Unpacked.open(file, xml ? "xml" : "csv");
         try {

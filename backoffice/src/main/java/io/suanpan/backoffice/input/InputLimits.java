@@ -23,5 +23,11 @@ public final class InputLimits {
     /** Bytes that no archive may exceed. */
     public static final long UNPACKED_BYTES = 64L << 30;
 
+    /** Refusal of a line with more than {@link #LINE_CHARACTERS}. */
+    public static final String LINE_TOO_LONG = "is longer than the limit of " + LINE_CHARACTERS
+        + " characters; check that this is the right file";
+    /** Refusal of a row with more than {@link #COLUMNS}. */
+    public static final String TOO_MANY_COLUMNS = "has more than the limit of " + COLUMNS + " columns; check that this is the right file";
+
     private InputLimits() {}
 }

@@ -9,7 +9,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
-import java.util.Locale;
 
 /**
  * Decodes a file strictly: refuses bytes that are not valid in its charset, and lines that are too long. Skips a byte
@@ -84,8 +83,7 @@ final class StrictReader extends Reader {
                 line += c == '\n' && afterReturn ? 0 : 1;
                 lineCharacters = 0;
             } else if (++lineCharacters > mostCharacters) {
-                throw new BadInputException(file, line, String.format(Locale.ROOT,
-                    "is longer than the limit of %,d characters; check that this is the right file", mostCharacters));
+                throw new BadInputException(file, line, InputLimits.LINE_TOO_LONG);
             }
             afterReturn = c == '\r';
         }

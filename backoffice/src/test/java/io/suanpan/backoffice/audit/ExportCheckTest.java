@@ -57,7 +57,7 @@ class ExportCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldFindNothingInWhatWasWritten(final LineFormat format) throws IOException {
         final ExportReport report = check(export("all", Selection.ofBookDate(0), format));
         assertNull(report.fault(), report::fault);
@@ -66,7 +66,7 @@ class ExportCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldChainFromFileToFile(final LineFormat format) throws IOException {
         final Path first = export("first", Selection.ofTime(1, 4), format);
         final Path middle = export("middle", Selection.ofTime(5, 5), format);
@@ -80,7 +80,7 @@ class ExportCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldNameTheLineBehindOneThatIsMissing(final LineFormat format) throws IOException {
         final Path file = export("all", Selection.ofBookDate(0), format);
         final int at = edit(file, format, lines -> lines.remove(2 + first(format)));
@@ -88,7 +88,7 @@ class ExportCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldNameTheBalanceThatWasEdited(final LineFormat format) throws IOException {
         final Path file = export("all", Selection.ofBookDate(0), format);
         final int at = edit(file, format, lines -> lines.set(2 + first(format), lines.get(2 + first(format))
@@ -97,7 +97,7 @@ class ExportCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldNameTheFirstOfTwoLinesThatWereSwapped(final LineFormat format) throws IOException {
         final Path file = export("all", Selection.ofBookDate(0), format);
         final int at = edit(file, format, lines -> Collections.swap(lines, 2 + first(format), 4 + first(format)));
@@ -105,7 +105,7 @@ class ExportCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldHoldAFileAgainstItsFooter(final LineFormat format) throws IOException {
         final Path file = export("all", Selection.ofBookDate(0), format);
         final int at = edit(file, format, lines -> lines.remove(7 + first(format)));
@@ -133,7 +133,7 @@ class ExportCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldNotPassOverLinesBehindTheFooter(final LineFormat format) throws IOException {
         final Path file = export("all", Selection.ofBookDate(0), format);
         edit(file, format, lines -> lines.add(""));

@@ -2,8 +2,13 @@ package io.suanpan.backoffice.export;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.audit.ExportCheck;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputLimits;
+import io.suanpan.backoffice.sheet.SheetCells;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
@@ -53,14 +58,36 @@ class NamedExportTest {
             line.substring(line.indexOf("\"reference\":")));
     }
 
+    @Test
+    void shouldHaveTheExactNamesInTablesForPeople() throws IOException {
+        final List<String> names = List.of("人民币", "Fees", "=1+1", "\"Li\", <b>", " @x", "'t Hooft");
+        final List<List<String>> book = SheetCells.xlsx(write(LineFormat.XLSX), 1);
+        assertTrue(book.get(2).containsAll(names), book::toString);
+        assertEquals(List.of("#footer book_date= complete=false postings=3 lines=3 last_sequence=14"), book.get(book.size() - 1));
+        final String csv = Files.readString(write(LineFormat.SPREADSHEET));
+        assertTrue(csv.startsWith("\uFEFFsequence,") && csv.contains(",人民币,Fees,\"\t=1+1\t\",") && csv.contains("#footer"), csv);
+    }
+
+    @Test
+    void shouldRefuseAnExportWithAnEndlessLine() throws IOException {
+        final Path file = Files.writeString(home.resolve("long"), "x".repeat(InputLimits.LINE_CHARACTERS + 1));
+        assertEquals(file + ": line 1: " + InputLimits.LINE_TOO_LONG,
+            assertThrows(BadInputException.class, () -> new ExportCheck().run(List.of(file))).getMessage());
+    }
+
     private List<String> export(final LineFormat format) throws IOException {
+        final Path file = write(format);
+        assertNull(new ExportCheck().run(List.of(file)).fault());
+        return Files.readAllLines(file);
+    }
+
+    private Path write(final LineFormat format) throws IOException {
         final Path file = home.resolve("export");
         try (OutputStream out = Files.newOutputStream(file)) {
             new PostingExport(Selection.ofBookDate(0), Set.of(1L), (documents, sequence, bytes, total) -> {})
                 .run(JournalFiles.of(home.resolve("data")), format, out);
         }
-        assertNull(new ExportCheck().run(List.of(file)).fault());
-        return Files.readAllLines(file);
+        return file;
     }
 
     private static Command open(final long id) {

@@ -67,7 +67,7 @@ class PostingExportTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldHaveALineForEachSideOfEachPostingOfTheModel(final LineFormat format) throws IOException {
         final Iterator<ExportedLine> lines = postings(export(all(), Set.of(), format), format).iterator();
         String bookDate = "";
@@ -117,7 +117,7 @@ class PostingExportTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldHaveVersionsWithoutAGap(final LineFormat format) throws IOException {
         final Map<String, Long> versions = new HashMap<>();
         for (final ExportedLine line : postings(export(all(), Set.of(), format), format)) {
@@ -127,7 +127,7 @@ class PostingExportTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldEndWithTotalsAndAFooterThatProveTheRest(final LineFormat format) throws IOException {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final ExportSummary summary = run(all(), Set.of(), format, out);
@@ -232,7 +232,7 @@ class PostingExportTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CSV", "NDJSON"})
     void shouldNameTheDamagedPlaceAndHaveNoFooter(final LineFormat format) throws IOException {
         final JournalPlace place = flipABitInTheMiddle();
         final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -3,6 +3,12 @@ package io.suanpan.backoffice.input;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.suanpan.engine.stream.Seeds;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +34,21 @@ class AmountFormTest {
         assertEquals(expected, AmountForm.PLAIN.parse(text, decimals));
     }
 
+    /** The JDK's formats of numbers are the independent writer. */
+    @Test
+    void shouldReadWhatLocalesWriteAndNeverTheOtherForm() {
+        final SplittableRandom random = new SplittableRandom(Seeds.next(AmountFormTest.class));
+        for (int i = 0; i < 500; i++) {
+            final long minor = random.nextLong() >> random.nextInt(Long.SIZE);
+            for (final String language : List.of("en-US", "de-CH", "de-DE", "fr-FR")) {
+                final String text = String.format(Locale.forLanguageTag(language), "%,.2f", BigDecimal.valueOf(minor, 2));
+                final boolean point = language.equals("en-US") || language.equals("de-CH");
+                assertEquals(minor, (point ? AmountForm.POINT : AmountForm.COMMA).parse(text, 2), text);
+                assertThrows(NumberFormatException.class, () -> (point ? AmountForm.COMMA : AmountForm.POINT).parse(text, 2), text);
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(quoteCharacter = '"', value = {
         "\"\", 2, must be a plain decimal number",
@@ -40,6 +61,7 @@ class AmountFormTest {
         "\"1,000.00\", 2, must be a plain decimal number",
         "１, 2, must be a plain decimal number",
         "0x10, 2, must be a plain decimal number",
+        "1.000, 2, must have at most 2 decimals",
         "1.001, 2, must have at most 2 decimals",
         "1.5, 0, must have at most 0 decimals",
         "92233720368547758.08, 2, is larger than 2^63-1 minor units",

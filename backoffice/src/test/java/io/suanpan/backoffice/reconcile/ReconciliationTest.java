@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -280,6 +281,14 @@ class ReconciliationTest {
         register(Files.writeString(directory.resolve("keys.csv"),
             "transfer_id,merchant_order_no\n" + lines.replace(';', '\n') + "\n"));
         assertEquals(directory + "/" + expected, assertThrows(BadInputException.class, () -> run(ours, List.of())).getMessage());
+    }
+
+    @Test
+    void shouldReadAnExportInAnArchive() throws IOException {
+        final WrittenExport export = new WrittenExport();
+        IntStream.range(0, 1_000).forEach(i -> export.line("transfer", "debit", "A" + i, 5));
+        final Path ours = BillWriter.gzip(directory.resolve("ours.gz"), Files.readString(export.write(directory.resolve("ours.csv"))));
+        assertEquals(1_000, run(ours, List.of()).ourRows());
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.PortContext;
 import io.suanpan.access.Tls;
+import io.suanpan.backoffice.input.InputLimits;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
@@ -71,9 +72,17 @@ public final class NodeSettings {
         if (!Files.isRegularFile(file)) {
             throw new SettingsException(file + (Files.exists(file) ? ": is not a file" : ": no such file"), null);
         }
-        // Without a directory in the name, the library would ignore an include.
-        return checked(() -> ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
-            ConfigParseOptions.defaults().setAllowMissing(false).setOriginDescription(file.toString())));
+        if (file.toFile().length() > InputLimits.SETTINGS_CHARACTERS) {
+            throw new SettingsException(file + ": is larger than the limit of " + InputLimits.SETTINGS_CHARACTERS
+                + " bytes; check that this is the right file", null);
+        }
+        try {
+            // Without a directory in the name, the library would ignore an include.
+            return checked(() -> ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
+                ConfigParseOptions.defaults().setAllowMissing(false).setOriginDescription(file.toString())));
+        } catch (final StackOverflowError e) {
+            throw new SettingsException(file + ": is nested too deeply; check its brackets and includes", null);
+        }
     }
 
     /** Reads a text in HOCON, as {@link #read} does with a file. */

@@ -2,6 +2,7 @@ package io.suanpan.node.exec;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Splits a stream of bytes into lines that end in LF. Keeps one line in memory. Not thread-safe. */
@@ -10,6 +11,8 @@ final class LineReader {
     static final int MAX_LINE_BYTES = 16 * 1024 * 1024;
 
     private static final int READ_BYTES = 64 * 1024;
+    /** Byte order mark. Editors on Windows put it before a file, and so it also stands between files that were joined. */
+    private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     private final InputStream in;
     private byte[] bytes = new byte[READ_BYTES];
@@ -32,6 +35,26 @@ final class LineReader {
 
     int length() {
         return lineLength;
+    }
+
+    /** Whether the line has only white space. */
+    boolean isBlank() {
+        for (int i = lineStart; i < lineStart + lineLength; i++) {
+            if (bytes[i] != ' ' && bytes[i] != '\t' && bytes[i] != '\r') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** What the line is, with the cure, if it begins a file of another kind; null = it does not. */
+    String otherKind() {
+        final String first = new String(bytes, lineStart, Math.min(lineLength, 2), StandardCharsets.ISO_8859_1);
+        return switch (first) {
+            case "\u00ff\u00fe", "\u00fe\u00ff", "{\0", "\0{", "[\0", "\0[" -> "is UTF-16; save the script as UTF-8";
+            case "\u001f\u008b", "PK" -> "is an archive; unpack the script first";
+            default -> null;
+        };
     }
 
     /**
@@ -68,7 +91,10 @@ final class LineReader {
 
     private void take(final int lineEnd) {
         lineStart = start;
-        lineLength = lineEnd - start;
+        if (Arrays.equals(bytes, start, Math.min(lineEnd, start + MARK.length), MARK, 0, MARK.length)) {
+            lineStart += MARK.length;
+        }
+        lineLength = lineEnd - lineStart;
     }
 
     private void makeRoom() {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -94,10 +95,12 @@ public final class Script {
         try {
             while (answers.failure() == null && lines.next()) {
                 lineNumber++;
-                runLine(parser.parse(lines.bytes(), lines.offset(), lines.length(), batch));
+                if (!lines.isBlank()) {
+                    runLine(parser.parse(lines.bytes(), lines.offset(), lines.length(), batch));
+                }
             }
         } catch (final TextFault fault) {
-            throw badLine(fault.getMessage(), fault);
+            throw badLine(Objects.requireNonNullElse(lines.otherKind(), fault.getMessage()), fault);
         } catch (final LineReader.LineTooLongException e) {
             lineNumber++;
             throw badLine(e.getMessage(), e);

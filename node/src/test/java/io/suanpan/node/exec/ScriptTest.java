@@ -63,9 +63,22 @@ class ScriptTest {
     @Test
     void shouldStopAtABadLineAndKeepTheAnswersBefore() {
         final BadLineException fault = assertThrows(BadLineException.class,
-            () -> run("{'op':'open_account','id':1}\n\n{'op':'open_account','id':2}\n"));
-        assertEquals("line 2: is empty", fault.getMessage());
+            () -> run("{'op':'open_account','id':1}\n\nopen\n{'op':'open_account','id':2}\n"));
+        assertTrue(fault.getMessage().startsWith("line 3: not JSON"), fault::getMessage);
         assertEquals(1, written().lines().count());
+    }
+
+    @Test
+    void shouldSkipBlankLinesAndByteOrderMarks() throws Exception {
+        run("\uFEFF{'op':'open_account','id':1}\r\n\r\n \t\n\uFEFF{'op':'open_account','id':2}\n\n");
+        assertEquals(2, written().lines().filter(line -> line.contains("'ok'")).count());
+        assertEquals(2, written().lines().count());
+    }
+
+    @Test
+    void shouldNameAnotherCharset() {
+        assertEquals("line 1: is UTF-16; save the script as UTF-8",
+            assertThrows(BadLineException.class, () -> run("{\0'\0o\0")).getMessage());
     }
 
     @Test

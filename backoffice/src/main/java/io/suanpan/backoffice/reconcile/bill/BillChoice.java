@@ -7,7 +7,7 @@ import java.time.LocalDate;
 /**
  * A user's description of a channel's bills, from which their readers are made.
  *
- * @param map column map; null = none
+ * @param map column map, or the changes to a ready one; null = none
  */
 public record BillChoice(BillFormat format, Path map, Bill.AmountChoice amount) {
     /**
@@ -18,8 +18,11 @@ public record BillChoice(BillFormat format, Path map, Bill.AmountChoice amount) 
      * @throws BadInputException if the choice contradicts itself, or the map is not valid
      */
     public Bill bill(final String currency, final LocalDate date) {
-        if ((format == BillFormat.CSV) != (map != null)) {
-            throw new BadInputException("--format csv needs --map, and --map needs --format csv");
+        if (format == BillFormat.CSV && map == null) {
+            throw new BadInputException("--format csv needs --map");
+        }
+        if ((format == BillFormat.WECHAT || format == BillFormat.ALIPAY) && map != null) {
+            throw new BadInputException("--format " + format.text() + " takes no --map");
         }
         if (format == BillFormat.ALIPAY && !currency.equals(AlipayBill.CURRENCY)) {
             throw new BadInputException("--ledger: bills of Alipay are in " + AlipayBill.CURRENCY + ", not in " + currency);
@@ -27,7 +30,8 @@ public record BillChoice(BillFormat format, Path map, Bill.AmountChoice amount) 
         final Bill bill = switch (format) {
             case WECHAT -> new WeChatBill(currency, amount);
             case ALIPAY -> new AlipayBill(amount);
-            case CSV -> new MappedBill(ColumnMap.read(map), currency);
+            case CAMT053 -> MapSettings.read(map, format, settings -> new CamtBill(settings, currency));
+            case STRIPE, ADYEN, PAYPAL, CSV -> new MappedBill(ColumnMap.read(map, format), currency, format == BillFormat.PAYPAL);
         };
         return date == null ? bill : new DatedBill(bill, date);
     }

@@ -10,6 +10,14 @@ public enum BillFormat {
     WECHAT,
     /** Alipay. */
     ALIPAY,
+    /** Stripe's itemised reports of the balance and of payouts. */
+    STRIPE,
+    /** Adyen's settlement details report. */
+    ADYEN,
+    /** PayPal's settlement report. */
+    PAYPAL,
+    /** A bank's statement in ISO 20022. */
+    CAMT053,
     /** Any CSV file, with a column map. */
     CSV;
 

@@ -1,139 +1,150 @@
 package io.suanpan.backoffice.reconcile.bill;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigValue;
+import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.CsvTable;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 
-/** Mapping of a CSV file's columns, in HOCON. Read-only; every setting is in docs/operate/reconcile.md. */
+/** Mapping of a CSV file's columns, in HOCON. Read-only; every setting is in docs/reference/bills.md. */
 public final class ColumnMap {
     static final String MERCHANT_NO = "merchant-no";
     static final String REFUND_NO = "refund-no";
     static final String CHANNEL_NO = "channel-no";
     static final String AMOUNT = "amount";
+    static final String DEBIT = "debit";
+    static final String CREDIT = "credit";
+    static final String SIDE = "side";
     static final String KIND = "kind";
     static final String STATUS = "status";
     static final String TIME = "time";
     static final String CURRENCY = "currency";
     static final String FEE = "fee";
+    static final String FEE_SIDE = "fee-side";
+    static final String FEE_CURRENCY = "fee-currency";
+    static final String NET = "net";
 
     private static final int MOST_DECIMALS = 8;
-    static final List<String> COLUMNS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, AMOUNT, KIND, STATUS, TIME, CURRENCY, FEE);
-    private static final Set<String> SETTINGS = Set.of("charset", "delimiter", "quote", "comments", "skip-records", "columns", "unit",
-        "decimals", "refunds", "kinds", "statuses");
+    private static final List<String> COLUMNS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, AMOUNT, DEBIT, CREDIT, SIDE, KIND, STATUS, TIME,
+        CURRENCY, FEE, FEE_SIDE, FEE_CURRENCY, NET);
+    /** Meanings that can have several columns, and those that can be optional. */
+    private static final List<String> LISTS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, TIME, FEE);
+    private static final List<String> OPTIONAL = List.of(REFUND_NO, CHANNEL_NO, TIME, FEE, FEE_CURRENCY, NET);
+    private static final Set<String> SETTINGS = Set.of("charset", "delimiter", "quote", "comments", "skip-records", "columns", "optional",
+        "unit", "decimals", "decimal-mark", "refunds", "fees", "sides", "kinds", "statuses", "footers", "other-currencies", "other-signs");
 
     /** Names of the mapped columns in the file, by their meaning. */
-    final Map<String, String> columns = new HashMap<>();
-    final Map<String, Kind> kinds;
-    final Map<String, Status> statuses;
+    final Map<String, List<String>> columns = new LinkedHashMap<>();
+    final List<String> optional;
+    final Words<RowKind> kinds;
+    final Words<Status> statuses;
+    final Words<Direction> sides;
+    final Words<Footer> footers;
     final Charset charset;
-    final char delimiter;
-    final char quote;
-    final boolean comments;
-    final int skipRecords;
-    /** Number of digits after the point in amounts; 0 = amounts are in minor units. */
+    final CsvTable.Dialect dialect;
+    final Unit unit;
+    /** Digits of the ledger's minor unit; -1 = those of the currency. */
     final int decimals;
+    final AmountForm form;
     final boolean refundsNegative;
-    private final String file;
-    private final Config config;
+    final boolean feesNegative;
+    final boolean ignoresCurrencies;
+    final boolean ignoresSigns;
 
-    private ColumnMap(final String file, final Config config) {
-        this.file = file;
-        this.config = config;
-        refuseUnknown(config, SETTINGS);
-        refuseUnknown(config.getConfig("columns"), COLUMNS);
-        config.getConfig("columns").root().forEach((what, name) -> columns.put(what, name.unwrapped().toString()));
-        kinds = meanings("kinds", Kind::valueOf);
-        statuses = meanings("statuses", Status::valueOf);
-        charset = Charset.forName(text("charset", "UTF-8"));
-        delimiter = character("delimiter", ",");
-        quote = character("quote", "\"");
-        comments = config.hasPath("comments") && config.getBoolean("comments");
-        skipRecords = config.hasPath("skip-records") ? config.getInt("skip-records") : 0;
-        decimals = decimalsOfUnit();
-        refundsNegative = oneOf("refunds", "positive", "negative");
-        require(columns.containsKey(MERCHANT_NO), "columns.merchant-no is missing");
-        require(columns.containsKey(AMOUNT), "columns.amount is missing");
-        require(columns.containsKey(KIND) == config.hasPath("kinds"), "columns.kind and kinds must be set together");
-        require(columns.containsKey(STATUS) == config.hasPath("statuses"), "columns.status and statuses must be set together");
-        require(skipRecords >= 0, "skip-records must not be negative");
+    /** Meanings of the column of kinds. */
+    enum RowKind {
+        PAYMENT, REFUND, IGNORE
+    }
+
+    /** Meanings of a column of sides. A credit is money that we receive. */
+    enum Direction {
+        CREDIT, DEBIT
+    }
+
+    /** Meanings of a record that is no row. */
+    enum Footer {
+        TOTAL, COUNT, IGNORE
+    }
+
+    /** Units of the amounts in a file. */
+    enum Unit {
+        MAJOR, MINOR, HUNDREDTHS
+    }
+
+    private ColumnMap(final MapSettings settings) {
+        settings.allow("", SETTINGS);
+        settings.require(settings.has("columns"), "columns is missing");
+        settings.allow("columns", COLUMNS);
+        for (final String what : COLUMNS) {
+            final List<String> names = settings.texts("columns." + what);
+            settings.require(names.size() <= 1 || LISTS.contains(what), "columns." + what + " must be one name");
+            if (!names.isEmpty()) {
+                columns.put(what, names);
+            }
+        }
+        optional = settings.texts("optional");
+        kinds = settings.words("kinds", RowKind.class);
+        statuses = settings.words("statuses", Status.class);
+        sides = settings.words("sides", Direction.class);
+        footers = settings.words("footers", Footer.class);
+        charset = settings.charset("charset");
+        dialect = new CsvTable.Dialect(settings.character("delimiter", ","), settings.character("quote", "\""), settings.flag("comments"),
+            settings.number("skip-records", 0));
+        unit = Unit.valueOf(settings.choice("unit", "major", "minor", "hundredths").toUpperCase(Locale.ROOT));
+        decimals = settings.number("decimals", -1);
+        final boolean point = settings.choice("decimal-mark", "point", "comma").equals("point");
+        form = !settings.has("decimal-mark") ? AmountForm.PLAIN : point ? AmountForm.POINT : AmountForm.COMMA;
+        refundsNegative = settings.choice("refunds", "positive", "negative").equals("negative") || has(DEBIT) || has(SIDE);
+        feesNegative = settings.choice("fees", "positive", "negative").equals("negative");
+        ignoresCurrencies = settings.choice("other-currencies", "refuse", "ignore").equals("ignore");
+        ignoresSigns = settings.choice("other-signs", "refuse", "ignore").equals("ignore");
+        check(settings);
     }
 
     /**
      * Reads a map.
      *
      * @param file file in HOCON
-     * @return the map
      * @throws BadInputException if it is none
      */
     public static ColumnMap read(final Path file) {
-        if (!Files.isReadable(file) || Files.isDirectory(file)) {
-            throw new BadInputException(file + ": cannot be read");
-        }
-        try {
-            // Without a directory in the name, the library would ignore an include.
-            return new ColumnMap(file.toString(), ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
-                ConfigParseOptions.defaults().setOriginDescription(file.toString())).resolve());
-        } catch (final ConfigException | IllegalArgumentException e) {
-            throw new BadInputException(file + ": " + e.getMessage());
-        }
+        return read(file, BillFormat.CSV);
     }
 
-    private void refuseUnknown(final Config given, final Collection<String> known) {
-        for (final Map.Entry<String, ConfigValue> entry : given.root().entrySet()) {
-            require(known.contains(entry.getKey()), "line " + entry.getValue().origin().lineNumber() + ": " + entry.getKey()
-                + ": unknown setting; the known ones are " + String.join(", ", known.stream().sorted().toList()));
-        }
+    /** Reads the ready map of a format, with the changes in a file; null = none. */
+    static ColumnMap read(final Path file, final BillFormat format) {
+        return MapSettings.read(file, format, ColumnMap::new);
     }
 
-    private void require(final boolean condition, final String what) {
-        if (!condition) {
-            throw new BadInputException(file + ": " + what);
-        }
+    private void check(final MapSettings settings) {
+        settings.require(has(MERCHANT_NO), "columns.merchant-no is missing");
+        settings.require(has(AMOUNT) || has(DEBIT) || has(CREDIT), "columns.amount is missing");
+        settings.require(has(AMOUNT) != has(DEBIT) && has(DEBIT) == has(CREDIT) && !(has(DEBIT) && has(SIDE)),
+            "columns must have either amount, or debit and credit; side belongs to amount");
+        settings.require(has(KIND) == settings.has("kinds"), "columns.kind and kinds must be set together");
+        settings.require(has(STATUS) == settings.has("statuses"), "columns.status and statuses must be set together");
+        settings.require((has(SIDE) || has(FEE_SIDE)) == settings.has("sides"), "columns.side and sides must be set together");
+        settings.require(OPTIONAL.containsAll(optional), "optional can name only " + String.join(", ", OPTIONAL));
+        settings.require(dialect.skip() >= 0, "skip-records must not be negative");
+        settings.require(dialect.separator() != dialect.quote() && dialect.separator() != '#' && dialect.quote() != '#',
+            "delimiter and quote must differ, and cannot be #");
+        settings.require(unit != Unit.MINOR || !settings.has("decimals"), "decimals is allowed only with unit = major");
+        settings.require(!settings.has("decimals") || (decimals >= 0 && decimals <= MOST_DECIMALS),
+            "decimals must be 0 to " + MOST_DECIMALS);
     }
 
-    private <T> Map<String, T> meanings(final String setting, final Function<String, T> valueOf) {
-        final Map<String, T> meanings = new HashMap<>();
-        if (config.hasPath(setting)) {
-            config.getConfig(setting).root()
-                .forEach((word, meaning) -> meanings.put(word, valueOf.apply(meaning.unwrapped().toString().toUpperCase(Locale.ROOT))));
-        }
-        return meanings;
+    boolean has(final String what) {
+        return columns.containsKey(what);
     }
 
-    private String text(final String setting, final String otherwise) {
-        return config.hasPath(setting) ? config.getString(setting) : otherwise;
-    }
-
-    private char character(final String setting, final String otherwise) {
-        final String text = text(setting, otherwise);
-        require(text.length() == 1, setting + " must be one character");
-        return text.charAt(0);
-    }
-
-    private boolean oneOf(final String setting, final String usual, final String other) {
-        final String text = text(setting, usual);
-        require(text.equals(usual) || text.equals(other), setting + " must be " + usual + " or " + other);
-        return text.equals(other);
-    }
-
-    private int decimalsOfUnit() {
-        final boolean minor = oneOf("unit", "major", "minor");
-        require(!minor || !config.hasPath("decimals"), "decimals is allowed only with unit = major");
-        final int given = config.hasPath("decimals") ? config.getInt("decimals") : 2;
-        require(given >= 0 && given <= MOST_DECIMALS, "decimals must be 0 to " + MOST_DECIMALS);
-        return minor ? 0 : given;
+    /** Names that the header must have. */
+    List<String> required() {
+        return columns.entrySet().stream().filter(column -> column.getValue().size() == 1 && !optional.contains(column.getKey()))
+            .map(column -> column.getValue().get(0)).distinct().toList();
     }
 }

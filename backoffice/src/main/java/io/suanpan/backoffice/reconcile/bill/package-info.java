@@ -1,7 +1,7 @@
 /**
- * Readers for the bills of payment channels: WeChat Pay's trade bill, Alipay's business detail bill, and CSV files that
- * a column map describes. Strict: unreadable input is refused with file, line and column. Main thread; independent of
- * the rest of the program.
+ * Readers for the bills of payment channels: WeChat Pay, Alipay, banks, and CSV files that a column map describes. The
+ * ready maps are resources of this package. Unreadable input is refused with file, line and column, and so is a bill that
+ * contradicts its own totals. One thread for each bill; uses {@code input} and {@code camt}.
  */
 @Internal
 package io.suanpan.backoffice.reconcile.bill;

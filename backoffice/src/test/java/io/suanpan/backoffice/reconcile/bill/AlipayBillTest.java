@@ -18,7 +18,7 @@ class AlipayBillTest extends BillContract {
     private static final String OVERVIEW = "20880000000000000156_20261124_业务明细(汇总).csv";
 
     AlipayBillTest() {
-        super(AlipayBill.GBK);
+        super(BillWriter.GBK);
     }
 
     @Override
@@ -52,13 +52,13 @@ class AlipayBillTest extends BillContract {
     void shouldReadAPlainFileAndQuotedFields() throws IOException {
         final String text = whole().alipay().replace("苹果,", "\"苹果, \"\"红\"\"\",");
         final List<BillRow> rows = new ArrayList<>();
-        assertEquals(4, read(Files.write(directory.resolve("bill.csv"), text.getBytes(AlipayBill.GBK)), rows).rows());
+        assertEquals(4, read(Files.write(directory.resolve("bill.csv"), text.getBytes(BillWriter.GBK)), rows).rows());
         assertEquals("R1", rows.get(2).merchantNo());
     }
 
     static Stream<Arguments> shouldRefuse() {
         return Stream.of(
-            Arguments.of("业务类型,", "", "line 5: column 3 must be 业务类型; is 商品名称"),
+            Arguments.of("业务类型,", "", "line 5: must have a column 业务类型; has "),
             Arguments.of("A1\t,交易", "A1\t,转账", "line 6: 业务类型: must be one of 交易, 退款; is '转账'"),
             Arguments.of("*三(138****00),100.00", "*三(138****00),100.00,1", "line 6: must have 25 columns; has 26"),
             Arguments.of("100.00,100.00", "100.00,-100.00", "line 6: 商家实收（元）: must not be negative; is '-100.00'"),
@@ -66,10 +66,11 @@ class AlipayBillTest extends BillContract {
             Arguments.of("100.00,100.00", "100.00,1.234", "line 6: 商家实收（元）: must have at most 2 decimals; is '1.234'"),
             Arguments.of("-50.00,-50.00", "50.00,50.00", "line 8: 商家实收（元）: must not be positive in a refund; is '50.00'"),
             Arguments.of("20261124220014A1\t", "\t", "line 6: 支付宝交易号: is empty; is ''"),
-            Arguments.of("苹果", "\"苹果", "line 6: "),
-            Arguments.of("交易合计：2笔", "交易合计：3笔", "line 11: 交易合计: the bill has 2 such rows, 商家实收 100.01; is '交易合计：3笔"),
-            Arguments.of("商家实收共100.01元", "商家实收共100.1元", "line 11: 交易合计: the bill has 2 such rows, 商家实收 100.01; is "),
-            Arguments.of("退款共-50.01元", "退款共-50.02元", "line 12: 退款合计: the bill has 2 such rows, 商家实收 -50.01; is "));
+            Arguments.of("苹果", "\"苹果", "line 6: a quote is opened and never closed"),
+            Arguments.of("交易合计：2笔", "交易合计：3笔", "line 11: 交易合计: the bill has 2 such rows, which add up to 100.01 and 0.00; is "),
+            Arguments.of("商家实收共100.01元", "商家实收共100.1元", "line 11: 交易合计: the bill has 2 such rows, which add up to 100.01"),
+            Arguments.of("退款共-50.01元", "退款共-50.02元", "line 12: 退款合计: the bill has 2 such rows, which add up to 50.01"),
+            Arguments.of("商家优惠共0.00元", "商家优惠共1.00元", "line 11: 交易合计: the bill has 2 such rows"));
     }
 
     @Test
@@ -84,7 +85,8 @@ class AlipayBillTest extends BillContract {
     }
 
     private void assertRefusedWhole(final Path file, final String text, final String missing) throws IOException {
-        assertRefusedAs(Files.write(file, text.getBytes(AlipayBill.GBK)), "the bill is incomplete: there is no " + missing + " at its end");
+        assertRefusedAs(Files.write(file, text.getBytes(BillWriter.GBK)), "the bill is incomplete: there is no " + missing + " at its end"
+            + "; download it again");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.reconcile.bill;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,15 @@ import java.util.zip.ZipOutputStream;
  * with the rows.
  */
 public final class BillWriter {
+    static final Charset GBK = Charset.forName("GBK");
+    static final String WECHAT_ORDER = "交易时间,公众账号ID,商户号,特约商户号,设备号,微信订单号,商户订单号,用户标识,交易类型,交易状态,付款银行,货币种类,";
+    static final String WECHAT_HEADER = WECHAT_ORDER + "应结订单金额,代金券金额,微信退款单号,商户退款单号,退款金额,充值券退款金额,退款类型,退款状态,"
+        + "商品名称,商户数据包,手续费,费率,订单金额,申请退款金额,费率备注";
+    static final String WECHAT_SUMMARY = "总交易单数,应结订单总金额,退款总金额,充值券退款总金额,手续费总金额,订单总金额,申请退款总金额";
+    static final String ALIPAY_HEADER = "支付宝交易号,商户订单号,业务类型,商品名称,创建时间,完成时间,门店编号,门店名称,操作员,终端号,对方账户,"
+        + "订单金额（元）,商家实收（元）,支付宝红包（元）,集分宝（元）,支付宝优惠（元）,商家优惠（元）,券核销金额（元）,券名称,商家红包消费金额（元）,"
+        + "卡消费金额（元）,退款批次号/请求号,服务费（元）,分润（元）,备注";
+
     private static final String NEXT_DAY = "2026-11-25";
 
     private final List<String> rows = new ArrayList<>();
@@ -79,15 +89,15 @@ public final class BillWriter {
     }
 
     public String wechat() {
-        return "\uFEFF" + String.join(",", WeChatBill.COLUMNS) + "\r\n" + rows.stream().map(row -> row + "\r\n").reduce("", String::concat)
-            + String.join(",", WeChatBill.SUMMARY) + "\r\n`" + (payments + refunds) + ",`" + paid + ",`" + refunded + ",`0.00,`"
+        return "\uFEFF" + WECHAT_HEADER + "\r\n" + rows.stream().map(row -> row + "\r\n").reduce("", String::concat)
+            + WECHAT_SUMMARY + "\r\n`" + (payments + refunds) + ",`" + paid + ",`" + refunded + ",`0.00,`"
             + fees + ",`" + paid + ",`" + refunded + "\r\n";
     }
 
     public String alipay() {
         return "#支付宝业务明细查询\r\n#账号：[20880000000000000156]\r\n#起始日期：[2026年11月24日 00:00:00]   终止日期：[2026年11月25日 00:00:00]\r\n"
             + "#-----------------------------------------业务明细列表----------------------------------------\r\n"
-            + String.join(",", AlipayBill.COLUMNS) + "\r\n" + rows.stream().map(row -> row + "\r\n").reduce("", String::concat)
+            + ALIPAY_HEADER + "\r\n" + rows.stream().map(row -> row + "\r\n").reduce("", String::concat)
             + "#-----------------------------------------业务明细列表结束------------------------------------\r\n"
             + "#交易合计：" + payments + "笔，商家实收共" + paid + "元，商家优惠共0.00元\r\n"
             + "#退款合计：" + refunds + "笔，商家实收退款共" + refunded + "元，商家优惠退款共0.00元\r\n"
@@ -107,10 +117,10 @@ public final class BillWriter {
 
     /** As Alipay packs it: names in GBK, an overview beside the details. */
     public static Path zip(final Path file, final String text, final String... names) throws IOException {
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file), AlipayBill.GBK)) {
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file), GBK)) {
             for (final String name : names) {
                 out.putNextEntry(new ZipEntry(name));
-                out.write(text.getBytes(AlipayBill.GBK));
+                out.write(text.getBytes(GBK));
                 out.closeEntry();
             }
         }

@@ -70,10 +70,10 @@ class MappedBillTest {
     @CsvSource(delimiter = '|', value = {
         "1.5;A1;;X1;pay;OK;;KWD          | line 3: must have 9 columns; has 8",
         "1.5;A1;;X1;pay;OK;;CNY;0        | line 3: cur: must be KWD; is 'CNY'",
-        "1.5;A1;;X1;pays;OK;;KWD;0       | line 3: type: must be one of back, pay; is 'pays'",
-        "1.5;A1;;X1;pay;no;;KWD;0        | line 3: state: must be one of KO, OK, wait a bit; is 'no'",
+        "1.5;A1;;X1;pays;OK;;KWD;0       | line 3: type: must be one of back, pay, or be added to kinds in the map; is 'pays'",
+        "1.5;A1;;X1;pay;no;;KWD;0        | line 3: state: must be one of KO, OK, wait a bit, or be added to statuses in the map; is 'no'",
         "1.5555;A1;;X1;pay;OK;;KWD;0     | line 3: sum: must have at most 3 decimals; is '1.5555'",
-        "-1.5;A1;;X1;pay;OK;;KWD;0       | line 3: sum: must not be negative; is '-1.5'",
+        "-1.5;A1;;X1;pay;OK;;KWD;0       | line 3: sum: must not be negative, or the map must say refunds = negative; is '-1.5'",
         "1.5;;;X1;pay;OK;;KWD;0          | line 3: order: is empty; is ''",
         "1.5;A1;;X1;back;OK;;KWD;0       | line 3: refund: is empty; is ''",
         "1.5;A1;;X1;pay;OK;;KWD;zero     | line 3: fee: must be a plain decimal number; is 'zero'",
@@ -87,8 +87,8 @@ class MappedBillTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "sum;order                        | line 2: must have one column refund (columns.refund-no); has sum, order",
-        "sum;sum;order;refund;ref;type;state;at;cur;fee | line 2: must have one column sum (columns.amount); has sum, sum",
+        "sum;order                        | line 2: must have a column refund; has sum, order",
+        "sum;sum;order;refund;ref;type;state;at;cur;fee | line 2: has the column sum more than once",
     })
     void shouldRefuseHeaders(final String header, final String expected) {
         final String message = assertThrows(BadInputException.class, () -> read(MAP, "t\n" + header + "\n", new ArrayList<>()))
@@ -116,8 +116,13 @@ class MappedBillTest {
         "columns { merchant-no = a, amount = b }, unit = yuan            | unit must be major or minor",
         "columns { merchant-no = a, amount = b }, decimals = 9           | decimals must be 0 to 8",
         "columns { merchant-no = a, amount = b }, delimiter = ''         | delimiter must be one character",
-        "columns { merchant-no = a, amount = b }, charset = KLINGON      | KLINGON",
-        "columns { merchant-no = a, amount = b, kind = c }, kinds { A = b } | No enum constant",
+        "columns { merchant-no = a, amount = b }, charset = KLINGON      | charset: 'KLINGON' is not known",
+        "columns { merchant-no = a, amount = b, kind = c }, kinds { A = b } | kinds.A: must be payment or refund or ignore",
+        "columns { merchant-no = a, amount = b, debit = c, credit = d }  | either amount, or debit and credit",
+        "columns { merchant-no = a, amount = [b, c] }                    | columns.amount must be one name",
+        "columns { merchant-no = a, amount = b }, optional = [amount]    | optional can name only",
+        "columns { merchant-no = a, amount = b }, decimals = 1.5         | decimals must be a whole number",
+        "columns { merchant-no = a, amount = b }, quote = \",\"         | delimiter and quote must differ",
         "columns {                                                       | ",
         "columns = 1                                                     | ",
     })

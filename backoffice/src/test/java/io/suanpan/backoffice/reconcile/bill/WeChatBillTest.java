@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.Arguments;
@@ -74,6 +74,18 @@ class WeChatBillTest extends BillContract {
     }
 
     @Test
+    void shouldReadWhatASpreadsheetHasSaved() throws IOException {
+        final String saved = wholeText().lines().map(line -> Stream.of(line.replace("\uFEFF", "").split(",", -1))
+            .map(cell -> '"' + cell.replace("\"", "\"\"") + '"').collect(Collectors.joining(";", "", ";;\n")))
+            .collect(Collectors.joining());
+        final List<BillRow> original = new ArrayList<>();
+        final List<BillRow> rows = new ArrayList<>();
+        read(BillWriter.write(directory.resolve("bill.csv"), wholeText()), original);
+        read(BillWriter.write(directory.resolve("saved.csv"), saved), rows);
+        assertEquals(original, rows);
+    }
+
+    @Test
     void shouldReadABillWithoutRows() throws IOException {
         final Path file = BillWriter.write(directory.resolve("bill.csv"), BillWriter.bill().wechat());
         assertEquals(0, read(file, new ArrayList<>()).rows());
@@ -81,8 +93,8 @@ class WeChatBillTest extends BillContract {
 
     static Stream<Arguments> shouldRefuse() {
         return Stream.of(
-            Arguments.of("交易状态,", "", "line 1: column 10 must be 交易状态; is 付款银行"),
-            Arguments.of("费率备注\r\n", "费率备注,more\r\n", "line 1: column 28 must be nothing; is more"),
+            Arguments.of("交易状态,", "", "line 1: must have a column 交易状态"),
+            Arguments.of("费率备注\r\n", "费率备注,more\r\n", "line 2: must have 28 columns; has 27"),
             Arguments.of("`A1,`openid,`JSAPI,`SUCCESS", "`A1,`openid,`SUCCESS", "line 2: must have 27 columns; has 26"),
             Arguments.of("`A1,`openid,`JSAPI,`SUCCESS", "`A1,`openid,`JSAPI,`NOTPAY",
                 "line 2: 交易状态: must be one of REFUND, REVOKED, SUCCESS; is 'NOTPAY'"),
@@ -103,23 +115,24 @@ class WeChatBillTest extends BillContract {
             Arguments.of("`0.60006,`100.01", "`0.60005,`100.01", "line 9: 手续费总金额: the rows add up to 0.60006; is '0.60005'"),
             Arguments.of("`0.60006,`100.01", "`0.60006,`100.00", "line 9: 订单总金额: the rows add up to 100.01; is '100.00'"),
             Arguments.of(",`53.01\r\n", ",`53.02\r\n", "line 9: 申请退款总金额: the rows add up to 53.01; is '53.02'"),
-            Arguments.of("总交易单数,", "", "line 8: column 1 must be 总交易单数; is 应结订单总金额"));
+            Arguments.of("总交易单数,", "", "line 8: must be a row that begins with a back-tick, or the summary"),
+            Arguments.of("退款总金额,", "别的金额,", "line 9: 别的金额: this total is not known"));
     }
 
     @Test
     void shouldRefuseWhatIsCutOffOrGoesOn() throws IOException {
         final String text = whole().wechat();
-        assertRefused("", "line 1: column 1 must be 交易时间; is nothing");
-        assertRefused(text.substring(0, text.indexOf("总交易单数")), "line 8: column 1 must be 总交易单数; is nothing");
+        assertRefused("", "is not a bill of WeChat Pay, whose header has 交易时间 or 记账时间; is empty");
+        assertRefused(text.substring(0, text.indexOf("总交易单数")), "line 9: the summary is missing, so the bill is incomplete");
         assertRefused(text.substring(0, text.indexOf("`6,`100.01")), "line 9: the summary is missing, so the bill is incomplete");
         assertRefused(text + "`1\r\n", "line 10: there must be nothing after the summary");
     }
 
     @Test
-    void shouldRefuseAnotherCharsetWithTheLine() throws IOException {
+    void shouldReadGbkAndRefuseDamagedCharactersWithTheLine() throws IOException {
         final Path file = directory.resolve("gbk.csv");
-        Files.write(file, whole().wechat().substring(1).lines().findFirst().orElseThrow().getBytes(Charset.forName("GBK")));
-        assertRefused(file, "line 1: contains bytes that are not UTF-8");
+        Files.write(file, whole().wechat().substring(1).getBytes(BillWriter.GBK));
+        assertEquals(6, read(file, new ArrayList<>()).rows());
         final byte[] good = whole().wechat().getBytes(StandardCharsets.UTF_8);
         final int third = whole().wechat().substring(0, whole().wechat().indexOf("`A2,`openid"))
             .getBytes(StandardCharsets.UTF_8).length;

@@ -15,11 +15,12 @@ final class BillOptions {
     @Option(names = "--bill", required = true, paramLabel = "FILE", description = "Bill of the payment channel: plain, .gz or .zip.")
     private Path file;
 
-    @Option(names = "--format", required = true, paramLabel = "wechat|alipay|csv",
-        description = "wechat: trade bill of type ALL; alipay: business detail; csv: as --map says.")
+    @Option(names = "--format", required = true, paramLabel = "wechat|alipay|stripe|adyen|paypal|camt053|csv",
+        description = "Channel that has written the bill; camt053: a bank; csv: any other, as --map says.")
     private BillFormat format;
 
-    @Option(names = "--map", paramLabel = "FILE", description = "With csv: HOCON file with the meaning of each column.")
+    @Option(names = "--map", paramLabel = "FILE",
+        description = "HOCON file with the meaning of each column, or with changes to a ready map.")
     private Path map;
 
     @Option(names = "--bill-date", order = Verb.RARE, paramLabel = "D|any",

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
@@ -26,8 +27,8 @@ abstract class PostingVerb extends Verb {
     @Mixin
     private JournalChoice journal;
 
-    @Option(names = "--format", paramLabel = "csv|ndjson", defaultValue = "csv",
-        description = "csv (default; RFC 4180) or ndjson (one JSON object in each line).")
+    @Option(names = "--format", paramLabel = "csv|ndjson|xlsx|spreadsheet",
+        description = "For programs: csv (default) or ndjson. For people: xlsx (default for --out FILE.xlsx), or spreadsheet (a CSV).")
     private LineFormat format;
 
     @Option(names = "--out", paramLabel = "FILE|-", defaultValue = STANDARD_OUTPUT,
@@ -39,7 +40,7 @@ abstract class PostingVerb extends Verb {
         try (ProgressReport progress = progress("reading")) {
             final PostingExport export = new PostingExport(selection, accounts, progress);
             if (out.equals(STANDARD_OUTPUT)) {
-                export.run(files, format, new FileOutputStream(FileDescriptor.out));
+                export.run(files, format(), new FileOutputStream(FileDescriptor.out));
             } else {
                 writeFile(export, files);
             }
@@ -47,9 +48,16 @@ abstract class PostingVerb extends Verb {
         }
     }
 
+    private LineFormat format() {
+        if (format != null) {
+            return format;
+        }
+        return SheetFormat.of(Path.of(out)) == SheetFormat.XLSX ? LineFormat.XLSX : LineFormat.CSV;
+    }
+
     private void writeFile(final PostingExport export, final JournalFiles files) throws IOException {
         try (WholeFile file = new WholeFile(Path.of(out))) {
-            final ExportSummary summary = export.run(files, format, file.stream());
+            final ExportSummary summary = export.run(files, format(), file.stream());
             file.complete();
             out().printf(Locale.ROOT, "%s: %,d lines of %,d postings, %s, sha256 %s%n",
                 out, summary.lines(), summary.postings(), summary.complete() ? "complete" : "more postings may follow", summary.sha256());

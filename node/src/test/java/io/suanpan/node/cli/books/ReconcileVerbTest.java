@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.backoffice.reconcile.bill.BillWriter;
+import io.suanpan.backoffice.sheet.SheetCells;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
@@ -121,6 +122,39 @@ class ReconcileVerbTest {
     }
 
     @Test
+    void shouldLeaveOurRefundsAloneWithABillOfPayments() throws IOException {
+        final Path corrections = directory.resolve("corrections.ndjson");
+        final Path bill = BillWriter.write(directory.resolve("success.csv"), """
+            交易时间,微信订单号,商户订单号,交易状态,货币种类,应结订单金额,手续费
+            `2026-11-24 10:00:00,`41,`ORDER-1,`SUCCESS,`CNY,`100.00,`0
+            `2026-11-24 10:00:00,`42,`ORDER-2,`SUCCESS,`CNY,`200.00,`0
+            `2026-11-24 10:00:00,`43,`ORDER-3,`SUCCESS,`CNY,`50.00,`0
+            `2026-11-24 10:00:00,`44,`ORDER-4,`SUCCESS,`CNY,`8.00,`0
+            总交易单数,应结订单总金额
+            `4,`358.00
+            """);
+        assertEquals(0, run("--bill", bill.toString(), "--format", "wechat", "--output", "json", "--corrections", corrections.toString(),
+            "--suspense", "29010001"), err::toString);
+        assertEquals("2", FlatJson.of(out.toString()).get("not_compared"));
+        assertEquals("", Files.readString(corrections));
+    }
+
+    @Test
+    void shouldWriteTablesForPeopleAndForPrograms() throws IOException {
+        final String bill = EXAMPLE.resolve("wechat.csv").toString();
+        final Path exact = directory.resolve("exact.csv");
+        final Path book = directory.resolve("differences.xlsx");
+        final Path postings = directory.resolve("postings.xlsx");
+        assertEquals(1, run("--bill", bill, "--format", "wechat", "--output", "json", "--differences", exact.toString()));
+        assertShown(Files.readString(exact).replace("\r\n", "\n"));
+        assertEquals(1, run("--bill", bill, "--format", "wechat", "--differences", book.toString()));
+        assertEquals(0, new SuanpanCommand(Terminal.NONE, new PrintWriter(out, true), new PrintWriter(err, true)).run("statement", "--data",
+            data.toString(), "--account", "10010001", "--out", postings.toString()));
+        assertTrue(SheetCells.xlsx(book, 1).get(2).contains("ORDER-5"));
+        assertTrue(SheetCells.xlsx(postings, 1).get(1).contains("1795449600000000004"));
+    }
+
+    @Test
     void shouldReadAnExportInsteadOfTheJournal() throws IOException {
         final Path ours = directory.resolve("ours.csv");
         assertEquals(0, new SuanpanCommand(Terminal.NONE, new PrintWriter(out, true), new PrintWriter(err, true)).run("export", "--data",
@@ -137,11 +171,11 @@ class ReconcileVerbTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "--format wechat                                  | Missing required option: '--bill=FILE'",
-        "--bill WECHAT                                    | Missing required option: '--format=wechat|alipay|csv'",
+        "--bill WECHAT                                    | Missing required option: '--format=wechat",
         "--bill WECHAT --format swift                     | Invalid value for option '--format'",
-        "--bill WECHAT --format csv                       | --format csv needs --map, and --map needs --format csv",
-        "--bill WECHAT --format wechat --map MAP          | --format csv needs --map, and --map needs --format csv",
-        "--bill BANK --format wechat                      | bank.csv: line 1: column 1 must be 交易时间; is order no",
+        "--bill WECHAT --format csv                       | --format csv needs --map",
+        "--bill WECHAT --format wechat --map MAP          | --format wechat takes no --map",
+        "--bill BANK --format wechat                      | bank.csv: is not a bill of WeChat Pay",
         "--bill NOWHERE --format wechat                   | nowhere: cannot be read",
         "--bill WECHAT --format csv --map NOWHERE         | nowhere: cannot be read",
         "--bill WECHAT --format wechat --ledger 840       | account 10010001 must be in ledger 840",

@@ -1,0 +1,178 @@
+package io.suanpan.backoffice.reconcile.bill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.backoffice.input.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rows and figures that real bills have beside payments and refunds. A result is its rows, its fees and the rows not compared. */
+class OrdinaryBillsTest {
+    private static final String TWO = "columns { merchant-no = no, amount = sum }, ";
+    private static final String STRIPE = """
+        created_utc,currency,gross,fee,net,reporting_category,source_id,payment_metadata[order]
+        2026-11-24 09:00:00,usd,100.00,3.20,96.80,charge,ch_1,A
+        2026-11-24 09:00:00,usd,-5.00,-0.10,-4.90,refund,re_1,A
+        2026-11-24 09:00:00,jpy,100,3,97,charge,ch_2,B
+        2026-11-25 01:00:00,usd,-20.00,15.00,-35.00,dispute,dp_1,A
+        2026-11-25 01:00:00,usd,-56.90,0.00,-56.90,payout,po_1,
+        """;
+    private static final String PAYPAL = Sample.Rows.PAYPAL + """
+
+        SB,X1,A,T0006,,CR,150000,JPY,DR,9400,JPY
+        SB,X2,,T1107,,DR,50000,JPY,CR,1800,JPY
+        SB,X3,B,T0006,,DR,70000,JPY,,,
+        SB,X4,,T0400,,DR,10000,JPY,,,
+        SB,X5,C,T0006,,CR,999,USD,DR,30,USD
+        SF,JPY,150000,130000,1800,9400
+        SF,USD,999,0,0,30
+        SC,5
+        RF,5
+        RC,5
+        FF,5
+        """;
+    private static final String FUNDS = Sample.Rows.FUNDS + """
+
+        `2026-11-24 10:00:00,`42,`1,`交易,`交易,`收入,`100.00,`100.00,`system,`结算总金额100.00元;含手续费0.60元,`A
+        `2026-11-24 10:00:00,`42,`2,`交易,`扣除交易手续费,`支出,`0.60,`99.40,`system,`,`A
+        `2026-11-24 11:00:00,`50,`3,`退款,`退款,`支出,`49.70,`49.70,`API,`退款总金额50.00元;含手续费0.30元,`R
+        `2026-11-24 12:00:00,`60,`4,`充值/提现,`提现,`支出,`49.70,`0.00,`system,`,`
+        """ + Sample.Rows.FUNDS_SUMMARY + "\n`4,`1,`100.00,`3,`100.00\n";
+    private static final String ACCOUNT = Sample.Rows.ACCOUNT + """
+
+        1,20,A,茶,2026-11-24 10:00:00,*三,100.00,0.00,100.00,支付宝,在线支付,
+        2,20,A,茶,2026-11-24 10:00:00,支付宝,0.00,-0.60,99.40,支付宝,收费,
+        3,21,B,纸,2026-11-24 10:00:00,*四,0.00,-9.40,90.00,支付宝,在线支付,
+        #账务明细列表结束
+        #支出合计：2笔，共-10.00元
+        #收入合计：1笔，共100.00元
+        """;
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldReadTheFundsOfWeChatAndTheAccountOfAlipay() throws IOException {
+        assertEquals("A 10000, R -5000; 0.3; 2", read(BillFormat.WECHAT, null, "CNY", FUNDS));
+        assertRefused(BillFormat.WECHAT, null, "CNY", FUNDS.replace("50.00元", "60.00元"), "line 4: 备注: does not fit the amount 49.70");
+        assertRefused(BillFormat.WECHAT, null, "CNY", FUNDS.replace("`3,`100.00", "`3,`99.00"), "line 7: 支出金额: the rows add up to 100.00");
+        assertEquals("A 10000; 0.6; 2", read(BillFormat.ALIPAY, null, "CNY", ACCOUNT));
+        assertRefused(BillFormat.ALIPAY, null, "CNY", ACCOUNT.replace("2笔", "3笔"), "line 6: 支出合计: the bill has 2 such rows");
+    }
+
+    @Test
+    void shouldReadStripe() throws IOException {
+        assertEquals("ch_1 10000, re_1 -500; 3.1; 3", read(BillFormat.STRIPE, null, "USD", STRIPE));
+        assertEquals("B 100; 3; 4", read(BillFormat.STRIPE, "columns.merchant-no = \"payment_metadata[order]\"", "JPY", STRIPE));
+        assertRefused(BillFormat.STRIPE, null, "EUR", STRIPE, "line 2: currency: no payment or refund of the bill is in EUR");
+        assertRefused(BillFormat.STRIPE, null, "USD", STRIPE.replace("96.80", "96.08"),
+            "line 2: net: must be the amount less the fee, 96.80");
+        assertRefused(BillFormat.STRIPE, null, "USD", STRIPE.replace("dispute", "news"), "or be added to kinds in the map; is 'news'");
+    }
+
+    @Test
+    void shouldReadAdyen() throws IOException {
+        final String bill = Sample.Rows.ADYEN + """
+
+            Shop,P1,A,2026-11-24 10:00:00,Settled,EUR,,1653.75,EUR,,0.10,0.20,3.30,
+            Shop,P1,A,2026-11-24 10:00:00,Refunded,EUR,25.00,,EUR,0.05,,,,
+            Shop,,,2026-11-25 04:00:00,MerchantPayout,,,,EUR,,,,,
+            """;
+        assertEquals("A 165375, A -2500; 3.65; 1", read(BillFormat.ADYEN, null, "EUR", bill));
+        assertEquals("A 165375, A -2500; null; 1", read(BillFormat.ADYEN, null, "EUR", bill.replace("75,EUR", "75,GBP")));
+    }
+
+    @Test
+    void shouldReadPayPalInHundredths() throws IOException {
+        assertEquals("A 1500, X2 -500; 76; 3", read(BillFormat.PAYPAL, null, "JPY", PAYPAL));
+        assertEquals("C 999; 0.3; 4", read(BillFormat.PAYPAL, null, "USD", PAYPAL));
+        assertRefused(BillFormat.PAYPAL, null, "JPY", PAYPAL.replace("DR,30", "DR,31"), "line 11: fee debits: the rows add up to 31");
+        assertRefused(BillFormat.PAYPAL, null, "JPY", PAYPAL.replace("RC,5", "RC,6"), "line 14: RC: there are 5 rows");
+        assertRefused(BillFormat.PAYPAL, null, "JPY", PAYPAL.replace("SF,USD,999,0,0,30", ""), "there is no SF for USD");
+        assertRefused(BillFormat.PAYPAL, null, "JPY", PAYPAL.replace("CR,150000", "CR,150050"), "must have at most 0 decimals");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "JPY |                      | no,sum/A,1500                             | A 1500; null; 0",
+        "KWD |                      | no,sum/A,1.5                              | A 1500; null; 0",
+        "JPY | decimals = 2         | no,sum/A,1500                             | A 150000; null; 0",
+        "EUR | decimal-mark = comma | NO;Sum/A;1.653,75 €/B;EUR 1 000           | A 165375, B 100000; null; 0",
+        "USD | decimal-mark = point, refunds = negative | no,sum/A,\"$1,653.75\"/B,-$2 | A 165375, B -200; null; 0",
+        "EUR |                      | Report/,/no,sum/A,1/Subtotal,1/B,2/Subtotal,2/TOTAL:,3/,/ | A 100, B 200; null; 0",
+        "EUR |                      | payer,no,sum/Shell,A,1/Total,B,1          | A 100, B 100; null; 0",
+        "EUR | footers { SC = count, \"Page *\" = ignore } | no,sum/A,1/SC,1/Page 1 | A 100; null; 1",
+        "EUR | columns.side = s, sides { S = debit, H = credit } | no,sum,s/A,1,H/B,2,s | A 100, B -200; null; 0",
+        "EUR | columns { amount = null, debit = out, credit = in } | no,out,in/A,0.00,1/B,2,/C,-3,0 | A 100, B -200, C -300; null; 0",
+        "EUR | columns.fee = fee, fees = negative | no,sum,fee/A,1,-0.10/B,1,   | A 100, B 100; 0.1; 0",
+        "EUR | columns.fee = fee, unit = minor | no,sum,fee/A,100,10            | A 100; 0.1; 0",
+    })
+    void shouldReadAsAMapSays(final String currency, final String map, final String bill, final String expected) throws IOException {
+        assertEquals(expected, read(BillFormat.CSV, TWO + Objects.toString(map, ""), currency, bill.replace('/', '\n')));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "                     | no;sum/A;1,50         | line 2: sum: must be a plain decimal number, or the map must say decimal-mark",
+        "                     | no,sum/A,1.500        | line 2: sum: must have at most 2 decimals, or the map must say decimal-mark",
+        "decimal-mark = point | no;sum/A;1,50         | line 2: sum: must be a number such as 1,653.75",
+        "                     | no,sum/A,$1.50        | line 2: sum: must be a plain decimal number",
+        "                     | no,sum/2.02611E+27,1  | line 2: no: has lost its digits in a spreadsheet",
+        "                     | no,sum/8815302345678900.0,1 | line 2: no: has lost its digits in a spreadsheet",
+        "                     | no,sum/A,1/Total,2    | line 3: sum: the rows above Total add up to 1.00",
+        "footers.SC = count   | no,sum/A,1/SC,2       | line 3: SC: the bill has 1 rows",
+        "footers.SC = count   | no,sum/A,1            | the bill is incomplete: there is no SC at its end",
+        "columns { amount = null, debit = out, credit = in } | no,out,in/A,1,1 | line 2: out: must be empty or 0 in a row that has a credit",
+        "columns.time = at    | no,sum,at/A,1,2026-11-24/B,1,20261123/C,1,23.11.2026 | line 3: is of '20261123', and 2 of 3 rows are not of",
+    })
+    void shouldRefuseWhatIsAmbiguousOrWrong(final String map, final String bill, final String expected) {
+        assertRefused(BillFormat.CSV, TWO + Objects.toString(map, ""), "EUR", bill.replace('/', '\n'), expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-11-24T23:00:00Z", "2026/11/24 9:00", "20261124093000", "2026年11月24日", "24.11.2026", "11/24/26 9:00",
+        "24-NOV-26", "Tue, 24 Nov 2026", "November 24, 2026", "09:30 24/11/2026"})
+    void shouldFindTheDayOfARow(final String time) {
+        assertTrue(BillDays.readings(time).contains(Sample.DAY));
+        assertFalse(BillDays.readings(time).contains(Sample.DAY.plusDays(1)));
+    }
+
+    @Test
+    void shouldReadTheAccountAndTheMovementsOfABankThatTheMapNames() throws IOException {
+        final String one = Sample.CAMT053.text(1, 0).replace(Sample.Rows.balance("CLBD", "0.00"), Sample.Rows.balance("CLBD", "0.00")
+            + Sample.Rows.entry("CRDT").replace("</Refs>", "</Refs><RmtInf><Ustrd>Order\n7</Ustrd></RmtInf>") + Sample.Rows.entry("DBIT"))
+            .replace("{yuan}", "1.00").replace("{no}", "E");
+        final String statement = one.substring(one.indexOf("<Stmt>"), one.indexOf("</BkToCstmrStmt>"));
+        final String two = one.replace(statement, statement + statement.replace("6222", "6333"));
+        assertEquals("E 100, E -100; null; 0", read(BillFormat.CAMT053, null, "CNY", one));
+        assertEquals("Order 7 100; null; 3", read(BillFormat.CAMT053, "account = 6333, number = reference, debits = ignore", "CNY", two));
+        assertRefused(BillFormat.CAMT053, null, "CNY", two, "must have one account in CNY");
+        assertRefused(BillFormat.CAMT053, null, "CNY", one.replace(statement, statement + statement), "repeats an earlier statement");
+    }
+
+    private void assertRefused(final BillFormat format, final String map, final String currency, final String bill, final String expected) {
+        final String message = assertThrows(BadInputException.class, () -> read(format, map, currency, bill)).getMessage();
+        assertTrue(message.startsWith(home.resolve("bill") + ": ") && message.contains(expected), message);
+    }
+
+    private String read(final BillFormat format, final String map, final String currency, final String bill) throws IOException {
+        final List<BillRow> rows = new ArrayList<>();
+        final BillTotals totals = BillContract.read(new BillChoice(format, map == null ? null : Files.writeString(home.resolve("map"), map),
+            Bill.AmountChoice.SETTLED).bill(currency, Sample.DAY), Files.writeString(home.resolve("bill"), bill), rows);
+        return rows.stream().map(row -> row.merchantNo() + ' ' + (row.kind() == Kind.REFUND ? -row.amount() : row.amount()))
+            .collect(Collectors.joining(", ")) + "; " + totals.fees() + "; " + totals.ignored();
+    }
+}
