@@ -41,7 +41,7 @@ final class EventRows {
             if (postsMoney(leg)) {
                 posted.add(isBackwards ? 0 : posted.size(), leg);
                 begin(Table.POSTINGS, leg).text(leg.kind()).id(posting.id()).number(isBackwards ? made.size() - i : i + 1)
-                    .id(posting.reference()).end();
+                    .id(posting.reference()).numberIf(posting.key() != 0, posting.key()).end();
             }
             if (!postsMoney(leg) || posting.kind() == Operation.CAPTURE) {
                 addHoldChange(leg);

@@ -6,7 +6,8 @@ import java.util.Locale;
 /** Stored tables. Their types are those that Spark reads too: ids are text, and no number has more than 38 digits. */
 public enum Table {
     /** Each movement of posted money, once. */
-    POSTINGS(Layout.BY_LEDGER_AND_DATE, "amount", Table.MOVEMENT + ", kind varchar, transfer_id varchar, leg bigint, reference_id varchar"),
+    POSTINGS(Layout.BY_LEDGER_AND_DATE, "amount",
+        Table.MOVEMENT + ", kind varchar, transfer_id varchar, leg bigint, reference_id varchar, key_number bigint"),
     /** Each payment that has posted money, with its fees. */
     PAYMENTS(Layout.BY_LEDGER_AND_DATE, "amount",
         Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id varchar, rule varchar, rule_version bigint"),

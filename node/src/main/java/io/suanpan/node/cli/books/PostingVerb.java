@@ -5,6 +5,7 @@ import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.JournalChoice;
@@ -59,7 +60,10 @@ abstract class PostingVerb extends Verb {
     }
 
     private LineFormat format() {
-        return chosenFormat() == null ? LineFormat.CSV : chosenFormat();
+        if (chosenFormat() != null) {
+            return chosenFormat();
+        }
+        return SheetFormat.of(Path.of(out)) == SheetFormat.XLSX ? LineFormat.XLSX : LineFormat.CSV;
     }
 
     private void writeFile(final PostingExport export, final JournalFiles files) throws IOException {
