@@ -21,18 +21,20 @@ import java.util.List;
 public final class ParquetExport implements FolderExport {
     @Override
     public void write(
-        final JournalFiles files, final Path out, final int from, final Integer upTo, final JournalProgress progress, final PrintWriter report)
+        final JournalFiles files, final Path out, final int from, final Integer upTo, final JournalProgress progress,
+        final PrintWriter report)
         throws IOException {
         final ParquetFolder folder = new ParquetFolder(out == null ? files.directory().resolve(ParquetFolder.USUAL) : out, true);
         final FileChannel lock = folder.lock();
         try (lock; Duck duck = new Duck(folder.root().resolve("_spill"))) {
             final List<Day> days = new ArrayList<>(folder.days(duck));
             folder.files(duck, days, false);
-            new FolderWriter(files, Start.behind(folder, days, from), folder).upTo(upTo == null ? Integer.MAX_VALUE : upTo).listener(day -> {
-                days.add(day);
-                report.println("book date " + Day.text(day.date()) + ": written, and equal to the trial balance");
-                report.flush();
-            }).write(duck, progress);
+            new FolderWriter(files, Start.behind(folder, days, from), folder).upTo(upTo == null ? Integer.MAX_VALUE : upTo)
+                .listener(day -> {
+                    days.add(day);
+                    report.println("book date " + Day.text(day.date()) + ": written, and equal to the trial balance");
+                    report.flush();
+                }).write(duck, progress);
             report.println(folder.root() + ": " + (days.isEmpty() ? "no book date is closed yet"
                 : "has the book dates from " + Day.text(days.get(0).date()) + " to " + Day.text(days.get(days.size() - 1).date())));
             report.flush();
@@ -40,7 +42,7 @@ public final class ParquetExport implements FolderExport {
                 throw VerbException.badInput("--book-date: " + Day.text(upTo) + " is not among them. It must be a closed book date");
             }
         } catch (final SQLException e) {
-            throw VerbException.failed(Prompt.message(e), e);
+            throw VerbException.failed(Queries.message(e), e);
         }
     }
 }

@@ -1,14 +1,10 @@
 package io.suanpan.analytics;
 
-import io.suanpan.analytics.output.ResultFormat;
 import io.suanpan.analytics.tables.Database;
 import java.io.Console;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jline.reader.EndOfFileException;
@@ -22,19 +18,15 @@ import org.jline.terminal.TerminalBuilder;
 /** Dialogue at a terminal. A wrong statement does not end it, and Ctrl-C ends only the running statement. */
 final class Prompt {
     private static final Pattern EXIT = Pattern.compile("(?i)\\s*[.\\\\]?(q|quit|exit)\\s*;?\\s*");
-    private static final String CAUSE = "\nError: ";
 
     private final Database books;
-    private final ResultFormat format;
-    private final OutputStream out;
+    private final Queries queries;
     private final PrintWriter err;
     private final Statements statements = new Statements();
-    private volatile Statement running;
 
-    Prompt(final Database books, final ResultFormat format, final OutputStream out, final PrintWriter err) {
+    Prompt(final Database books, final Queries queries, final PrintWriter err) {
         this.books = books;
-        this.format = format;
-        this.out = out;
+        this.queries = queries;
         this.err = err;
     }
 
@@ -48,17 +40,11 @@ final class Prompt {
         }
     }
 
-    /** DuckDB's message, without the driver's words around it. */
-    static String message(final SQLException failure) {
-        final String whole = failure.getMessage();
-        return whole.contains(CAUSE) ? whole.substring(whole.indexOf(CAUSE) + CAUSE.length()) : whole;
-    }
-
     void run() throws IOException, SQLException {
         final List<String> words = books.duck().list("select table_name from information_schema.columns where table_schema = 'main' union"
             + " select column_name from information_schema.columns where table_schema = 'main'", row -> row.getString(1));
         try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
-            terminal.handle(Terminal.Signal.INT, signal -> cancel());
+            terminal.handle(Terminal.Signal.INT, signal -> queries.cancel());
             final LineReader reader = LineReaderBuilder.builder().terminal(terminal).completer(new StringsCompleter(words))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true).build();
             err.println("End each statement with a semicolon. Try \"show tables;\" or \"describe postings;\". Ctrl-D ends.");
@@ -85,29 +71,11 @@ final class Prompt {
     }
 
     private void run(final String sql) throws IOException {
-        try (Statement statement = books.duck().statement()) {
-            running = statement;
-            if (statement.execute(sql)) {
-                try (ResultSet rows = statement.getResultSet()) {
-                    format.write(rows, out);
-                }
-            }
-        } catch (final SQLException e) {
-            err.println(message(e));
-            err.flush();
-        } finally {
-            running = null;
-        }
-    }
-
-    private void cancel() {
-        final Statement statement = running;
         try {
-            if (statement != null) {
-                statement.cancel();
-            }
+            queries.run(sql);
         } catch (final SQLException e) {
-            // It has ended meanwhile.
+            err.println(Queries.message(e));
+            err.flush();
         }
     }
 }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan report}: writes the page of one book date. */
-@Command(name = "report", description = "Writes one HTML page about a book date: volume, fees, declines, refunds, holds and largest movers.")
+@Command(name = "report",
+    description = "Writes one HTML page about a book date: volume, fees, declines, refunds, holds and largest movers.")
 public final class ReportVerb extends Verb {
     @Mixin
     private BookOptions books;
@@ -46,7 +47,7 @@ public final class ReportVerb extends Verb {
             page.stream().write(new ReportPage(opened.duck(), day, codes).html().getBytes(StandardCharsets.UTF_8));
             page.complete();
         } catch (final SQLException e) {
-            throw VerbException.failed(Prompt.message(e), e);
+            throw VerbException.failed(Queries.message(e), e);
         }
         out().println(file);
         out().flush();

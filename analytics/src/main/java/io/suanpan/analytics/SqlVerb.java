@@ -11,15 +11,11 @@ import io.suanpan.node.cli.VerbException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,9 +26,6 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Without a query it reads SQL from standard input, or shows a prompt. Amounts are in minor units.",
         "Try: suanpan sql \"show tables\", suanpan sql \"describe postings\""})
 public final class SqlVerb extends Verb {
-    /** Beginnings of DuckDB's messages about a query that is wrong. */
-    private static final Pattern WRONG_QUERY = Pattern.compile("(Parser|Syntax|Binder|Catalog|Conversion) Error");
-
     @Parameters(arity = "0..1", paramLabel = "QUERY", description = "Statements in DuckDB's dialect, separated by semicolons.")
     private String query;
 
@@ -52,8 +45,6 @@ public final class SqlVerb extends Verb {
     @Option(names = "--show", order = RARE, paramLabel = "REPORT", description = "Prints the SQL of a ready report.")
     private String shown;
 
-    private boolean hasResult;
-
     @Override
     public Integer call() throws IOException {
         if (shown != null) {
@@ -69,20 +60,30 @@ public final class SqlVerb extends Verb {
         final boolean isPrompt = query == null && file == null && out == null && Prompt.isPossible();
         final List<String> statements = isPrompt ? List.of() : statements();
         try (WholeFile whole = out == null ? null : new WholeFile(out); Database opened = books.open(progress("reading"))) {
-            final OutputStream target = whole == null ? new FileOutputStream(FileDescriptor.out) : whole.stream();
+            final Queries queries = new Queries(opened.duck(), format,
+                whole == null ? new FileOutputStream(FileDescriptor.out) : whole.stream());
             if (isPrompt) {
-                new Prompt(opened, format, target, err()).run();
+                new Prompt(opened, queries, err()).run();
             }
-            for (final String statement : statements) {
-                run(opened, statement, target);
-            }
+            run(statements, queries);
             if (whole != null) {
-                requireResult();
                 whole.complete();
             }
             return ExitCode.OK;
         } catch (final SQLException e) {
-            throw VerbException.failed(e.getMessage(), e);
+            throw Queries.isWrong(e) ? VerbException.badInput(Queries.message(e)) : VerbException.failed(Queries.message(e), e);
+        }
+    }
+
+    private void run(final List<String> statements, final Queries queries) throws SQLException, IOException {
+        for (final String statement : statements) {
+            queries.run(statement);
+            if (queries.results() > 1 && format != ResultFormat.TABLE) {
+                throw VerbException.badInput("only --format table takes several results. Run each query by itself");
+            }
+        }
+        if (out != null && queries.results() == 0) {
+            throw VerbException.badInput("--out: no statement has a result");
         }
     }
 
@@ -112,31 +113,5 @@ public final class SqlVerb extends Verb {
             throw usage((file != null ? file : query != null ? "the query" : "standard input") + ": has no statement");
         }
         return all;
-    }
-
-    private void run(final Database opened, final String sql, final OutputStream target) throws SQLException, IOException {
-        try (Statement statement = opened.duck().statement()) {
-            if (!statement.execute(sql)) {
-                return;
-            }
-            if (hasResult && format != ResultFormat.TABLE) {
-                throw VerbException.badInput("only --format table takes several results. Run each query by itself");
-            }
-            hasResult = true;
-            try (ResultSet rows = statement.getResultSet()) {
-                format.write(rows, target);
-            }
-        } catch (final SQLException e) {
-            if (WRONG_QUERY.matcher(Prompt.message(e)).lookingAt()) {
-                throw VerbException.badInput(Prompt.message(e));
-            }
-            throw VerbException.failed(Prompt.message(e), e);
-        }
-    }
-
-    private void requireResult() {
-        if (!hasResult) {
-            throw VerbException.badInput("--out: no statement has a result");
-        }
     }
 }

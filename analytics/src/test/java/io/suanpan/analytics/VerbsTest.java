@@ -157,14 +157,16 @@ class VerbsTest {
             "bits":"18446744073709551615"}
             ]
             """, query("json", query));
-        assertEquals("name,closed,large,part,none,text,bits\r\n\t=1+1<b>茶,false,18014398509481984,1.50,,\"a\n\"\"\",18446744073709551615\r\n",
+        assertEquals(
+            "name,closed,large,part,none,text,bits\r\n\t=1+1<b>茶,false,18014398509481984,1.50,,\"a\n\"\"\",18446744073709551615\r\n",
             query("csv", query).replace("\"\t=1+1<b>茶\"", "\t=1+1<b>茶"));
         assertEquals("name       text\n---------  --------\n=1+1<b>茶  a\\u000a\"\n(1 row)\n",
             query("table", "select name, text from (" + query + ")"));
         final Path book = home.resolve("book.xlsx");
         assertEquals(0, run("sql", "--parquet", folder, "--out", book, query).exitCode());
         try (ZipFile zip = new ZipFile(book.toFile())) {
-            final String sheet = new String(zip.getInputStream(zip.getEntry("xl/worksheets/sheet1.xml")).readAllBytes(), StandardCharsets.UTF_8);
+            final String sheet = new String(zip.getInputStream(zip.getEntry("xl/worksheets/sheet1.xml")).readAllBytes(),
+                StandardCharsets.UTF_8);
             assertTrue(sheet.contains("18446744073709551615") && !sheet.contains("<f>"), sheet);
         }
     }
@@ -246,8 +248,9 @@ class VerbsTest {
             running.engine().execute(List.of(account(BANK, 0), account(TEA, 0), cut(0),
                 move(Operation.HOLD, BANK, TEA, 5).id(1).merchantReference("OLD").build()));
             while (JournalFiles.of(node).list().size() < 2) {
-                running.engine().execute(Stream.generate(() -> move(Operation.TRANSFER, BANK, TEA, 0).id(Id128.of(UUID.randomUUID())).build())
-                    .limit(400).toList());
+                running.engine()
+                    .execute(Stream.generate(() -> move(Operation.TRANSFER, BANK, TEA, 0).id(Id128.of(UUID.randomUUID())).build())
+                        .limit(400).toList());
             }
             running.snapshot().join();
             running.engine().execute(List.of(cut(1), Command.of(Operation.CAPTURE).id(2).reference(Id128.of(1)).amount(5).build()));

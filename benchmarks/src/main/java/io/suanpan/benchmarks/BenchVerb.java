@@ -13,6 +13,7 @@ import io.suanpan.benchmarks.remote.OrderNodes;
 import io.suanpan.benchmarks.remote.Postgres;
 import io.suanpan.benchmarks.remote.Redis;
 import io.suanpan.benchmarks.remote.SettleRun;
+import io.suanpan.benchmarks.remote.SqlRun;
 import io.suanpan.benchmarks.report.Comparison;
 import io.suanpan.benchmarks.report.Json;
 import io.suanpan.benchmarks.report.OrderSummary;

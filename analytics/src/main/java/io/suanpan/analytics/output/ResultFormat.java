@@ -31,6 +31,9 @@ public enum ResultFormat {
     /** CSV that a spreadsheet opens right. */
     SPREADSHEET;
 
+    /** Number of rows of a result that is whole in memory. */
+    public static final long UNCOUNTED = -1;
+
     private static final String FORMULA = "=+-@";
 
     /** Format that the name of a file asks for. */
@@ -42,9 +45,10 @@ public enum ResultFormat {
     /**
      * Writes all rows.
      *
-     * @param out is flushed, and not closed
+     * @param count number of rows that must come, or {@link #UNCOUNTED}
+     * @param out   is flushed, and not closed
      */
-    public void write(final ResultSet rows, final OutputStream out) throws SQLException, IOException {
+    public void write(final ResultSet rows, final long count, final OutputStream out) throws SQLException, IOException {
         final ResultSetMetaData shape = rows.getMetaData();
         final List<String> columns = new ArrayList<>();
         final int[] types = new int[shape.getColumnCount()];
@@ -59,11 +63,15 @@ public enum ResultFormat {
             case XLSX -> SheetFormat.XLSX.open(out, "result", columns);
             case SPREADSHEET -> SheetFormat.CSV.open(out, "result", columns);
         };
-        while (rows.next()) {
+        long written = 0;
+        for (; rows.next(); written++) {
             for (int i = 0; i < types.length; i++) {
                 add(sheet, types[i] == Types.TIMESTAMP ? rows.getObject(i + 1, LocalDateTime.class) : rows.getObject(i + 1));
             }
             sheet.endRow();
+        }
+        if (count != UNCOUNTED && written != count) {
+            throw new SQLException("the result has ended after " + written + " of " + count + " rows");
         }
         sheet.finish();
     }

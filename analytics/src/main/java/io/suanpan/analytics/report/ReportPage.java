@@ -53,7 +53,8 @@ public final class ReportPage {
     public String html() throws SQLException, IOException {
         final String title = day.date() == 0 ? "Before the first day-cut" : "Book date " + Day.text(day.date());
         try (InputStream style = ReportPage.class.getResourceAsStream("report.css")) {
-            html.append("<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\n")
+            html.append(
+                "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\n")
                 .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">\n<title>")
                 .append(title).append("</title>\n<style>\n").append(new String(style.readAllBytes(), StandardCharsets.UTF_8))
                 .append("</style>\n<h1>").append(title).append("</h1>\n<p class=\"note\">");
@@ -91,7 +92,8 @@ public final class ReportPage {
         }
         addTables(figures, where);
         figures.bars("Largest movers", rows("select " + WHO + ", debits, credits, change from largest_movers where " + ofDate
-            + " and ledger = " + ledger + " order by rank limit " + TOP), new Column("account", Kind.TEXT), new Column("debits", Kind.MONEY),
+            + " and ledger = " + ledger + " order by rank limit " + TOP), new Column("account", Kind.TEXT),
+            new Column("debits", Kind.MONEY),
             new Column("credits", Kind.MONEY), new Column("change", Kind.MONEY));
     }
 
@@ -104,8 +106,10 @@ public final class ReportPage {
         figures.bars("Refund rate", rows("select " + WHO + ", code::varchar, refunds, percent, refunded from refund_rate" + where
             + " order by refunded desc, 1, 2 limit " + TOP), MERCHANT, new Column("code", Kind.TEXT), new Column("refunds", Kind.COUNT),
             new Column("of the day's volume", Kind.PERCENT), REFUNDED);
-        figures.bars("Authorisations of this date that were never captured", rows("select status, count(*), sum(amount) from uncaptured_holds"
-            + where + " group by 1 order by 3 desc, 1"), new Column("status now", Kind.TEXT), new Column("holds", Kind.COUNT),
+        figures.bars("Authorisations of this date that were never captured",
+            rows("select status, count(*), sum(amount) from uncaptured_holds"
+                + where + " group by 1 order by 3 desc, 1"),
+            new Column("status now", Kind.TEXT), new Column("holds", Kind.COUNT),
             new Column("amount", Kind.MONEY));
     }
 

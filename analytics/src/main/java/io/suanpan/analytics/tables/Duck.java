@@ -32,7 +32,6 @@ public final class Duck implements AutoCloseable {
         settings.setProperty("autoload_known_extensions", "false");
         settings.setProperty("memory_limit", MEMORY);
         settings.setProperty("temp_directory", temporary.toAbsolutePath().toString());
-        settings.setProperty(DuckDBDriver.JDBC_STREAM_RESULTS, "true");
         connection = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
         run("set timezone = 'UTC'");
     }

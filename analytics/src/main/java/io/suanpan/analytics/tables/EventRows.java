@@ -72,7 +72,8 @@ final class EventRows {
                 : leg.debit().accountId() == first.credit().accountId();
             fees += isFee ? leg.amount() : 0;
         }
-        final Rows row = begin(isBack ? Table.REFUNDS : Table.PAYMENTS, legs.get(0)).text(isBack ? first.kind().text() : name(operation, isEntry))
+        final Rows row = begin(isBack ? Table.REFUNDS : Table.PAYMENTS, legs.get(0))
+            .text(isBack ? first.kind().text() : name(operation, isEntry))
             .number(fees).number(legs.size()).id(first.reference());
         if (!isBack) {
             row.text(first.rule()).numberIf(first.ruleVersion() != 0, first.ruleVersion());

@@ -101,9 +101,11 @@ class TablesTest {
             closed.add(date);
             date = Math.max(date + 1 + i, FIRST_DATE);
             entry.add(Stream.concat(Stream.of(Command.of(Operation.DAY_CUT).bookDate(date).build()),
-                LongStream.rangeClosed(1, OrderStream.ACCOUNTS).mapToObj(id -> Command.of(Operation.LOOKUP_ACCOUNT).id(id).build())).toList());
-            entry.add(List.of(Command.of(Operation.TRANSFER).id(new Id128(1, date)).debitAccountId(1).creditAccountId(2).amount(7).ledger(156)
-                .code(1).build()));
+                LongStream.rangeClosed(1, OrderStream.ACCOUNTS).mapToObj(id -> Command.of(Operation.LOOKUP_ACCOUNT).id(id).build()))
+                .toList());
+            entry.add(
+                List.of(Command.of(Operation.TRANSFER).id(new Id128(1, date)).debitAccountId(1).creditAccountId(2).amount(7).ledger(156)
+                    .code(1).build()));
             entry.add(orders.batch(RulesVersion.NEWEST));
         }
         final List<Result> results = journal.write(entry);

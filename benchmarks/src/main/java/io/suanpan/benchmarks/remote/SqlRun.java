@@ -39,6 +39,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -96,7 +97,8 @@ public final class SqlRun {
     }
 
     private void pay(final Path data) {
-        try (EmbeddedNode node = EmbeddedNode.open(data, "node.durability = process, snapshot { at-day-cut = false, at-shutdown = false }")) {
+        try (EmbeddedNode node = EmbeddedNode.open(data,
+            "node.durability = process, snapshot { at-day-cut = false, at-shutdown = false }")) {
             execute(node, 1, none -> Command.of(Operation.DAY_CUT).bookDate(date).build());
             execute(node, FIRST_MERCHANT + MERCHANTS + CUSTOMERS,
                 id -> Command.of(Operation.OPEN_ACCOUNT).id(id + 1).ledger(LEDGER).code(1).build());

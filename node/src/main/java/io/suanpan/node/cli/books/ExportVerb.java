@@ -61,7 +61,8 @@ public final class ExportVerb extends PostingVerb {
         final int first = from == null ? 0 : DateText.epochDay("--from", from);
         final Integer last = bookDate == null ? null : DateText.epochDay("--book-date", bookDate);
         final FolderExport export = Tools.load(FolderExport.class).findFirst().orElseThrow(
-            () -> VerbException.failed("--format parquet: needs the directory tools beside the program's jars. Use the whole package", null));
+            () -> VerbException.failed("--format parquet: needs the directory tools beside the program's jars. Use the whole package",
+                null));
         try (ProgressReport progress = progress("reading")) {
             export.write(files(), outPath(), first, last, progress, out());
         }
