@@ -31,6 +31,7 @@ final class Prompt {
     }
 
     /** Whether standard input and output are a terminal. Newer JDKs have a console also without one. */
+    @SuppressWarnings("SystemConsoleNull") // JDK 17 has no other way
     static boolean isPossible() {
         final Console console = System.console();
         try {

@@ -17,7 +17,7 @@ final class Queries {
     /** Beginnings of DuckDB's messages about a statement that is wrong. */
     private static final Pattern WRONG = Pattern.compile("(Parser|Syntax|Binder|Catalog) Error");
     private static final String CAUSE = "\nError: ";
-    private static final String RESULT = "temp.\"last result\"";
+    private static final String RESULT = "results.last";
 
     private final Duck duck;
     private final ResultFormat format;
@@ -25,7 +25,8 @@ final class Queries {
     private int results;
     private volatile Statement running;
 
-    Queries(final Duck duck, final ResultFormat format, final OutputStream out) {
+    Queries(final Duck duck, final ResultFormat format, final OutputStream out) throws SQLException {
+        duck.run("create schema results");
         this.duck = duck;
         this.format = format;
         this.out = out;
@@ -75,7 +76,7 @@ final class Queries {
     /** Returns false for a statement that is no query, or is wrong. Run alone, it then gets its own message. */
     private boolean fillsTable(final Statement statement, final String sql) throws SQLException {
         try {
-            statement.execute("create or replace temp table " + RESULT + " as " + sql);
+            statement.execute("create or replace table " + RESULT + " as " + sql);
             return true;
         } catch (final SQLException e) {
             if (!isWrong(e)) {

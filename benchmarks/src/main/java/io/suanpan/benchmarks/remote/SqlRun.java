@@ -111,7 +111,7 @@ public final class SqlRun {
     }
 
     private Command order(final long serial) {
-        final long amount = 100 + random.nextInt(MOST_AMOUNT);
+        final long amount = 100L + random.nextInt(MOST_AMOUNT);
         paid = paid.add(BigDecimal.valueOf(amount + Order.fee(1, amount) + Order.fee(2, amount)));
         return Command.of(Operation.PAY).rule("bench").merchantReference(Order.number(new UUID(serial / BATCH, serial)))
             .debitAccountId(FIRST_MERCHANT + MERCHANTS + random.nextLong(CUSTOMERS))
@@ -181,7 +181,7 @@ public final class SqlRun {
                 report.put("query_seconds", median(ourSeconds)).put("postgresql_seconds", median(rivalSeconds))
                     .put("times_postgresql", median(rivalSeconds) / median(ourSeconds));
                 report.check("both have the same totals", areEqual, totals.size() + " accounts");
-                report.check("the totals are what was paid", sum.equals(paid), sum + " = " + paid);
+                report.check("the totals are what was paid", sum.compareTo(paid) == 0, sum + " = " + paid);
             }
         }
     }

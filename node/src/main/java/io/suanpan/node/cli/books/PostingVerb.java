@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 
 /** Subcommand that writes postings from a journal: {@code export} or {@code statement}. */
 abstract class PostingVerb extends Verb {
-    static final String FORMATS = "For programs: csv (default) or ndjson. For people: xlsx (default for --out FILE.xlsx), or spreadsheet (a CSV).";
+    static final String FORMATS = "For programs: csv (default) or ndjson. For people: xlsx (default for --out FILE.xlsx), "
+        + "or spreadsheet (a CSV).";
 
     private static final String STANDARD_OUTPUT = "-";
 
