@@ -88,9 +88,21 @@ async function failOver() {
   await photograph('failover', ['phone-light']);
 }
 
+async function readEvents() {
+  await click('Events', 'link');
+  await see(/The leader was asked to step down\s*alice/);
+  await see('The book date is now 2026-11-11');
+  await photograph('events');
+  await click('Elections', 'link');
+  await see(/^(?!.*The book date)(.*Member \d leads, in term \d+){3}/s, panel('Newest first'));
+  await click('All', 'link');
+}
+
 async function disconnectInChinese(page) {
-  await click('Overview', 'link');
   await click('中文');
+  await see('账务日已切换到 2026-11-11');
+  await photograph('events-chinese', ['desktop-light', 'phone-light']);
+  await page.locator('nav a[href="#overview"]').click();
   await see('再坏一台');
   await photograph('chinese');
   members.forEach(member => member.child.kill('SIGKILL'));
@@ -98,4 +110,4 @@ async function disconnectInChinese(page) {
   await photograph('disconnected', ['desktop-dark']);
 }
 
-run(start, stepDown, failOver, disconnectInChinese);
+run(start, stepDown, failOver, readEvents, disconnectInChinese);

@@ -170,6 +170,12 @@ async function actOnAnAccount(page) {
   await photograph('node');
 }
 
+async function listTheActs() {
+  await click('Events', 'link');
+  await see(/snapshot was requested\s*alice.*release of a hold was requested\s*alice.*Unfrozen:.*Frozen:/s,
+    panel('Newest first'));
+}
+
 /** A correct node never reports these, so the test changes its answers on their way. */
 async function showBadNews(page) {
   const forge = (url, change) => page.route(url, route => route.fetch()
@@ -213,4 +219,4 @@ async function stopAndReturn(page) {
 }
 
 run(startEmpty, pay, askFiveQuestionsAtTheFirstScreen, agreeWithMetrics, askWhatAnOrderDidAndWhyItWasDeclined,
-  readTheBooks, watchTheNights, actOnAnAccount, showBadNews, holdRoles, stopAndReturn);
+  readTheBooks, watchTheNights, actOnAnAccount, listTheActs, showBadNews, holdRoles, stopAndReturn);

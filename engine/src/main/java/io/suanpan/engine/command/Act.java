@@ -34,6 +34,8 @@ public enum Act {
     OPEN(12),
     /** The key has asked to close the books. */
     CLOSE(13),
+    /** The key has asked a member to take another list of members. */
+    CHANGE_MEMBERS(15),
     /** The key has reported on a night. Its {@link NightNote}s follow; they have the number 21. */
     NIGHT(20);
 

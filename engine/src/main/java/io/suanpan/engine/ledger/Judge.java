@@ -49,10 +49,12 @@ final class Judge {
     private static final int HOLD = Operation.HOLD.number();
     private static final int REVERSE = Operation.REVERSE.number();
     private static final int PAY = Operation.PAY.number();
+    private static final int RELEASE = Operation.RELEASE.number();
     private static final int SET_RULE = Operation.SET_RULE.number();
     private static final int OPEN_ACCOUNT = Operation.OPEN_ACCOUNT.number();
     private static final int SET_NAME = Operation.SET_NAME.number();
 
+    final RecentActs acts = new RecentActs();
     private final Books books;
     private final Lookahead lookahead;
     private final Idempotency idempotency;
@@ -79,6 +81,8 @@ final class Judge {
     private final Ruling ruling = new Ruling();
     private final RowMemory rows;
     private long declined;
+    /** Whether this entry has had a command of an operator. */
+    private boolean hasAct;
 
     Judge(final Books books, final Lookahead lookahead, final RowMemory rows, final long toleratedDivergence) {
         this.books = books;
@@ -118,8 +122,16 @@ final class Judge {
     /** Sets the entry that is applied now. */
     void startEntry(final FrameWindow commands, final FrameWindow results) {
         batch.startEntry(commands);
+        hasAct = false;
         attempts.startEntry();
         references.startEntry(commands, results);
+    }
+
+    /** Notes the commands of operators in the entry that was applied. */
+    void endEntry(final FrameWindow commands, final FrameWindow results) {
+        if (hasAct) {
+            acts.note(commands, results);
+        }
     }
 
     Reads reads() {
@@ -239,6 +251,7 @@ final class Judge {
 
     private ResultCode executeOther(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final int operation) {
+        hasAct |= RecentActs.isAct(commands, command);
         if (operation == OPEN_ACCOUNT) {
             return openAccount(commands, command, results, result);
         }
@@ -299,6 +312,7 @@ final class Judge {
     }
 
     private ResultCode applyOrder(final UnsafeBuffer commands, final int command, final int operation) {
+        hasAct |= operation == RELEASE && RecentActs.isAct(commands, command);
         final ResultCode code = attempts.judge(commands, command);
         if (code != ResultCode.OK) {
             return code;

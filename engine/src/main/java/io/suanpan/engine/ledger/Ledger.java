@@ -33,10 +33,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Ledger {
     final Books books;
     final boolean remembersAll;
+    final Judge judge;
     HistoryFeed history;
     private final Lookahead lookahead;
     private final RowMemory rows;
-    private final Judge judge;
     private final Chains chains;
     private final Checkpoints checkpoints;
     private final LedgerState state;
@@ -112,6 +112,7 @@ public final class Ledger {
         if (history != null) {
             history.endEntry();
         }
+        judge.endEntry(commands, results);
         final int last = commands.offset(count - 1);
         sequence = CommandFrame.sequence(buffer, last);
         timestamp = CommandFrame.timestamp(buffer, last);

@@ -25,7 +25,7 @@ final class KeyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(KeyCheck.class);
     private static final String SCHEME = "Bearer ";
     /** Paths with rows of all accounts. */
-    private static final Set<String> LISTS = Set.of("/v1/accounts", "/v1/holds", Summaries.LEDGERS, Summaries.HOT_ACCOUNTS);
+    private static final Set<String> LISTS = Set.of("/v1/accounts", "/v1/holds", "/v1/events", Summaries.LEDGERS, Summaries.HOT_ACCOUNTS);
     private static final String SNAPSHOTS = "/v1/snapshots";
     private static final String HISTORY = "/v1/cluster/history";
 

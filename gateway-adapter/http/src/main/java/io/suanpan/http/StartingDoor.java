@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
 /**
  * Keeps the port of an {@link HttpDoor} while the node recovers. Answers {@code /health/live}, {@code /metrics} and the
@@ -14,7 +15,7 @@ public final class StartingDoor implements AutoCloseable {
     private static final int BODY_BYTES = 512;
 
     private final Listener listener;
-    private final DoubleSupplier progress;
+    private final Supplier<String> activity;
     private final PrometheusRegistry metrics = new PrometheusRegistry();
 
     /**
@@ -24,8 +25,13 @@ public final class StartingDoor implements AutoCloseable {
      * @param progress part of the journal that the node has read, from 0 to 1; called by many threads
      */
     public StartingDoor(final HttpContext context, final DoubleSupplier progress) {
+        this(context, progress, () -> "it is recovering: it has read " + (int) (100 * progress.getAsDouble()) + " % of its journal");
+    }
+
+    /** As {@link #StartingDoor(HttpContext, DoubleSupplier)}, with another text for what the node does. Anybody can read it. */
+    public StartingDoor(final HttpContext context, final DoubleSupplier progress, final Supplier<String> activity) {
         this.listener = new Listener(context);
-        this.progress = progress;
+        this.activity = activity;
         metrics.register(meter(progress).collector);
         metrics.register(HttpMetrics.ready(() -> false).collector);
     }
@@ -60,7 +66,7 @@ public final class StartingDoor implements AutoCloseable {
         } else if (exchange.path().equals(LIVE)) {
             exchange.send(new JsonBytes(BODY_BYTES).startObject().name("status").text("live").endObject());
         } else if (!ConsoleFiles.send(exchange)) {
-            final String detail = "it is recovering: it has read " + (int) (100 * progress.getAsDouble()) + " % of its journal";
+            final String detail = activity.get();
             exchange.problem(new Problem(503, "not_ready", "The node accepts no commands", detail, Problem.Applied.NO, null, 1, null));
         }
     }

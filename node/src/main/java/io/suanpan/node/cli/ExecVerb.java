@@ -16,6 +16,7 @@ import io.suanpan.node.exec.BadLineException;
 import io.suanpan.node.exec.Script;
 import io.suanpan.node.exec.ScriptClock;
 import io.suanpan.node.exec.ScriptFailedException;
+import io.suanpan.node.roster.RosterFile;
 import io.suanpan.replication.client.ClientState;
 import io.suanpan.replication.client.ClusterClientStatus;
 import io.suanpan.replication.member.MemberAddress;
@@ -190,6 +191,7 @@ public final class ExecVerb extends Verb {
         if (level == Durability.MEMORY) {
             throw usage("--durability memory: cannot be combined with --data");
         }
+        new RosterFile(data).refuseStandalone("Use --cluster, or read with --until-sequence");
         return opening.keptIn(data, level).archives(archive.directories()).fromGenesis(fromGenesis);
     }
 

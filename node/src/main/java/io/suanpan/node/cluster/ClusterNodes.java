@@ -12,10 +12,11 @@ import java.util.concurrent.CompletionException;
 
 /** Nodes of a cluster, as an HTTP client sees them. */
 public final class ClusterNodes {
-    private static final Duration ATTEMPT = Duration.ofSeconds(3);
+    static final Duration ATTEMPT = Duration.ofSeconds(3);
     private static final Duration REPORT = Duration.ofSeconds(30);
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
+    private static final int STARTING = 503;
 
     private final NodeClient client = new NodeClient();
     private final List<URI> nodes;
@@ -62,6 +63,7 @@ public final class ClusterNodes {
         return switch (response.statusCode()) {
             case OK -> MemberReport.read(node, response.body());
             case NOT_FOUND -> MemberReport.silent(node, "is not a member of a cluster");
+            case STARTING -> MemberReport.silent(node, "is starting, or waits until it may vote: see its log");
             default -> MemberReport.silent(node, NodeClient.isLocked(response) ? NodeClient.LOCKED : "answers " + response.statusCode());
         };
     }

@@ -129,6 +129,13 @@ public final class MemberNode extends WatchedNode {
         }
     }
 
+    /** Refuses at once what {@link #open} would refuse, because a member can wait for a long time before that. */
+    public static void check(final NodeSettings settings, final Path directory, final Keys keys) {
+        requireOwnKey(keys);
+        ledger(settings, directory);
+        Conversion.requireConverted(directory);
+    }
+
     /** A member sends the commands of all its clients to the leader, so its own key must allow everything. */
     private static void requireOwnKey(final Keys keys) {
         final AccessKey own = keys.find(NodeSettings.OWN_KEY);

@@ -57,6 +57,11 @@ public final class ClusterSettings {
         return reader.bool("cluster.forward");
     }
 
+    /** Whether a member compares its list with the others before it votes. */
+    public boolean checksMembers() {
+        return reader.bool("cluster.checks-members");
+    }
+
     /** HTTP addresses of the members, by member id, without a final slash; empty = not configured. */
     public List<String> httpAddresses() {
         return reader.convertedTexts("cluster.http-addresses", texts -> texts.stream().map(ClusterSettings::httpAddress).toList());
@@ -159,6 +164,7 @@ public final class ClusterSettings {
         client();
         sessions(members(), "localhost");
         forward();
+        checksMembers();
         readyLagBytes();
         if (!members().isEmpty()) {
             member();

@@ -20,12 +20,14 @@ import io.suanpan.history.HistoryContext;
 import io.suanpan.http.HttpContext;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.retention.RetentionRules;
+import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.format.Compression;
 import io.suanpan.tcp.TcpContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -185,7 +187,7 @@ public final class NodeSettings {
 
     private static LedgerContext ledger(final Config given, final SortedMap<String, String> others) {
         final LedgerContext ledger = new LedgerContext();
-        final SettingsReader reader = new SettingsReader(given.withFallback(configOf(others)).withFallback(REFERENCE));
+        final SettingsReader reader = new SettingsReader(given.withFallback(JournaledSettings.of(others)).withFallback(REFERENCE));
         reader.integer("ledger.accounts", ledger::accounts);
         reader.integer("ledger.transfers", ledger::transfers);
         reader.integer("ledger.holds", ledger::holds);
@@ -360,6 +362,13 @@ public final class NodeSettings {
         return new ClusterSettings(reader());
     }
 
+    /** These settings with other addresses of the members. */
+    public NodeSettings withMembers(final List<MemberAddress> members, final List<String> httpAddresses) {
+        return new NodeSettings(
+            given.withValue("cluster.members", ConfigValueFactory.fromIterable(members.stream().map(MemberAddress::ingress).toList()))
+                .withValue("cluster.http-addresses", ConfigValueFactory.fromIterable(httpAddresses)));
+    }
+
     /** Whether the file sets {@code cluster.durability}. Otherwise it depends on the member's directory. */
     public boolean hasClusterDurability() {
         return given.hasPath("cluster.durability");
@@ -387,20 +396,5 @@ public final class NodeSettings {
 
     private SettingsReader reader() {
         return new SettingsReader(all);
-    }
-
-    private static Config configOf(final SortedMap<String, String> journaled) {
-        Config config = ConfigFactory.empty("the journal");
-        for (final var parameter : journaled.entrySet()) {
-            final boolean isTime = parameter.getKey().equals("retention_s");
-            final String name = switch (parameter.getKey()) {
-                case "retention_s" -> "ledger.retention";
-                case "remembers_all" -> "history.enabled";
-                default -> "ledger." + parameter.getKey().replace('_', '-');
-            };
-            config = config.withValue(name,
-                ConfigValueFactory.fromAnyRef(isTime ? parameter.getValue() + " s" : parameter.getValue(), "the journal"));
-        }
-        return config;
     }
 }

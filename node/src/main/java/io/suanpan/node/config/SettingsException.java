@@ -4,7 +4,8 @@ package io.suanpan.node.config;
 public final class SettingsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    SettingsException(final String message, final Throwable cause) {
+    /** Creates the exception. Its message begins with the setting or the place; the cause may be null. */
+    public SettingsException(final String message, final Throwable cause) {
         super(message, cause);
     }
 }

@@ -37,10 +37,15 @@ final class ListeningAddress {
 
     /** Occupies the port during a recovery, and reports the progress there. Null = the settings allow any port. */
     StartingDoor hold(final DoubleSupplier progress) throws IOException {
-        if (http.port() == 0) {
-            return null;
-        }
-        final StartingDoor door = new StartingDoor(http, progress);
+        return http.port() == 0 ? null : hold(new StartingDoor(http, progress));
+    }
+
+    /** Occupies the port while the node waits, and tells what for. Null = the settings allow any port. */
+    StartingDoor hold(final String activity) throws IOException {
+        return http.port() == 0 ? null : hold(new StartingDoor(http, () -> 0, () -> activity));
+    }
+
+    private StartingDoor hold(final StartingDoor door) throws IOException {
         try {
             door.open();
             return door;

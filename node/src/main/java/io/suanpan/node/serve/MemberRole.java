@@ -2,6 +2,7 @@ package io.suanpan.node.serve;
 
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.http.HttpContext;
+import io.suanpan.http.StartingDoor;
 import io.suanpan.node.cluster.ClusterGrowth;
 import io.suanpan.node.cluster.ClusterUpgrade;
 import io.suanpan.node.cluster.HistoryCopy;
@@ -11,6 +12,9 @@ import io.suanpan.node.cluster.MemberMeters;
 import io.suanpan.node.cluster.MemberPlace;
 import io.suanpan.node.cluster.MemberView;
 import io.suanpan.node.compose.MemberNode;
+import io.suanpan.node.events.EventLog;
+import io.suanpan.node.roster.RosterKeeper;
+import io.suanpan.node.roster.RosterResource;
 import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
@@ -21,20 +25,25 @@ import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.Timeouts;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Role of a cluster member. Its ports open at once; it is ready when there is a leader. To step down, a leader leaves the cluster and
- * comes back. After a fault of the service its state may differ from the other members', so the process ends at once.
+ * Role of a cluster member. Its ports open when it may vote; it is ready when there is a leader. To step down, or to take another list of
+ * members, it leaves the cluster and comes back. After a fault of the service its state may differ from the other members', so the
+ * process ends at once.
  */
 public final class MemberRole extends NodeRole {
     private static final Logger LOG = LoggerFactory.getLogger(MemberRole.class);
+    private static final long WAIT_MS = 100;
 
     private Run run;
+    private RosterKeeper roster;
     private MemberNode node;
     private MemberView view;
     private SizesResource sizes;
@@ -42,14 +51,34 @@ public final class MemberRole extends NodeRole {
     private volatile long awayMs = -1;
 
     @Override
-    void open(final Run begun, final Consumer<WatchedNode> opened) throws IOException {
+    boolean awaitTurn(final Run begun, final ShutdownSignal shutdown) throws IOException, InterruptedException {
         run = begun;
         final ClusterMemberContext member = run.settings().cluster().member();
+        MemberNode.check(run.settings(), run.data(), run.http().keys());
         if (member.network().embeddedDriver()) {
             ListeningAddress.requireFree(member.members().get(member.memberId()));
         }
-        node = MemberNode.open(run.settings(), run.data(), run.http().keys(), run.onFault());
+        roster = RosterKeeper.open(run.settings(), run.data());
+        if (roster.mayVote()) {
+            return true;
+        }
+        final StartingDoor door = new ListeningAddress(run.http()).hold("it waits until it may vote; its log says why");
+        try (door) {
+            shutdown.install();
+            while (!shutdown.await(WAIT_MS)) {
+                if (roster.mayVote()) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    @Override
+    void open(final Run begun, final Consumer<WatchedNode> opened) {
+        node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), run.onFault());
         opened.accept(node);
+        roster.watch(node.member(), () -> awayMs = 0);
         final TableRows rows = node.ledger().sizes().rows();
         run.report().data(run.data());
         run.report().member(node.context());
@@ -63,6 +92,7 @@ public final class MemberRole extends NodeRole {
         sizes = new SizesResource(node.status(), node.ledger(), new ClusterGrowth(node));
         http.health(view::write).resource(MemberView.PATH, view)
             .resource(MemberList.PATH, new MemberList(node.httpAddresses()))
+            .resource(RosterResource.PATH, new RosterResource(roster))
             .resource(SizesResource.PATH, sizes)
             .resource(RulesResource.PATH, new RulesResource(node.status(), node.member()::copies, new ClusterUpgrade(node)))
             .resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
@@ -137,6 +167,21 @@ public final class MemberRole extends NodeRole {
             LOG.info("{}", now.after(place));
             place = now;
         }
+    }
+
+    @Override
+    void tell(final EventLog events) {
+        if (!roster.members().equals(events.last("members").get("members"))) {
+            events.add("members", Map.of("members", roster.members()));
+        }
+        if (place != null && !Long.toString(place.term()).equals(events.last("elected").get("term"))) {
+            events.add("elected", Map.of("leader", Integer.toString(place.leader()), "term", Long.toString(place.term())));
+        }
+    }
+
+    @Override
+    void close() {
+        CloseHelper.close(roster);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.suanpan.node.serve;
 
 import io.suanpan.http.HttpContext;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.events.EventLog;
 import io.suanpan.node.watch.WatchedNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,11 @@ public abstract class NodeRole {
     record Run(NodeSettings settings, Path data, HttpContext http, StartReport report, Consumer<Throwable> onFault) {}
 
     NodeRole() {}
+
+    /** Waits until the node may be opened. False = a shutdown was requested before that. */
+    boolean awaitTurn(final Run run, final ShutdownSignal shutdown) throws IOException, InterruptedException {
+        return true;
+    }
 
     /**
      * Opens the node, reports its start, and adds the resources and metrics that only this role has.
@@ -39,10 +45,16 @@ public abstract class NodeRole {
     /** Called after each look at the node. */
     void look() {}
 
-    /** Time for which the node stays away before its next run, because it steps down; negative = it does not. Any thread. */
+    /** Adds what has happened in this role. Called after each {@link #look}. */
+    void tell(final EventLog events) {}
+
+    /** Time for which the node stays away before its next run, because it steps down or restarts; negative = it does not. Any thread. */
     long awayMs() {
         return -1;
     }
+
+    /** Called at the end of the run, before the node is closed. */
+    void close() {}
 
     /** Message for operators after a fault; {@code {}} stands for its cause. */
     abstract String stops();

@@ -5,6 +5,8 @@ import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.node.compose.StandbyNode;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.events.EventLog;
+import io.suanpan.node.events.EventWatch;
 import io.suanpan.node.nights.NightsResource;
 import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.tcp.TcpDoor;
@@ -85,12 +87,17 @@ public final class Server {
         tcp.requireFree();
         report.header(http.version());
         try {
-            role.open(new NodeRole.Run(settings, data, http, report, fault -> onFault(role, fault)), opened -> node[0] = opened);
+            final NodeRole.Run run = new NodeRole.Run(settings, data, http, report, fault -> onFault(role, fault));
+            if (!role.awaitTurn(run, shutdown)) {
+                return -1;
+            }
+            role.open(run, opened -> node[0] = opened);
             node[0].cutDays(settings.dayCut());
             NightsResource.offer(node[0], tcp::number, http);
             new NodeMeters(http).common(node[0], () -> recoveryNs, role.snapshotMs());
             serve(node[0], role, http, report, startNs);
         } finally {
+            role.close();
             if (node[0] != null) {
                 node[0].close();
             }
@@ -101,12 +108,13 @@ public final class Server {
     private void serve(final WatchedNode node, final NodeRole role, final HttpContext http, final StartReport report, final long startNs)
         throws IOException, InterruptedException {
         final ListeningAddress address = new ListeningAddress(http);
-        final StopNotice notice = new StopNotice(http, shutdown::fault, () -> role.awayMs() >= 0);
-        try (TcpDoor binary = tcp.open(node, http); HttpDoor door = new HttpDoor(http, node); notice) {
+        final StopNotice notice = new StopNotice(http, shutdown::fault, role::awayMs);
+        final EventLog events = new EventLog(node.data());
+        http.resource(EventLog.PATH, events);
+        try (EventWatch watch = new EventWatch(events, node.host(), http.keys(), http.version());
+            TcpDoor binary = tcp.open(node, http); HttpDoor door = new HttpDoor(http, node); notice) {
             address.open(door);
-            if (port == 0) {
-                shutdown.install();
-            }
+            shutdown.install();
             port = door.port();
             tcp.report(binary, report);
             tell(role.listening(address.url(port)));
@@ -122,9 +130,13 @@ public final class Server {
                     acts.addChangesOf(http.keys());
                 }
                 node.look(door.overloaded() + (binary == null ? 0 : binary.refused()));
+                watch.look();
                 role.look();
+                role.tell(events);
             } while (!shutdown.await(LOOK_MS) && role.awayMs() < 0);
-            LOG.info("{} at sequence {}", role.awayMs() < 0 ? "Shutting down" : "Stepping down", node.status().sequence());
+            final long awayMs = role.awayMs();
+            LOG.info("{} at sequence {}", awayMs < 0 ? "Shutting down" : awayMs == 0 ? "Restarting" : "Stepping down",
+                node.status().sequence());
         }
     }
 

@@ -20,10 +20,14 @@ public final class ShutdownSignal {
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile Throwable fault;
     private volatile int exitCode;
+    private boolean isInstalled;
 
     /** Handles SIGTERM and SIGINT from now on. */
-    public void install() {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::onSignal, "suanpan-shutdown"));
+    public synchronized void install() {
+        if (!isInstalled) {
+            Runtime.getRuntime().addShutdownHook(new Thread(this::onSignal, "suanpan-shutdown"));
+            isInstalled = true;
+        }
     }
 
     /** Requests a shutdown because the engine has stopped. */

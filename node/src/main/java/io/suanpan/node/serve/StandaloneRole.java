@@ -10,6 +10,7 @@ import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.compose.StandaloneNode;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.roster.RosterFile;
 import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
@@ -71,6 +72,7 @@ public final class StandaloneRole extends NodeRole {
             progress.onProgress(documents, sequence, bytes, totalBytes);
         }).faultHandler(run.onFault());
         if (run.settings().durability() != Durability.MEMORY) {
+            new RosterFile(run.data()).refuseStandalone("Set cluster.members");
             opening.keptIn(run.data(), run.settings().durability()).archives(archives).fromGenesis(fromGenesis).takingSnapshots();
         }
         final StartingDoor door = new ListeningAddress(run.http()).hold(() -> readPart);

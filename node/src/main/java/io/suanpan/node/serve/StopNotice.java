@@ -6,7 +6,7 @@ import io.suanpan.http.HttpResource;
 import io.suanpan.http.Incident;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -20,16 +20,16 @@ final class StopNotice implements HttpResource, AutoCloseable {
     private static final long LONGEST_WAIT_S = 20;
 
     private final Supplier<Throwable> fault;
-    private final BooleanSupplier stepsDown;
+    private final LongSupplier awayMs;
     /** Answer for all requests that wait. */
     private CompletableFuture<HttpAnswer> next = CompletableFuture.completedFuture(null);
     private HttpAnswer state = answer("running", null);
     private boolean isClosed;
 
     /** Creates the resource, and adds it to the settings of a server. */
-    StopNotice(final HttpContext http, final Supplier<Throwable> fault, final BooleanSupplier stepsDown) {
+    StopNotice(final HttpContext http, final Supplier<Throwable> fault, final LongSupplier awayMs) {
         this.fault = fault;
-        this.stepsDown = stepsDown;
+        this.awayMs = awayMs;
         http.resource(PATH, this);
     }
 
@@ -49,7 +49,8 @@ final class StopNotice implements HttpResource, AutoCloseable {
     @Override
     public synchronized void close() {
         final Throwable cause = fault.get();
-        state = answer(cause != null ? "failed" : stepsDown.getAsBoolean() ? "stepped_down" : "shut_down", cause);
+        final long away = awayMs.getAsLong();
+        state = answer(cause != null ? "failed" : away > 0 ? "stepped_down" : away == 0 ? "restarts" : "shut_down", cause);
         isClosed = true;
         next.complete(state);
     }

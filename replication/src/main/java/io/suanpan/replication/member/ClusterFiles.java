@@ -22,6 +22,14 @@ public final class ClusterFiles implements Recordings {
     private final File clusterDirectory;
 
     /**
+     * Progress of a directory's log.
+     *
+     * @param term     its newest term; -1 = none
+     * @param snapshot position of its newest snapshot; 0 = none
+     */
+    public record Reached(long term, long snapshot) {}
+
+    /**
      * Creates a description.
      *
      * @param directory directory of one member
@@ -39,6 +47,18 @@ public final class ClusterFiles implements Recordings {
     /** Whether the directory only copies a cluster, so that its snapshots can be ahead of its journal. */
     public boolean isCopy() {
         return exist() && !new File(clusterDirectory, NodeStateFile.FILENAME).exists();
+    }
+
+    /** Reads how far the log has come. */
+    public Reached reached() {
+        if (!exist()) {
+            return new Reached(-1, 0);
+        }
+        try (RecordingLog log = new RecordingLog(clusterDirectory, false)) {
+            final RecordingLog.Entry term = log.findLastTerm();
+            final RecordingLog.Entry snapshot = log.getLatestSnapshot(SnapshotEnds.LEDGER_SERVICE);
+            return new Reached(term == null ? -1 : term.leadershipTermId, snapshot == null ? 0 : snapshot.logPosition);
+        }
     }
 
     /** Lists the snapshots from which a node can start. Aeron's own part comes last; without it a snapshot does not count. */

@@ -189,6 +189,21 @@ public final class ClusterMember implements AutoCloseable {
         return counters.hasJoined();
     }
 
+    /** Whether this member is the leader. Any thread. */
+    public boolean leads() {
+        return self.leads();
+    }
+
+    /** End of the agreed log that this member has. Any thread. */
+    public long commitPosition() {
+        return counters.commitPosition().get();
+    }
+
+    /** Ids of the members that do not count for this leader's majority now; empty also if that is unknown. Waits. Any thread. */
+    public List<Integer> absent() {
+        return upkeep.absent();
+    }
+
     /** Part of the agreed log that this member has not applied yet. Any thread. */
     public long lagBytes() {
         final long reached = service.logPosition();

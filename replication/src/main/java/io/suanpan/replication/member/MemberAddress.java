@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  *       + 2  log: the leader sends it here
  *       + 3  catch-up: what a member missed is sent here
  *       + 4  archive control: the other members
+ *       + 5  roster: the others ask for this member's list, and whether it votes
  * </pre>
  *
  * <p>Answers to clients, and replays between archives, come from ephemeral ports.
@@ -23,11 +24,11 @@ import java.util.stream.IntStream;
  * @param basePort first of {@link #PORTS} ports
  */
 public record MemberAddress(String host, int basePort) {
-    /** Ports that a member reserves. Five of them are for later use. */
+    /** Ports that a member reserves. Four of them are for later use. */
     public static final int PORTS = 10;
 
     /** Reserved ports that a member uses now. */
-    public static final int PORTS_IN_USE = 5;
+    public static final int PORTS_IN_USE = 6;
 
     private static final int LAST_PORT = 65_535;
     private static final int ETHERNET_MTU_BYTES = 8 << 10;
@@ -99,6 +100,11 @@ public record MemberAddress(String host, int basePort) {
     /** Endpoint for other archives: host and port. */
     public String archiveControl() {
         return endpoint(4);
+    }
+
+    /** Port at which the member tells its list of members. */
+    public int rosterPort() {
+        return basePort + 5;
     }
 
     /** An endpoint on any free port: host and port 0. */

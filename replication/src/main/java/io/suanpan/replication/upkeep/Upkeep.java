@@ -1,5 +1,6 @@
 package io.suanpan.replication.upkeep;
 
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,12 @@ public final class Upkeep implements Agent, AutoCloseable {
                 whenDone.accept(obstacle);
             }
         });
+    }
+
+    /** Ids of the members that are down, as this leader sees them; empty also if that is unknown. Waits. Any thread. */
+    public List<Integer> absent() {
+        final Followers followers = Followers.ask(member);
+        return followers == null ? List.of() : followers.down();
     }
 
     /** Position at which this member's log begins; 0 also if it is unknown. Any thread. */

@@ -3,6 +3,7 @@ import { account } from './account.js';
 import { isDue, refresh, request, sweep, use } from './api.js';
 import { books } from './books.js';
 import { h, patch, redraw } from './dom.js';
+import { events } from './events.js';
 import { members } from './members.js';
 import { learn, takeAsked } from './names.js';
 import { nights } from './nights.js';
@@ -13,7 +14,7 @@ import { search } from './search.js';
 import { term } from './terms.js';
 import { isChinese, localTime, t } from './text.js';
 
-const PAGES = new Map(Object.entries({ overview, books, nights, members, account, search }));
+const PAGES = new Map(Object.entries({ overview, books, nights, members, events, account, search }));
 const NAMES_MS = 10000;
 const NAMES_AT_ONCE = 100;
 const TIME_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -81,7 +82,7 @@ function find({ q }) {
 
 function top(node, { page }) {
   const tabs = { overview: t('Overview'), books: t('Books'), nights: t('End of day'),
-    members: node.own ? t('Members') : t('Node') };
+    members: node.own ? t('Members') : t('Node'), events: t('Events') };
   const hint = t('Order number, payment id or account');
   const role = node.own ? `${t('Member {0}', node.own.member)} · ${term(node.role)}` : term(node.role);
   return [
@@ -103,6 +104,7 @@ function trouble({ stop, error, obstacle, metrics }) {
   if (stop?.status === 'stepped_down') {
     return ['warn', t('The leader has stepped down'), t('It returns as a follower.')];
   }
+  if (stop?.status === 'restarts') return ['warn', t('The node is starting'), t('The list of members changes.')];
   if (stop) return ['bad', t('The node has stopped'), t('It was asked to shut down.')];
   if (error) {
     return ['bad', t('No connection to the node'),

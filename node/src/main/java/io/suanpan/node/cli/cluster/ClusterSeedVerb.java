@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 /** {@code suanpan cluster seed}: creates a member's directory from a backup. */
 @Command(name = "seed",
     description = "Creates the directory of a member from a backup, a standby or a stopped member.",
-    footer = {"", "The new directory must not exist, or must be empty. Any member can use it: cluster.member-id decides. Start the new "
-        + "member only while a majority of the others runs."})
+    footer = {"", "The new directory must not exist, or must be empty. Any member can use it: cluster.member-id decides. The new "
+        + "member waits at its start until it may vote."})
 public final class ClusterSeedVerb extends Verb {
     private static final double MIB = 1 << 20;
 

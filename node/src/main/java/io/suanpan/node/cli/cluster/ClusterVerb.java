@@ -21,6 +21,9 @@ import picocli.CommandLine.Option;
         ClusterStepDownVerb.class,
         ClusterBackupVerb.class,
         ClusterSeedVerb.class,
+        ClusterChangeVerb.Replace.class,
+        ClusterChangeVerb.Resize.class,
+        ClusterConvertVerb.class,
         ClusterVerb.DescribeVerb.class,
     },
     footer = {"", "To run members on several machines, start each with suanpan serve and set cluster.members."})

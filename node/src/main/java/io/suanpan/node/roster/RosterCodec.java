@@ -1,0 +1,82 @@
+package io.suanpan.node.roster;
+
+import io.suanpan.node.config.ClusterSettings;
+import io.suanpan.replication.member.MemberAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+
+/** Text of a {@link Roster} on disk, and of a {@link Standing} in a packet: a checksum, and then lines of {@code name=value}. */
+final class RosterCodec {
+    private RosterCodec() {}
+
+    static byte[] encode(final Roster roster) {
+        return sealed(lines(roster));
+    }
+
+    static byte[] encode(final Standing standing) {
+        return sealed(lines(standing.roster()) + "place=" + standing.place() + "\nterm=" + standing.term() + "\nposition="
+            + standing.position() + "\nlog_start=" + standing.logStart() + "\nbooks=" + standing.books() + '\n');
+    }
+
+    /** Reads a roster; null = the bytes are none. */
+    static Roster roster(final byte[] bytes) {
+        return decode(bytes, RosterCodec::roster);
+    }
+
+    private static Roster roster(final UnaryOperator<String> value) {
+        return new Roster(Integer.parseInt(value.apply("member")), Roster.State.valueOf(value.apply("state")),
+            Long.parseLong(value.apply("incarnation")), Long.parseLong(value.apply("generation")), addresses(value.apply("members")),
+            words(value.apply("http")), addresses(value.apply("earlier")), addresses(value.apply("written")),
+            words(value.apply("admitted")).stream().map(pair -> pair.split(":", 2))
+                .collect(Collectors.toUnmodifiableMap(pair -> Integer.valueOf(pair[0]), pair -> Long.valueOf(pair[pair.length - 1]))));
+    }
+
+    /** Reads a standing; null = the bytes are none. */
+    static Standing standing(final byte[] bytes) {
+        return decode(bytes, value -> new Standing(roster(value), Standing.Place.valueOf(value.apply("place")),
+            Long.parseLong(value.apply("term")), Long.parseLong(value.apply("position")), Long.parseLong(value.apply("log_start")),
+            value.apply("books")));
+    }
+
+    private static String lines(final Roster roster) {
+        return "member=" + roster.member() + "\nstate=" + roster.state() + "\nincarnation=" + roster.incarnation() + "\ngeneration="
+            + roster.generation() + "\nmembers=" + Roster.text(roster.members()) + "\nhttp=" + String.join(" ", roster.http())
+            + "\nearlier=" + Roster.text(roster.earlier()) + "\nwritten=" + Roster.text(roster.written()) + "\nadmitted="
+            + roster.admitted().entrySet().stream().map(one -> one.getKey() + ":" + one.getValue()).collect(Collectors.joining(" ")) + '\n';
+    }
+
+    private static byte[] sealed(final String lines) {
+        final CRC32C checksum = new CRC32C();
+        checksum.update(lines.getBytes(StandardCharsets.UTF_8));
+        return ("checksum=" + Long.toHexString(checksum.getValue()) + '\n' + lines).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static <T> T decode(final byte[] bytes, final Function<UnaryOperator<String>, T> reader) {
+        final String text = new String(bytes, StandardCharsets.UTF_8);
+        if (!Arrays.equals(bytes, sealed(text.substring(text.indexOf('\n') + 1)))) {
+            return null;
+        }
+        final Map<String, String> values = new HashMap<>();
+        text.lines().map(line -> line.split("=", 2)).forEach(pair -> values.put(pair[0], pair[pair.length - 1]));
+        try {
+            return reader.apply(name -> values.getOrDefault(name, ""));
+        } catch (final IllegalArgumentException | IllegalStateException e) {
+            return null;
+        }
+    }
+
+    private static List<String> words(final String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
+    }
+
+    private static List<MemberAddress> addresses(final String text) {
+        return text.isEmpty() ? List.of() : MemberAddress.parse(text, ClusterSettings.DEFAULT_BASE_PORT);
+    }
+}

@@ -1,0 +1,68 @@
+package io.suanpan.node.roster;
+
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.node.config.SettingsException;
+import io.suanpan.replication.member.ClusterFiles;
+import io.suanpan.replication.member.MemberParts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/** File {@code cluster/roster} of a member. Only the owner of the directory writes it. */
+public final class RosterFile {
+    private final Path data;
+    private final Path file;
+
+    /** Names the file of a data directory. */
+    public RosterFile(final Path data) {
+        this.data = data;
+        file = data.resolve(MemberParts.CLUSTER).resolve("roster");
+    }
+
+    /** Marks the directory as that of a member which has a log and has never voted. */
+    public void markSeeded() {
+        write(Roster.first(0, Roster.State.SEEDED, 0, List.of(), List.of()));
+    }
+
+    /**
+     * Refuses to take payments outside the cluster, because that would make a second ledger from the same books. A directory that only
+     * released builds have used has no roster.
+     *
+     * @param cure what the operator does instead
+     */
+    public void refuseStandalone(final String cure) {
+        if (Files.exists(file) && new ClusterFiles(data).exist()) {
+            throw new SettingsException(data + ": belongs to a member of a cluster. As a standalone node it would be a second ledger with"
+                + " the same money. " + cure, null);
+        }
+    }
+
+    /** Reads the roster; null = there is none. */
+    Roster read() throws IOException {
+        if (!Files.exists(file)) {
+            return null;
+        }
+        final Roster roster = RosterCodec.roster(Files.readAllBytes(file));
+        if (roster == null) {
+            throw new IOException(file + ": is damaged, so this member does not know whether it may vote. Check the disk, empty the"
+                + " member's directory, and seed it");
+        }
+        return roster;
+    }
+
+    /** Replaces the file, and returns when the new one is on disk. */
+    void write(final Roster roster) {
+        final Path part = file.resolveSibling("roster.part");
+        try {
+            Files.write(part, RosterCodec.encode(roster));
+            CycleFiles.force(part);
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+        }
+        CycleFiles.forceDirectory(file.getParent());
+    }
+}

@@ -1,0 +1,316 @@
+package io.suanpan.node.roster;
+
+import io.suanpan.engine.ring.ThreadEnd;
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.http.RefusedActException;
+import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.RestoreMark;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.roster.Roster.State;
+import io.suanpan.node.roster.Standing.Place;
+import io.suanpan.replication.member.ClusterFiles;
+import io.suanpan.replication.member.ClusterMember;
+import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.member.MemberParts;
+import io.suanpan.replication.member.Timeouts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeper of one member's roster, for one run of that member. The server's thread opens it, calls {@link #mayVote} until it is true,
+ * starts the member, and lets the keeper {@link #watch} it. A roster is on disk before any other member learns it.
+ */
+public final class RosterKeeper implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RosterKeeper.class);
+    private static final long ASK_MS = 300;
+    private static final long ASK_FOR_CHANGE_MS = 1_500;
+    private static final long BUSY_MS = 100;
+    private static final long CALM_MS = 1_000;
+    /** Empty members wait so long for the rest of their list, before a majority of them begins a cluster. */
+    private static final long PATIENCE_NS = Timeouts.DEFAULT.canvassNs();
+    /** A reason for waiting is logged when it has lasted so long, because members never start at the same moment. */
+    private static final long TELL_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final NodeSettings settings;
+    private final Path data;
+    private final RosterFile file;
+    private final boolean isChecked;
+    private final long startNs = System.nanoTime();
+    private final CountDownLatch closing = new CountDownLatch(1);
+    /** See {@link Admission#whileVoting}; of {@link #markedTerm}. */
+    private final Map<Long, Long> marks = new HashMap<>();
+
+    private DirectoryLock lock;
+    private RosterPort port;
+    private Roster stored;
+    private ClusterFiles.Reached reached;
+    private long markedTerm;
+    private String reason = "";
+    private long reasonNs;
+    private boolean isReasonTold;
+    private Thread thread;
+    private Runnable restart;
+    private volatile Roster roster;
+    private volatile ClusterMember member;
+    private volatile Map<Integer, Standing> others = Map.of();
+    /** The member still runs with a list that it has given up. It answers nobody until its next run. */
+    private volatile boolean isRestarting;
+
+    private RosterKeeper(final NodeSettings settings, final Path data) {
+        this.settings = settings;
+        this.data = data;
+        this.file = new RosterFile(data);
+        this.isChecked = settings.cluster().checksMembers();
+    }
+
+    /**
+     * Reads the roster of a member, and begins to answer the others.
+     *
+     * @throws io.suanpan.node.config.SettingsException if the settings do not fit the directory
+     */
+    public static RosterKeeper open(final NodeSettings settings, final Path data) throws IOException {
+        final RosterKeeper keeper = new RosterKeeper(settings, data);
+        try {
+            keeper.start();
+            return keeper;
+        } catch (final IOException | RuntimeException e) {
+            keeper.close();
+            throw e;
+        }
+    }
+
+    private void start() throws IOException {
+        lock = DirectoryLock.take(data.resolve(MemberParts.CLUSTER));
+        final ClusterFiles files = new ClusterFiles(data);
+        final Roster given = Roster.first(settings.cluster().member().memberId(),
+            !files.exist() ? State.EMPTY : files.isCopy() ? State.SEEDED : State.VOTER, new SecureRandom().nextLong(),
+            settings.cluster().members(), settings.cluster().httpAddresses());
+        reached = files.reached();
+        stored = file.read();
+        roster = isChecked ? Admission.atStart(stored, given) : given.voting(stored == null ? 0 : stored.generation(), List.of());
+        if (!isChecked) {
+            LOG.warn("cluster.checks-members is false: this member votes at once, also if that forms a second majority. Remove the"
+                + " setting when the cluster runs");
+        } else if (!roster.members().equals(given.members())) {
+            LOG.warn("The members are {} now. Write that list into cluster.members, and their HTTP addresses into"
+                + " cluster.http-addresses", Roster.text(roster.members()));
+        }
+        keep(roster);
+        port = new RosterPort(roster.address(), () -> isRestarting ? null : standing());
+    }
+
+    /** Asks the others once, and returns whether the member may start now. */
+    public boolean mayVote() {
+        others = askOthers();
+        if (isChecked) {
+            keep(Admission.unlessReplaced(roster, others));
+        }
+        if (!roster.votes()) {
+            keep(Admission.whileWaiting(standing(), others, System.nanoTime() - startNs < PATIENCE_NS));
+        }
+        if (roster.votes()) {
+            if (isChecked && Admission.continuesBooks(roster, others)) {
+                RestoreMark.remove(data);
+            }
+            lock.close(); // the member takes it
+            return true;
+        }
+        tell(Admission.reason(standing(), others));
+        return false;
+    }
+
+    private void tell(final String now) {
+        if (!now.equals(reason)) {
+            reason = now;
+            reasonNs = System.nanoTime();
+            isReasonTold = false;
+        } else if (!isReasonTold && System.nanoTime() - reasonNs > TELL_NS) {
+            isReasonTold = true;
+            LOG.warn("Member {} does not vote yet: {}", roster.member(), reason);
+        }
+    }
+
+    /** Settings with the list of the roster. */
+    public NodeSettings settings() {
+        return settings.withMembers(roster.members(), roster.http());
+    }
+
+    /** The list, separated by commas. Any thread. */
+    public String members() {
+        return Roster.text(roster.members());
+    }
+
+    /**
+     * Begins to admit other members.
+     *
+     * @param restarting makes the member stop and start again; returns at once
+     */
+    public void watch(final ClusterMember running, final Runnable restarting) {
+        restart = restarting;
+        member = running;
+        thread = new Thread(this::run, "suanpan-roster");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run() {
+        String failure = "";
+        try {
+            do {
+                try {
+                    look();
+                } catch (final RuntimeException e) {
+                    if (!failure.equals(e.toString())) {
+                        failure = e.toString();
+                        LOG.warn("This member cannot admit others now, and keeps trying: {}", failure);
+                    }
+                }
+            } while (!closing.await(isCalm() ? CALM_MS : BUSY_MS, TimeUnit.MILLISECONDS));
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isCalm() {
+        return roster.isComplete() && others.values().stream().allMatch(Standing::votes);
+    }
+
+    private void look() {
+        final Roster before = roster;
+        final Map<Integer, Standing> answers = askOthers();
+        others = answers;
+        mark(answers);
+        synchronized (this) {
+            if (isRestarting || !before.equals(roster)) {
+                return;
+            }
+            if (isChecked && !Admission.unlessReplaced(roster, answers).votes()) {
+                LOG.warn("The list of members has changed without this member. It stops voting");
+                beginRestart();
+                return;
+            }
+            final Standing self = standing();
+            keep(Admission.whileVoting(self, answers, self.term() == markedTerm ? marks : Map.of()));
+        }
+    }
+
+    private void mark(final Map<Integer, Standing> answers) {
+        final Standing self = standing();
+        final List<Roster> waiting = answers.values().stream().filter(other -> !other.votes() && other.hasList(self.roster().members()))
+            .map(Standing::roster).toList();
+        marks.keySet().retainAll(self.term() == markedTerm ? waiting.stream().map(Roster::incarnation).toList() : List.of());
+        markedTerm = self.term();
+        if (self.place() == Place.LEADER && waiting.stream().anyMatch(other -> !marks.containsKey(other.incarnation()))) {
+            final List<Integer> absent = member.absent();
+            final long position = member.commitPosition();
+            waiting.stream().filter(other -> absent.contains(other.member()))
+                .forEach(other -> marks.putIfAbsent(other.incarnation(), position));
+        }
+    }
+
+    private Map<Integer, Standing> askOthers() {
+        final Roster own = roster;
+        final Map<Integer, Standing> answers = new HashMap<>();
+        port.ask(own.members().stream().filter(address -> !address.equals(own.address())).toList(), ASK_MS)
+            .forEach((address, standing) -> answers.put(own.members().indexOf(address), standing));
+        return answers;
+    }
+
+    /**
+     * Takes this member's step to another list.
+     *
+     * @param isCheck true = it only looks for obstacles
+     * @return outcome for the operator
+     * @throws RefusedActException if the step is not safe now
+     */
+    synchronized String change(final List<MemberAddress> target, final boolean isCheck) {
+        if (target.equals(roster.members())) {
+            return "unchanged";
+        }
+        refuse(isRestarting ? "this member is restarting" : null);
+        refuse(isChecked ? null : "this member has cluster.checks-members = false. Remove that setting, and restart it");
+        refuse(ListChange.shapeObstacle(roster, target));
+        final Map<MemberAddress, Standing> answers = port.ask(ListChange.asked(roster, target), ASK_FOR_CHANGE_MS);
+        final ListChange change = new ListChange(standing(), target, answers);
+        refuse(change.obstacle());
+        if (isCheck) {
+            return "possible";
+        }
+        refuse(change.orderObstacle());
+        refuse(closing.getCount() == 0 ? "this member is stopping" : null);
+        try {
+            isRestarting = true;
+            keep(change.roster());
+            LOG.info("This member restarts with the members {}", members());
+        } finally {
+            beginRestart(); // also if it is unknown which roster the disk has
+        }
+        return "restarting";
+    }
+
+    private static void refuse(final String obstacle) {
+        if (obstacle != null) {
+            throw new RefusedActException(obstacle);
+        }
+    }
+
+    private void beginRestart() {
+        isRestarting = true;
+        restart.run();
+    }
+
+    private void keep(final Roster next) {
+        if (next.state() != State.MOVED && !next.equals(stored)) {
+            file.write(next);
+            stored = next;
+        }
+        roster = next;
+    }
+
+    /** Standing of this member. Any thread. */
+    Standing standing() {
+        final ClusterMember running = member;
+        if (running == null) {
+            return new Standing(roster, Place.OUTSIDE, reached.term(), reached.snapshot(), 0, books());
+        }
+        final long term = running.term();
+        final long position = running.commitPosition();
+        final boolean leads = running.leads();
+        final Place place = isRestarting || !running.hasJoined() || term != running.term() ? Place.OUTSIDE
+            : leads ? Place.LEADER : Place.FOLLOWER;
+        return new Standing(roster, place, term, position, running.upkeep().logStart(), books());
+    }
+
+    private String books() {
+        final Lineage lineage = LineageNote.ofData(data);
+        return lineage.identity() == 0 ? "" : lineage.identityText();
+    }
+
+    /** Last answers of the others, by their ids. Any thread. */
+    Map<Integer, Standing> others() {
+        return others;
+    }
+
+    /** Close this before the member. */
+    @Override
+    public void close() {
+        closing.countDown();
+        CloseHelper.close(port);
+        if (thread != null) {
+            ThreadEnd.await(thread);
+        }
+        synchronized (this) { // a step may be writing the file
+            CloseHelper.close(lock);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.suanpan.node.roster;
+
+import io.suanpan.engine.ring.ThreadEnd;
+import io.suanpan.replication.member.MemberAddress;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * UDP port at which a member tells its {@link Standing}, also before it votes. A question has four bytes and a number; the answer has
+ * that number and the standing. No packet changes anything. Thread-safe.
+ */
+final class RosterPort implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RosterPort.class);
+    /** "SPR1". */
+    private static final int QUESTION = 0x53505231;
+    private static final int QUESTION_BYTES = Integer.BYTES + 1;
+    private static final int MOST_BYTES = 65_000;
+    private static final int ASK_AGAIN_MS = 100;
+
+    private final DatagramSocket socket;
+    private final Thread thread;
+
+    /**
+     * Opens the port of a member.
+     *
+     * @param standing gives the answer; null = none
+     */
+    RosterPort(final MemberAddress own, final Supplier<Standing> standing) throws IOException {
+        try {
+            socket = new DatagramSocket(new InetSocketAddress(own.host(), own.rosterPort()));
+        } catch (final SocketException e) {
+            throw new IOException("cannot listen at UDP port " + own.rosterPort() + " of " + own.host() + ", a port of this member: "
+                + e.getMessage() + ". End the process that uses it, or correct cluster.members and cluster.member-id", e);
+        }
+        thread = new Thread(() -> answer(standing), "suanpan-roster-port");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void answer(final Supplier<Standing> standing) {
+        final byte[] question = new byte[QUESTION_BYTES + 1];
+        while (!socket.isClosed()) {
+            final DatagramPacket packet = new DatagramPacket(question, question.length);
+            try {
+                socket.receive(packet);
+                final Standing now = standing.get();
+                if (now != null && packet.getLength() == QUESTION_BYTES && ByteBuffer.wrap(question).getInt() == QUESTION) {
+                    final byte[] text = RosterCodec.encode(now);
+                    packet.setData(ByteBuffer.allocate(1 + text.length).put(question[Integer.BYTES]).put(text).array());
+                    socket.send(packet);
+                }
+            } catch (final IOException | RuntimeException e) {
+                LOG.debug("No answer was sent: {}", e.getMessage()); // the other member asks again
+            }
+        }
+    }
+
+    /** Asks machines until all have answered or the time is over. Returns the answers. */
+    Map<MemberAddress, Standing> ask(final List<MemberAddress> addresses, final long forMs) {
+        final Map<MemberAddress, Standing> answers = new HashMap<>();
+        try (DatagramSocket asking = new DatagramSocket(0, socket.getLocalAddress())) {
+            asking.setSoTimeout(ASK_AGAIN_MS);
+            final int count = Set.copyOf(addresses).size();
+            final DatagramPacket packet = new DatagramPacket(new byte[MOST_BYTES], MOST_BYTES);
+            sendQuestions(asking, addresses, answers);
+            final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs); // names can take long
+            while (answers.size() < count && System.nanoTime() - endNs < 0 && !socket.isClosed()) {
+                try {
+                    packet.setLength(MOST_BYTES);
+                    asking.receive(packet);
+                    take(packet, addresses, answers);
+                } catch (final SocketTimeoutException e) {
+                    sendQuestions(asking, addresses, answers);
+                }
+            }
+        } catch (final IOException e) {
+            LOG.warn("Cannot ask the other members: {}", e.getMessage());
+        }
+        return answers;
+    }
+
+    private static void sendQuestions(final DatagramSocket asking, final List<MemberAddress> addresses,
+        final Map<MemberAddress, Standing> answers) {
+        for (int i = 0; i < addresses.size(); i++) {
+            final MemberAddress address = addresses.get(i);
+            try {
+                if (!answers.containsKey(address)) {
+                    asking.send(new DatagramPacket(ByteBuffer.allocate(QUESTION_BYTES).putInt(QUESTION).put((byte) i).array(),
+                        QUESTION_BYTES, InetAddress.getByName(address.host()), address.rosterPort()));
+                }
+            } catch (final IOException e) {
+                LOG.debug("Cannot ask {}: {}", address.ingress(), e.getMessage()); // it counts as silent
+            }
+        }
+    }
+
+    private static void take(final DatagramPacket packet, final List<MemberAddress> addresses, final Map<MemberAddress, Standing> answers) {
+        final int index = Byte.toUnsignedInt(packet.getData()[0]);
+        if (packet.getLength() > 1 && index < addresses.size()) {
+            final Standing standing = RosterCodec.standing(Arrays.copyOfRange(packet.getData(), 1, packet.getLength()));
+            if (standing != null) {
+                answers.put(addresses.get(index), standing);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        socket.close();
+        ThreadEnd.await(thread);
+    }
+}

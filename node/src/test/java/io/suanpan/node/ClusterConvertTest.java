@@ -1,0 +1,58 @@
+package io.suanpan.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.journal.file.RestoreMark;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mistakes around {@code cluster convert}. {@link MachinesChangeTest} runs what it has made. */
+class ClusterConvertTest {
+    private static final String ALONE = "cluster.members = [\"127.0.0.1:9100\"]";
+
+    @TempDir
+    private Path home;
+    private Path data;
+
+    private Program.Ended convert(final String members) throws IOException {
+        return Program.ask("cluster", "convert", "--data", data.toString(), "--config",
+            Files.writeString(home.resolve("suanpan.conf"), Machines.SETTINGS + members).toString());
+    }
+
+    private void requireRefusal(final String members, final String cure) throws IOException {
+        final Program.Ended ended = convert(members);
+        assertTrue(ended.exitCode() != 0 && ended.complaint().contains(cure), ended::toString);
+        assertFalse(Files.exists(data.resolve("cluster")));
+    }
+
+    @Test
+    void shouldConvertOnlyTheOpenBooksOfAStoppedNodeAndNeverGoBack() throws IOException {
+        data = home.resolve("data");
+        requireRefusal(ALONE, "journal");
+        NightShift.writeBooks(data, Machines.SETTINGS, 0, Duration.ZERO);
+        requireRefusal("", "must name only this node");
+        try (EmbeddedNode running = EmbeddedNode.open(data, Machines.SETTINGS)) {
+            requireRefusal(ALONE, "in use");
+            assertFalse(running.engine().isAwaitingOpening());
+        }
+        RestoreMark.put(data);
+        requireRefusal(ALONE, "open its books");
+        RestoreMark.remove(data);
+        final Path own = Files.createFile(Files.createDirectory(data.resolve("archive")).resolve("own"));
+        requireRefusal(ALONE, "Move that directory away");
+        Files.delete(own);
+        Files.delete(own.getParent());
+
+        final Program.Ended converted = convert(ALONE);
+        assertEquals(0, converted.exitCode(), converted::toString);
+        assertTrue(convert(ALONE).complaint().contains("has the log of a cluster already"));
+        assertTrue(Program.ask("exec", "--data", data.toString(), Files.writeString(home.resolve("script"), "").toString()).complaint()
+            .contains("it would be a second ledger"));
+    }
+}
