@@ -48,10 +48,12 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -134,12 +136,13 @@ public final class SuanpanCommand implements Terminal.Owner {
         }
     }
 
-    /** Parser for a command line that begins with a word. It has the tools, unless that word names a verb of the node. */
+    /** Parser for a command line that begins with a word. If that word names a verb of the node, it has no other verb. */
     CommandLine commandLine(final String first) {
-        final CommandLine line = new CommandLine(this);
-        if (HELP.equals(first) || !line.getSubcommands().containsKey(first)) {
-            Tools.load().forEach(line::addSubcommand);
-        }
+        final Command root = SuanpanCommand.class.getAnnotation(Command.class);
+        final CommandLine line = Stream.of(root.subcommands())
+            .filter(verb -> verb != HelpCommand.class && verb.getAnnotation(Command.class).name().equals(first)).findFirst()
+            .map(verb -> new CommandLine(CommandSpec.wrapWithoutInspection(this).name(root.name())).addSubcommand(verb))
+            .orElseGet(this::withAllVerbs);
         HelpPages.add(line);
         line.getCommandSpec().addOption(OptionSpec.builder("--version").versionHelp(true).description("Shows the version.").build())
             .versionProvider(() -> new String[] {"suanpan " + BuildInfo.load().text()});
@@ -155,6 +158,13 @@ public final class SuanpanCommand implements Terminal.Owner {
     @Override
     public Terminal terminal() {
         return terminal;
+    }
+
+    /** Reading the options of all verbs takes a tenth of a node's start. */
+    private CommandLine withAllVerbs() {
+        final CommandLine line = new CommandLine(this);
+        Tools.load().forEach(line::addSubcommand);
+        return line;
     }
 
     private int onUsageError(final ParameterException error, final String[] args) {

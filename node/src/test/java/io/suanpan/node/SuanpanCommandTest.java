@@ -10,9 +10,11 @@ import io.suanpan.node.cli.Terminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class SuanpanCommandTest {
     private final StringWriter out = new StringWriter();
@@ -69,6 +71,18 @@ class SuanpanCommandTest {
         run(Terminal.NONE, line);
 
         assertTrue(out.toString().matches(page), out::toString);
+    }
+
+    @Test
+    void shouldReadOnlyTheOptionsOfTheNamedVerbAndShowTheSameHelp() {
+        final SuanpanCommand root = new SuanpanCommand(Terminal.NONE, new PrintWriter(out), new PrintWriter(err));
+        final Map<String, CommandLine> all = root.commandLine(SuanpanCommand.HELP).getSubcommands();
+
+        for (final String name : all.keySet().stream().filter(name -> !name.matches("help|stub")).toList()) {
+            final Map<String, CommandLine> one = root.commandLine(name).getSubcommands();
+            assertEquals(Set.of(name), one.keySet());
+            assertEquals(all.get(name).getUsageMessage(), one.get(name).getUsageMessage());
+        }
     }
 
     @Test
