@@ -26,6 +26,8 @@ import java.util.concurrent.locks.LockSupport;
 public final class QueueForcer implements RollListener, Runnable, AutoCloseable {
     private static final long BYTES_AT_ONCE = 16L << 20;
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    /** Pause while nothing is appended. A stage that needs room in the ring ends it. */
+    private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long WAIT_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final int ROUNDS_UNTIL_IDLE = 100;
     private static final int RING_PARTS = 4;
@@ -132,12 +134,12 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
         int idleRounds = 0;
         try {
             while (!closed) {
-                idleRounds = appendedPosition == seen ? idleRounds + 1 : 0;
+                idleRounds = appendedPosition == seen ? Math.min(idleRounds + 1, ROUNDS_UNTIL_IDLE) : 0;
                 seen = appendedPosition;
                 if (due(idleRounds)) {
                     force();
                 }
-                LockSupport.parkNanos(PARK_NS);
+                LockSupport.parkNanos(idleRounds < ROUNDS_UNTIL_IDLE ? PARK_NS : IDLE_PARK_NS);
             }
         } catch (final IOException | RuntimeException | Error e) {
             failure = e;

@@ -13,11 +13,13 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * is idle. Commands and reads do, for all threads of the process at once. The first command after a rest finds each
  * thread on its way asleep, and takes some milliseconds longer.
  *
- * <p>With {@code SUANPAN_CLUSTER_SLEEPS=true} in the environment, a thread without work always sleeps for a millisecond or more.
+ * <p>With {@code SUANPAN_CLUSTER_SLEEPS=true} in the environment, a thread without work always sleeps for {@value #NAP_MS} ms or more.
  * This is for tests that run several clusters on two cores, where polling would take most of the CPU time.
  */
 public final class RestingIdleStrategy implements IdleStrategy {
     private static final long REST_MS = 5;
+    /** An election takes many steps between threads. With much longer sleeps, it does not end within its timeouts. */
+    private static final long NAP_MS = 2;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(REST_MS);
     private static final boolean SLEEPS = Boolean.parseBoolean(System.getenv("SUANPAN_CLUSTER_SLEEPS"));
     private static final long AWAKE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -32,7 +34,7 @@ public final class RestingIdleStrategy implements IdleStrategy {
      * @param awake strategy while there are commands
      */
     public RestingIdleStrategy(final IdleStrategy awake) {
-        this.awake = SLEEPS ? new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1)) : awake;
+        this.awake = SLEEPS ? new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(NAP_MS)) : awake;
     }
 
     /** Wakes all threads of this process, because a command or a read has arrived. Any thread. */

@@ -31,7 +31,6 @@ final class MemberChild {
     private static final int REMEMBERED_LINES = 200;
     private static final long ENDING_S = Await.DEADLINE_S;
     private static final long READING_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final Process process;
     private final Queue<String> said = new ConcurrentLinkedQueue<>();
@@ -39,6 +38,7 @@ final class MemberChild {
     private volatile State state = UNKNOWN;
     private volatile long[] seen = {0};
     private volatile boolean isPaused;
+    private volatile Thread asker;
 
     /**
      * Starts a member.
@@ -71,6 +71,7 @@ final class MemberChild {
                     state = new State(Boolean.parseBoolean(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
                 } else if (words.length == SEEN_WORDS && words[0].equals(MemberMain.SEEN)) {
                     seen = Arrays.stream(words).skip(1).mapToLong(Long::parseLong).toArray();
+                    LockSupport.unpark(asker);
                 } else if (words[0].equals(MemberMain.DONE)) {
                     done.incrementAndGet();
                 } else if (said.size() < REMEMBERED_LINES) {
@@ -124,6 +125,7 @@ final class MemberChild {
      * Reads an account after the member has applied a sequence; null = no answer in time, or the process has ended.
      */
     Observation read(final long invokedNs, final long account, final long minSequence) {
+        asker = Thread.currentThread();
         try {
             write(MemberMain.READ + " " + invokedNs + " " + account + " " + minSequence);
         } catch (final IOException e) {
@@ -135,7 +137,7 @@ final class MemberChild {
                 return new Observation(
                     invokedNs, System.nanoTime(), last[1], last[2], last[3], false, last[4], last[5], last[6], last[7]);
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(invokedNs + READING_NS - System.nanoTime());
         }
         return null;
     }

@@ -21,12 +21,13 @@ final class MemberReader {
 
     private final ClusterMember member;
     private final PrintStream out;
+    private final Thread thread;
     private final AtomicReference<String[]> asked = new AtomicReference<>();
 
     MemberReader(final ClusterMember member, final PrintStream out) {
         this.member = member;
         this.out = out;
-        final Thread thread = new Thread(this::run, "test-member-reader");
+        thread = new Thread(this::run, "test-member-reader");
         thread.setDaemon(true);
         thread.start();
     }
@@ -34,6 +35,7 @@ final class MemberReader {
     /** Words: {@link MemberMain#READ}, number of the request, account, sequence to wait for. */
     void ask(final String[] words) {
         asked.set(words);
+        LockSupport.unpark(thread);
     }
 
     private void run() {
@@ -43,7 +45,11 @@ final class MemberReader {
                 && asked.compareAndSet(words, null)) {
                 read(words[1], Long.parseLong(words[2]));
             }
-            LockSupport.parkNanos(LOOK_NS);
+            if (asked.get() == null) {
+                LockSupport.park();
+            } else {
+                LockSupport.parkNanos(LOOK_NS);
+            }
         }
     }
 
