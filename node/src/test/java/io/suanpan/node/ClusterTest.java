@@ -106,12 +106,8 @@ class ClusterTest {
         return FlatJson.of(response.body());
     }
 
-    private Program.Ended verb(final String... args) {
-        return new Program(home).run(args);
-    }
-
     private Map<String, String> status(final int exitCode, final String... nodes) {
-        final Program.Ended status = verb("cluster", "status", "--format", "json", "--nodes", String.join(",", nodes));
+        final Program.Ended status = Program.ask("cluster", "status", "--format", "json", "--nodes", String.join(",", nodes));
         assertEquals(exitCode, status.exitCode(), () -> status.out() + status.err());
         return FlatJson.of(status.out());
     }
@@ -137,9 +133,9 @@ class ClusterTest {
             assertEquals(Integer.toString(member), ready.get("member"));
             assertTrue(ready.keySet().containsAll(List.of("role", "term", "applied_sequence", "lag_bytes")), ready::toString);
         }
-        final Program.Ended snapshot = verb("cluster", "snapshot", "--nodes", String.join(",", nodes));
+        final Program.Ended snapshot = Program.ask("cluster", "snapshot", "--nodes", String.join(",", nodes));
         assertTrue(snapshot.out().startsWith("snapshot taken in "), () -> snapshot.out() + snapshot.err());
-        final Program.Ended described = verb("cluster", "describe", "--data", home.resolve("data/member-0").toString());
+        final Program.Ended described = Program.ask("cluster", "describe", "--data", home.resolve("data/member-0").toString());
         assertTrue(described.out().contains("SNAPSHOT"), () -> described.out() + described.err());
         final int leader = leader(status(0, nodes));
 
@@ -163,9 +159,9 @@ class ClusterTest {
     }
 
     private void audit(final String data) {
-        final Program.Ended snapshot = verb("snapshot", "--data", data);
+        final Program.Ended snapshot = Program.ask("snapshot", "--data", data);
         assertEquals(0, snapshot.exitCode(), snapshot::err);
-        final Program.Ended audit = verb("audit", "--data", data);
+        final Program.Ended audit = Program.ask("audit", "--data", data);
         assertEquals(0, audit.exitCode(), () -> audit.out() + audit.err());
         System.out.println(data + ": " + audit.out());
     }

@@ -2,6 +2,7 @@ package io.suanpan.engine.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,10 +22,11 @@ import org.agrona.IoUtil;
  * the archive. No child waits for it. Any thread.
  */
 final class ClassArchive {
-    /** Numbers of children after which an archive is made. The second one has the classes of more kinds of children. */
-    private static final List<Integer> MADE_AFTER = List.of(6, 30);
+    /** Number of children after which the archive is made. Making it costs as much as it saves in about as many starts. */
+    private static final int MADE_AFTER = 12;
     /** The lists of later JDKs number their classes, so that they cannot be joined. */
     private static final int JDK = 17;
+    private static final String ROCKS_LIBRARY = "librocksdbjni-linux64.so";
 
     private final boolean isOn;
     private final String classPath;
@@ -49,14 +51,14 @@ final class ClassArchive {
         if (!isOn) {
             return options;
         }
-        if (MADE_AFTER.contains(children)) {
-            final Path place = directory.resolve("after-" + children);
+        if (children == MADE_AFTER) {
+            final Path place = directory.resolve("archive");
             final Thread maker = new Thread(() -> makeOrWarn(place), "class-archive");
             maker.setDaemon(true);
             maker.start();
         }
         final List<String> next = new ArrayList<>(options);
-        if (children++ < MADE_AFTER.get(MADE_AFTER.size() - 1)) {
+        if (children++ < MADE_AFTER) {
             next.add(0, "-XX:DumpLoadedClassList=" + directory().resolve("%p.list"));
         }
         return next;
@@ -84,7 +86,9 @@ final class ClassArchive {
     }
 
     private void make(final Path place) throws IOException, InterruptedException {
-        final List<String> use = List.of("-XX:SharedArchiveFile=" + place.resolve("classes.jsa"), "-cp", asJars(place));
+        unpackRocksLibrary(place);
+        final List<String> use = List.of("-Djava.library.path=" + place + File.pathSeparator + System.getProperty("java.library.path"),
+            "-XX:SharedArchiveFile=" + place.resolve("classes.jsa"), "-cp", asJars(place));
         final Path list = Files.write(place.resolve("classes"), loaded(place.getParent()), StandardCharsets.ISO_8859_1);
         final Path log = place.resolve("log");
         final List<String> command = ChildJvm.java();
@@ -94,6 +98,15 @@ final class ClassArchive {
             throw new IOException(Files.readString(log, StandardCharsets.ISO_8859_1));
         }
         options = use;
+    }
+
+    /** RocksDB unpacks its library at each start, unless Java finds it. */
+    private static void unpackRocksLibrary(final Path place) throws IOException {
+        try (InputStream library = ClassLoader.getSystemResourceAsStream(ROCKS_LIBRARY)) {
+            if (library != null && "amd64".equals(System.getProperty("os.arch"))) {
+                Files.copy(library, place.resolve(ROCKS_LIBRARY));
+            }
+        }
     }
 
     /** Returns the class path with a jar in place of each directory, because the JVM archives only classes of jars. */
