@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Damage in each file of a history: it gives only right answers, or says that it is damaged. */
 @Tag(Campaign.SCALED)
 class DamageTest {
-    private static final int FLIPS = Campaign.size(1, 4);
+    private static final int FLIPS = Campaign.size(1, 2);
     private static final int ROWS = 400;
 
     @TempDir

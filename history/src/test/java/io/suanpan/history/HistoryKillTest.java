@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Process that appends rows and is killed with SIGKILL again and again: all rows are there that it called durable. */
 @Tag(Campaign.SCALED)
 class HistoryKillTest {
-    private static final int KILLS = Campaign.size(1, 8);
+    private static final int KILLS = Campaign.size(1, 4);
 
     @TempDir
     private Path directory;

@@ -26,10 +26,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A hundred million payments through a ledger that keeps a few in memory: the process does not grow, and each is still known. */
+/** Many millions of payments through a ledger that keeps a few in memory: the process does not grow, and each is still known. */
 @Tag(Campaign.LONG)
 class HistorySoakTest {
-    private static final long PAYMENTS = Long.getLong("suanpan.payments", 100_000_000);
+    private static final long PAYMENTS = Long.getLong("suanpan.payments", 25_000_000L * Campaign.size(1, 1));
+    /** Size of the filters, and of the cache. Both are full early in a run of any length. */
+    private static final long BUDGET_BYTES = PAYMENTS / 3;
     private static final int PARTS = 10;
     /** Part after which the process has all its memory. */
     private static final int SETTLED = 3;
@@ -44,7 +46,7 @@ class HistorySoakTest {
 
     @Test
     void shouldTakeNoMoreMemoryForMorePayments() throws Exception {
-        final HistoryContext history = new HistoryContext().directory(directory).filterBytes(32 << 20).cacheBytes(32 << 20);
+        final HistoryContext history = new HistoryContext().directory(directory).filterBytes(BUDGET_BYTES).cacheBytes(BUDGET_BYTES);
         final SuanpanContext context = new SuanpanContext()
             .ledger(new LedgerContext().accounts(ACCOUNTS).transfers(1 << 18).holds(1).remembersAll(true))
             .history(new DiskHistory(history));

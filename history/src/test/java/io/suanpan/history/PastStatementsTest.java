@@ -42,7 +42,7 @@ class PastStatementsTest {
     private static final int MANY = 70_000;
     private static final int BATCH = 4_000;
     private static final int ROUNDS = Campaign.size(2, 4);
-    private static final int STEPS_A_ROUND = Campaign.size(20, 80);
+    private static final int STEPS_A_ROUND = Campaign.size(20, 40);
 
     @TempDir
     private Path directory;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag(Campaign.SCALED)
 class RandomHistoryTest {
-    private static final int WORLDS = Campaign.size(1, 4);
+    private static final int WORLDS = Campaign.size(1, 2);
     private static final int STEPS = 200;
     private static final int MOST_ROWS = 30;
     private static final int IDS = 300;

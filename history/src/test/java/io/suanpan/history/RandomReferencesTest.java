@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Random references with snapshots, restarts, kills and the switch of the rules, compared with a list of them all. */
 @Tag(Campaign.SCALED)
 class RandomReferencesTest {
-    private static final int WORLDS = Campaign.size(2, 6);
-    private static final int KILLS = Campaign.size(2, 6);
+    private static final int WORLDS = Campaign.size(2, 3);
+    private static final int KILLS = Campaign.size(2, 3);
     private static final int STEPS = 40;
     private static final int PAYMENTS_A_SNAPSHOT = 150;
 

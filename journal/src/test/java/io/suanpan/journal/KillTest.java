@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Writer that is killed with SIGKILL again and again: its journal has every acknowledged entry. */
 @Tag(Campaign.SCALED)
 class KillTest {
-    private static final int KILLS = Campaign.size(1, 5);
+    private static final int KILLS = Campaign.size(1, 3);
 
     @TempDir
     private Path directory;

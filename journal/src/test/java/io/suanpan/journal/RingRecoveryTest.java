@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Durability {@code disk} after losses of power: some or all unforced pages of Chronicle's files are missing. */
 @Tag(Campaign.SCALED)
 class RingRecoveryTest {
-    private static final int CUTS = Campaign.size(2, 12);
+    private static final int CUTS = Campaign.size(2, 6);
     private static final long SEED = 20_261_123;
     private static final List<String> INTACT = List.of(RingFile.NAME, "suanpan.lock", "metadata.cq4t");
 

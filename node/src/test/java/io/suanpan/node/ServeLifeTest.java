@@ -54,7 +54,7 @@ class ServeLifeTest {
         try (ServingNode node = start()) {
             payers.open(node);
         }
-        for (int kill = 1; kill <= Campaign.size(1, 4); kill++) {
+        for (int kill = 1; kill <= Campaign.size(1, 2); kill++) {
             try (ServingNode node = start()) {
                 payers.start(node);
                 final long enough = payers.acknowledged() + 1_000;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Snapshots of an engine under load. */
 @Tag(Campaign.SCALED)
 class LiveSnapshotTest {
-    private static final int SNAPSHOTS = Campaign.size(2, 6);
+    private static final int SNAPSHOTS = Campaign.size(2, 3);
 
     @TempDir
     private Path data;

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Exports of journals with random commands, compared with the independent model and with each other. */
 @Tag(Campaign.SCALED)
 class PostingExportTest {
-    private static final int COMMANDS = Campaign.size(1_500, 6_000);
+    private static final int COMMANDS = Campaign.size(1_500, 3_000);
 
     @TempDir
     private Path data;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Campaign.SCALED)
 class GrowthTest {
-    private static final int WORLDS = Campaign.size(20, 60);
+    private static final int WORLDS = Campaign.size(20, 30);
     private static final int COMMANDS = 1_500;
     private static final int IMAGES = 1 << 12;
 

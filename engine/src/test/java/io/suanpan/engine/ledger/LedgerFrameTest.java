@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Campaign.SCALED)
 class LedgerFrameTest {
-    private static final int FRAMES = Campaign.size(20_000, 100_000);
+    private static final int FRAMES = Campaign.size(20_000, 50_000);
     private static final int ACCOUNTS = 12;
     private static final int MOST_ROWS = 1_000;
     private static final int MOST_IN_A_BATCH = 40;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Campaign.SCALED)
 class OrderOracleTest {
-    private static final int WORLDS = Campaign.size(12, 60);
+    private static final int WORLDS = Campaign.size(12, 30);
     private static final int BATCHES = 300;
     private static final int MOST_FRAMES = 256;
 

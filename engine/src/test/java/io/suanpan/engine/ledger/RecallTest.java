@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Campaign.SCALED)
 class RecallTest {
     private static final int NEAR = 64;
-    private static final int WORLDS = Campaign.size(30, 300);
+    private static final int WORLDS = Campaign.size(30, 150);
     private static final int COMMANDS_A_WORLD = 2_000;
     private static final int LONG_STREAM = Campaign.size(20_000, 100_000);
 

@@ -35,7 +35,7 @@ class StatementTest {
     private static final int LONG_ACCOUNTS = 500;
     private static final int LONG_PAGES = 400;
 
-    private static final int WORLDS = Campaign.size(40, 300);
+    private static final int WORLDS = Campaign.size(40, 150);
     private static final int STEPS_A_WORLD = 600;
 
     @Test

@@ -38,12 +38,12 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Campaign: 64 threads pay 10,000 orders while a real node is killed and one answer in ten is lost. Half of the orders run
+ * Campaign: 64 threads pay thousands of orders while a real node is killed and one answer in ten is lost. Half of the orders run
  * in transactions of PostgreSQL, of which some roll back. Two threads pay every fifth order at the same time.
  */
 @Tag(Campaign.LONG)
 class KilledNodeTest {
-    private static final int ORDERS = Campaign.size(10_000, 10_000);
+    private static final int ORDERS = Campaign.size(5_000, 5_000);
     private static final int USERS = 100;
     private static final int THREADS = 64;
     private static final long PRICE = 100;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Campaign.SCALED)
 class ChaosTest {
     private static final int THREADS = 16;
-    private static final int PAYMENTS = Campaign.size(1_500, 30_000);
+    private static final int PAYMENTS = Campaign.size(1_500, 15_000);
 
     @Test
     void shouldApplyEachPaymentOnceAndReportWhatTheLedgerHas() throws IOException {

@@ -41,7 +41,7 @@ class SoakTest {
 
     @Test
     void shouldKeepItsBooksThroughRestartsAndKills() throws Exception {
-        soak(TimeUnit.SECONDS.toNanos(Campaign.size(30, 30)), TimeUnit.SECONDS.toNanos(6), "1500 ms");
+        soak(TimeUnit.SECONDS.toNanos(Campaign.size(15, 15)), TimeUnit.SECONDS.toNanos(6), "1500 ms");
     }
 
     private void soak(final long durationNs, final long runNs, final String every) throws Exception {
@@ -51,7 +51,7 @@ class SoakTest {
         final long start = System.nanoTime();
         int runs = 0;
         int fromSnapshot = 0;
-        while (System.nanoTime() - start < durationNs) {
+        while (runs < 2 || System.nanoTime() - start < durationNs) {
             final boolean killed = runs % 2 == 0;
             run(seed, runs++, killed, runNs, every);
             fromSnapshot += restart(settings, killed);

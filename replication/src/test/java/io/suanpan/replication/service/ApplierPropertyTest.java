@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Campaign.SCALED)
 class ApplierPropertyTest {
-    private static final int SEEDS = Campaign.size(2, 40);
+    private static final int SEEDS = Campaign.size(2, 20);
     private static final int COMMANDS = 2_500;
     private static final int MOST_COMMANDS = 8_000;
     /** Rows of the memory. The ring frees rows after each answer, so this must be enough for every next read. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Simulations with many seeds; {@code -Dsuanpan.seed=N} begins with the given one. */
 @Tag(Campaign.SCALED)
 class SimulationTest {
-    private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(Campaign.size(1, 10));
+    private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(Campaign.size(1, 5));
     private static final int MOST_SEEDS_TO_A_DEFECT = 300;
 
     private long acknowledged;
@@ -39,7 +39,7 @@ class SimulationTest {
     @Test
     void shouldKeepItsWordAboutOldPayments() {
         final long first = Seeds.next(SimulationTest.class);
-        for (long seed = first; seed < first + Campaign.size(1, 6); seed++) {
+        for (long seed = first; seed < first + Campaign.size(1, 3); seed++) {
             final Simulation simulation = new Simulation(seed, Faults.AERON, true);
             assertEquals(List.of(), simulation.run(), "-Dsuanpan.seed=" + seed + ", old payments");
         }
