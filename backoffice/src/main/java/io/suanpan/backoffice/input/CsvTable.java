@@ -91,12 +91,15 @@ public final class CsvTable {
         CsvRecord best = null;
         long most = -1;
         int skipped = 0;
-        while (most < required.size() && titles.size() <= InputLimits.TITLE_ROWS && records.next()) {
+        long characters = 0;
+        while (most < required.size() && titles.size() <= InputLimits.TITLE_ROWS && characters <= InputLimits.LINE_CHARACTERS
+            && records.next()) {
             final CsvRecord record = records.record();
             if (!record.isComment() && skipped < skip) {
                 skipped++;
             } else if (!Cells.isEmpty(record.getFields())) {
                 titles.add(record);
+                characters += record.getFields().stream().mapToInt(String::length).sum();
                 final long found = record.isComment() ? -1 : found(record.getFields(), required);
                 if (found > most) {
                     most = found;

@@ -8,7 +8,7 @@ public final class InputLimits {
     public static final int CELL_CHARACTERS = 1 << 16;
     /** Cells of a row. */
     public static final int COLUMNS = 4_096;
-    /** Rows above the header that are searched for it. */
+    /** Rows above the header that are searched for it. Together they have no more characters than a line. */
     public static final int TITLE_ROWS = 100;
     /** Levels of XML elements, and of objects and lists in settings. */
     public static final int DEPTH = 64;

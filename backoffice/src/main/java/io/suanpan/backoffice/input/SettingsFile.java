@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 public final class SettingsFile {
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{\\??\\s*\"?([^.}\"]*)");
     /** Texts in quotes and comments, in which brackets do not count. */
-    private static final Pattern TEXTS = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|(?:#|//)[^\\n]*+");
+    private static final Pattern TEXTS = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|(?:#|//)[^\\n]*+");
 
     private long characters;
     private int includes;

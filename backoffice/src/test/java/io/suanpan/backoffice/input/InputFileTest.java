@@ -83,6 +83,7 @@ class InputFileTest {
         assertRefused(bytes(TEXT + "A3," + "x".repeat(InputLimits.CELL_CHARACTERS + 1)), "line 4: a cell is longer than the limit");
         assertRefused(bytes(TEXT + "x".repeat(InputLimits.LINE_CHARACTERS + 1)), "line 4: " + InputLimits.LINE_TOO_LONG);
         assertRefused(bytes(TEXT + ",".repeat(InputLimits.COLUMNS)), "line 4: " + InputLimits.TOO_MANY_COLUMNS);
+        assertRefused(bytes(("x".repeat(InputLimits.CELL_CHARACTERS) + '\n').repeat(17) + TEXT), "line 1: must have a column order");
         final byte[] member = Archives.gzip(bytes("\n".repeat(1 << 20)));
         final Path bomb = Files.write(home.resolve("bomb.gz"), join(Collections.nCopies(1_000, member).toArray(byte[][]::new)));
         try (InputStream in = InputFile.openBytes(bomb)) {
@@ -111,6 +112,7 @@ class InputFileTest {
         assertSettingsRefused("include \"other\"", "other: cannot be read");
         assertSettingsRefused("a0 = xx\n" + IntStream.range(0, 40).mapToObj(i -> "a" + (i + 1) + " = ${a" + i + "}${a" + i + "}\n")
             .collect(Collectors.joining()), "more than the limit");
+        assertSettingsRefused("a = " + "\"\\".repeat(200_000), "file: line ");
         assertSettingsRefused("a = 1\nb = }", "file: line 2: ");
     }
 

@@ -128,6 +128,10 @@ final class WeChatLines {
             }
         }
         values.add(row.substring(start));
+        if (row.length() > InputLimits.CELL_CHARACTERS && values.stream().anyMatch(value -> value.length() > InputLimits.CELL_CHARACTERS)) {
+            throw new BadInputException(text.name(), line, "a cell is longer than the limit of " + InputLimits.CELL_CHARACTERS
+                + " characters; check that this is the right file");
+        }
         return values;
     }
 

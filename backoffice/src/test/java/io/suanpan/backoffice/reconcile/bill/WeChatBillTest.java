@@ -2,6 +2,7 @@ package io.suanpan.backoffice.reconcile.bill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.backoffice.input.InputLimits;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -125,6 +126,7 @@ class WeChatBillTest extends BillContract {
         assertRefused("", "is not a bill of WeChat Pay, whose header has 交易时间 or 记账时间; is empty");
         assertRefused(text.substring(0, text.indexOf("总交易单数")), "line 9: the summary is missing, so the bill is incomplete");
         assertRefused(text.substring(0, text.indexOf("`6,`100.01")), "line 9: the summary is missing, so the bill is incomplete");
+        assertRefused(text.replace("苹果", "x".repeat(InputLimits.CELL_CHARACTERS)), "line 2: a cell is longer than the limit");
         assertRefused(text + "`1\r\n", "line 10: there must be nothing after the summary");
     }
 
