@@ -2,6 +2,7 @@ package io.suanpan.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
@@ -18,14 +19,18 @@ import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.ledger.PlainStatements;
+import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.StubLog;
 import io.suanpan.engine.ring.ThreadingMode;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,11 +58,11 @@ class PastStatementsTest {
     private StubLog log = new StubLog();
     private long lastId;
 
-    private Suanpan open(final ThreadingMode mode) {
+    private Suanpan open(final ThreadingMode mode, final UnaryOperator<RecordHistory> watch) {
         log = log.reopened();
         final SuanpanContext context = new SuanpanContext().threadingMode(mode).commandLog(log).ringCommands(16_384)
             .ledger(new LedgerContext().accounts(ACCOUNTS).holds(1_000))
-            .history(new DiskHistory(new HistoryContext().directory(directory).segmentRows(5_000).cacheBytes(1 << 22)));
+            .history(watch.apply(new DiskHistory(new HistoryContext().directory(directory).segmentRows(5_000).cacheBytes(1 << 22))));
         MapHistory.configure(context.ledger(), IN_MEMORY);
         return Suanpan.open(context);
     }
@@ -65,7 +70,7 @@ class PastStatementsTest {
     @Test
     void shouldShowOneListFromMemoryAndDisk() {
         for (int round = 0; round < ROUNDS; round++) {
-            try (Suanpan suanpan = open(ThreadingMode.values()[round % 2])) {
+            try (Suanpan suanpan = open(ThreadingMode.values()[round % 2], UnaryOperator.identity())) {
                 if (round == 0) {
                     begin(suanpan);
                 }
@@ -76,6 +81,25 @@ class PastStatementsTest {
                 readThrough(suanpan, 0);
                 readThrough(suanpan, PageFlags.REVERSED);
             }
+        }
+    }
+
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldNotReadTheDiskForAPageThatBeginsInMemory() {
+        final AtomicLong reads = new AtomicLong();
+        try (Suanpan suanpan = open(ThreadingMode.SHARED, history -> (RecordHistory) Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {RecordHistory.class}, (proxy, method, arguments) -> {
+                reads.addAndGet(method.getName().equals("read") ? 1 : 0);
+                return method.invoke(history, arguments);
+            }))) {
+            begin(suanpan);
+            final CommandBuilder page = Command.of(Operation.ACCOUNT_BALANCES).id(ACCOUNTS).flags(PageFlags.DEBITS | PageFlags.CREDITS)
+                .rowLimit(IN_MEMORY);
+            compare(suanpan, page.fromTimestamp(plain.timestamp(plain.size() - IN_MEMORY + 1)).build());
+            assertEquals(0, reads.get());
+            compare(suanpan, page.fromTimestamp(plain.timestamp(plain.size() - 2 * IN_MEMORY)).build());
+            assertTrue(reads.get() > 0);
         }
     }
 
