@@ -32,7 +32,7 @@ final class PartOptions {
     Integer rows;
 
     @Option(names = "--settle", paramLabel = "MERCHANTS", hidden = true,
-        description = "Settles three days of so many merchants on a node with default settings, and compares the rate with that of "
+        description = "Settles three days of so many merchants on a real node, and compares the rate with that of "
             + "payments and transfers in batches. Uses --data.")
     Integer merchants;
 

@@ -8,7 +8,6 @@ import io.suanpan.backoffice.input.XmlElement;
 import io.suanpan.backoffice.input.XmlFile;
 import io.suanpan.backoffice.settle.Verdict.Status;
 import java.io.Closeable;
-import java.io.DataInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,8 +67,8 @@ final class AnswerFile implements Closeable {
     }
 
     /** Reads the verdicts with {@link Verdict#read}. */
-    DataInput verdicts() throws IOException {
-        return verdicts.in();
+    Spool verdicts() throws IOException {
+        return verdicts.rewind();
     }
 
     @Override
@@ -95,7 +94,19 @@ final class AnswerFile implements Closeable {
                 throw cells.bad(currency, "must be the plan's currency, " + plan.currency());
             }
             add(cells.requiredNumber(id), cells.meaning(status, WORDS).because(reason < 0 ? "" : cells.text(reason)),
-                amount < 0 || cells.text(amount).isBlank() ? -1 : cells.amount(amount, plan.decimals()), -1, cells.line());
+                amount < 0 || cells.text(amount).isBlank() ? -1 : amount(cells, amount), -1, cells.line());
+        }
+    }
+
+    private long amount(final Cells cells, final int column) {
+        try {
+            final long amount = plan.bank().amounts().parse(cells.text(column), plan.decimals());
+            if (amount < 0) {
+                throw cells.bad(column, "must not be negative");
+            }
+            return amount;
+        } catch (final NumberFormatException e) {
+            throw cells.bad(column, e.getMessage() + " (for grouped digits or a decimal comma, set bank.answers-decimal-mark in the plan)");
         }
     }
 
@@ -199,7 +210,7 @@ final class AnswerFile implements Closeable {
         if (number == null) {
             problems.add("line " + line, BadInputException.quote(id) + " is not the number of a payout, such as 20261124-20010001");
         } else {
-            new Verdict(number, status, amount, payouts, line).write(verdicts.out());
+            new Verdict(number, status, amount, payouts, line).write(verdicts);
             count++;
         }
     }

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.input.AmountForm;
 import java.nio.charset.Charset;
 import java.util.SortedSet;
 import java.util.stream.Stream;
@@ -10,8 +11,9 @@ import java.util.stream.Stream;
  * @param payer        holder of the account that pays; null in CSV, which does not name it
  * @param paidStatuses statuses of {@code pain.002} that mean that the money has left
  * @param charset      character set of its answers in CSV
+ * @param amounts      spelling of their amounts
  */
-record Bank(Format format, Party payer, SortedSet<String> paidStatuses, Charset charset) {
+record Bank(Format format, Party payer, SortedSet<String> paidStatuses, Charset charset, AmountForm amounts) {
     /** Format of the file with the payouts. */
     enum Format {
         CSV("csv"), PAIN_03("pain.001.001.03"), PAIN_09("pain.001.001.09");

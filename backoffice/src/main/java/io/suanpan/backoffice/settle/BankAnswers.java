@@ -6,7 +6,6 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
-import java.io.DataInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -81,7 +80,7 @@ public final class BankAnswers {
     /** Returns the book dates of this plan that the answer names. */
     private Set<LocalDate> book(final AnswerFile answer) throws IOException {
         final Set<LocalDate> dates = new TreeSet<>();
-        final DataInput verdicts = answer.verdicts();
+        final Spool verdicts = answer.verdicts();
         for (long i = 0; i < answer.count(); i++) {
             final Verdict verdict = Verdict.read(verdicts);
             if (runs.of(verdict.number().bookDate()) != null) {

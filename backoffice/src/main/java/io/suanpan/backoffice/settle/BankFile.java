@@ -5,7 +5,6 @@ import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -32,9 +31,7 @@ final class BankFile implements Closeable {
     }
 
     void add(final Merchant merchant, final long amount) throws IOException {
-        payouts.out().writeLong(merchant.account());
-        payouts.out().writeLong(amount);
-        merchant.party().write(payouts.out());
+        merchant.party().write(payouts.add(merchant.account()).add(amount));
     }
 
     /** Writes the payouts that were added, and returns a fingerprint of the bytes. */
@@ -46,10 +43,10 @@ final class BankFile implements Closeable {
         final String remittance = "Settlement " + date;
         final Pain001 xml = plan.bank().format() == Bank.Format.CSV ? null : new Pain001(out, plan, run, totals);
         final Sheet csv = xml == null ? SheetFormat.PLAIN.open(out, "payouts", COLUMNS) : null;
-        final DataInputStream in = payouts.in();
+        final Spool in = payouts.rewind();
         for (long i = 0; i < totals.payouts(); i++) {
-            final String number = new PayoutNumber(date, in.readLong(), false).toString();
-            final long amount = in.readLong();
+            final String number = new PayoutNumber(date, in.number(), false).toString();
+            final long amount = in.number();
             final Party payee = Party.read(in);
             if (csv == null) {
                 xml.payout(number, amount, payee, remittance);

@@ -33,7 +33,7 @@ public final class Books {
         this.client = client;
     }
 
-    /** The same books, with reads that any node answers which has applied a sequence. They stay out of the journal. */
+    /** The same books, with reads that any node answers which has applied a sequence. */
     public Books since(final long sequence) {
         return new Books(client.local(sequence));
     }

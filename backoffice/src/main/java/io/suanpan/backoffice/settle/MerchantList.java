@@ -5,7 +5,6 @@ import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import java.io.Closeable;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,6 @@ final class MerchantList implements Closeable {
     private long count;
     private long accountCount;
     private long fingerprint;
-    private DataInputStream in;
     private long left;
 
     private MerchantList(final Plan plan) throws IOException {
@@ -45,6 +43,9 @@ final class MerchantList implements Closeable {
         try (InputFile file = InputFile.open(plan.merchants(), plan.charset())) {
             list.copy(CsvTable.open(file, plan.terms().size() == 1 ? List.of("account", "name", "bank_account")
                 : List.of("account", "name", "bank_account", "terms"))); // a misspelt column must not give everybody the default
+            if (list.count == 0) {
+                throw new BadInputException(file.name() + ": has no merchants below its header, so the date would be settled for nobody");
+            }
             list.requireDistinct(file.name(), accountsInMemory);
             list.fingerprint = list.rows.fingerprint(plan.essence());
             return list;
@@ -64,7 +65,7 @@ final class MerchantList implements Closeable {
     }
 
     void rewind() throws IOException {
-        in = rows.in();
+        rows.rewind();
         left = count;
     }
 
@@ -72,7 +73,7 @@ final class MerchantList implements Closeable {
     List<Merchant> next(final int most) throws IOException {
         final List<Merchant> merchants = new ArrayList<>(most);
         for (; left > 0 && merchants.size() < most; left--) {
-            merchants.add(new Merchant(in.readLong(), in.readLong(), terms.get(in.readInt()), Party.read(in)));
+            merchants.add(new Merchant(rows.number(), rows.number(), terms.get((int) rows.number()), Party.read(rows)));
         }
         return merchants;
     }
@@ -104,10 +105,8 @@ final class MerchantList implements Closeable {
             if (!hasReserve && terms.get(index).reservePpm() > 0) {
                 throw cells.bad(account, "has terms with a reserve, so it needs a reserve_account");
             }
-            rows.out().writeLong(account(cells, account));
-            rows.out().writeLong(hasReserve ? account(cells, reserve) : 0);
-            rows.out().writeInt(index);
-            party(cells, name, cells.requiredNumber(bankAccount), text(cells, bank)).write(rows.out());
+            rows.add(account(cells, account)).add(hasReserve ? account(cells, reserve) : 0).add(index);
+            party(cells, name, cells.requiredNumber(bankAccount), text(cells, bank)).write(rows);
         }
     }
 
@@ -131,8 +130,7 @@ final class MerchantList implements Closeable {
         if (id == plan.bankAccount() || id == plan.controlAccount()) {
             throw cells.bad(column, "is the plan's bank-account or control-account");
         }
-        accounts.out().writeLong(id);
-        accounts.out().writeLong(cells.line());
+        accounts.add(id).add(cells.line());
         accountCount++;
         return id;
     }
@@ -143,10 +141,10 @@ final class MerchantList implements Closeable {
         final LongHashSet seen = new LongHashSet();
         for (long round = 0; round < rounds; round++) {
             seen.clear();
-            final DataInputStream ids = accounts.in();
+            final Spool ids = accounts.rewind();
             for (long i = 0; i < accountCount; i++) {
-                final long id = ids.readLong();
-                final long line = ids.readLong();
+                final long id = ids.number();
+                final long line = ids.number();
                 if (((id * 0x9E37_79B9_7F4A_7C15L) >>> Integer.SIZE) % rounds == round && !seen.add(id)) {
                     throw new BadInputException(file, line,
                         "account " + id + " is in the file twice. Each merchant needs accounts of its own");

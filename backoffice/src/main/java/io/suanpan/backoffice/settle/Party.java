@@ -1,7 +1,5 @@
 package io.suanpan.backoffice.settle;
 
-import java.io.DataInput;
-import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -25,7 +23,7 @@ record Party(String name, String account, String bank) {
      * @throws IllegalArgumentException names the wrong one and its rule
      */
     static Party of(final String name, final String account, final String bank) {
-        if (name.isBlank() || name.length() > NAME_CHARACTERS || !name.codePoints().allMatch(Party::isPrintable)) {
+        if (name.isBlank() || name.length() > NAME_CHARACTERS || !isPrintable(name)) {
             throw new IllegalArgumentException("name: must have 1 to " + NAME_CHARACTERS + " characters, and no control characters");
         }
         final Party party = new Party(name.strip(), number("bank account", account), bank.isBlank() ? "" : number("bank", bank));
@@ -36,14 +34,12 @@ record Party(String name, String account, String bank) {
         return party;
     }
 
-    static Party read(final DataInput in) throws IOException {
-        return new Party(in.readUTF(), in.readUTF(), in.readUTF());
+    static Party read(final Spool in) throws IOException {
+        return new Party(in.text(), in.text(), in.text());
     }
 
-    void write(final DataOutput out) throws IOException {
-        out.writeUTF(name);
-        out.writeUTF(account);
-        out.writeUTF(bank);
+    void write(final Spool out) throws IOException {
+        out.add(name).add(account).add(bank);
     }
 
     boolean isIban() {
@@ -87,7 +83,15 @@ record Party(String name, String account, String bank) {
     }
 
     /** XML cannot carry the others. */
-    private static boolean isPrintable(final int c) {
-        return !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE && c != 0xFFFE && c != 0xFFFF;
+    private static boolean isPrintable(final String text) {
+        int at = 0;
+        while (at < text.length()) {
+            final int c = text.codePointAt(at);
+            if (Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE || c == 0xFFFE || c == 0xFFFF) {
+                return false;
+            }
+            at += Character.charCount(c);
+        }
+        return true;
     }
 }

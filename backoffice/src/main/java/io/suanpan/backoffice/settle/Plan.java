@@ -61,7 +61,8 @@ public final class Plan {
         start = plan.value("start", "1970-01-01", Plan::date, DATE);
         statementFiles = plan.value("statement-files", "none", text -> text.matches("none|csv|xlsx") ? text : null,
             "must be none, csv or xlsx");
-        bank = bank(plan, plan.section("bank", "format", "name", "account", "bank", "paid-statuses", "answers-charset"));
+        bank = bank(plan, plan.section("bank", "format", "name", "account", "bank", "paid-statuses", "answers-charset",
+            "answers-decimal-mark"));
         calendar = calendar(plan.section("calendar", "weekend", "holidays", "workdays"));
         codes = codes(plan.section("codes", "payments", "fees", "chargebacks", "payout", "reserve"));
         final Section all = plan.section("terms");
@@ -162,7 +163,11 @@ public final class Plan {
             return new Bank(format,
                 format == Bank.Format.CSV ? null : Party.of(bank.text("name", null), bank.text("account", null), bank.text("bank", "")),
                 paid,
-                bank.value("answers-charset", "UTF-8", Plan::charset, CHARSET));
+                bank.value("answers-charset", "UTF-8", Plan::charset, CHARSET),
+                bank.has("answers-decimal-mark")
+                    ? bank.value("answers-decimal-mark", null, Map.of(".", AmountForm.POINT, ",", AmountForm.COMMA)::get,
+                        "must be \".\" or \",\"")
+                    : AmountForm.PLAIN);
         } catch (final IllegalArgumentException e) {
             plan.require(false, "bank", e.getMessage());
             throw e;

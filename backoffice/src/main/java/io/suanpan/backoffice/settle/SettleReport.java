@@ -93,7 +93,8 @@ public final class SettleReport {
             }
         }
         if (outcome != Outcome.COVERED) {
-            out.printf(Locale.ROOT, "  %-18s %22s to %,d merchants%n", "payouts", plan.money(total()), payouts());
+            out.printf(Locale.ROOT, "  %-18s %22s to %,d merchant%s%n", "payouts", plan.money(total()), payouts(),
+                payouts() == 1 ? "" : "s");
         }
         files.forEach(file -> out.println("wrote " + file));
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {

@@ -1,55 +1,98 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.export.Sha256;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 
-/** Temporary file that is written once and then read. It has no name, so nothing is left of it however the process ends. */
+/**
+ * Temporary file of numbers and short texts, which is written once and then read. It has no name, so nothing is left of it however the
+ * process ends. One thread: the data streams of the JDK would take a lock for each value.
+ */
 final class Spool implements Closeable {
     static final int BUFFER_BYTES = 1 << 16;
 
     private final FileChannel file;
-    private final DataOutputStream out;
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private boolean isWritten;
 
     Spool() throws IOException {
         file = FileChannel.open(Files.createTempFile("suanpan-settle-", null), StandardOpenOption.READ, StandardOpenOption.WRITE,
             StandardOpenOption.DELETE_ON_CLOSE);
-        out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
     }
 
-    DataOutputStream out() {
-        return out;
+    Spool add(final long number) throws IOException {
+        room(Long.BYTES).putLong(number);
+        return this;
     }
 
-    /** Reads from the beginning. Do not close the stream. */
-    DataInputStream in() throws IOException {
-        out.flush();
-        return new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(0)), BUFFER_BYTES));
+    Spool add(final String text) throws IOException {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        room(Short.BYTES + bytes.length).putShort((short) bytes.length).put(bytes);
+        return this;
     }
 
-    /** First 64 bits of the SHA-256 of a text and the content. */
+    /** Ends the writing, and reads from the beginning. */
+    Spool rewind() throws IOException {
+        if (!isWritten) {
+            room(BUFFER_BYTES);
+            isWritten = true;
+        }
+        file.position(0);
+        buffer.limit(0);
+        return this;
+    }
+
+    long number() throws IOException {
+        return filled(Long.BYTES).getLong();
+    }
+
+    String text() throws IOException {
+        final int length = filled(Short.BYTES).getShort();
+        final int start = filled(length).position();
+        return new String(buffer.position(start + length).array(), start, length, StandardCharsets.UTF_8);
+    }
+
+    /** First 64 bits of the SHA-256 of a text and the content. Ends the writing. */
     long fingerprint(final String text) throws IOException {
         final MessageDigest sha256 = Sha256.start();
         sha256.update(text.getBytes(StandardCharsets.UTF_8));
-        in().transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
+        rewind();
+        while (file.read(buffer.clear()) >= 0) {
+            sha256.update(buffer.flip());
+        }
         return ByteBuffer.wrap(sha256.digest()).getLong();
     }
 
     @Override
     public void close() throws IOException {
         file.close();
+    }
+
+    private ByteBuffer room(final int bytes) throws IOException {
+        if (buffer.remaining() < bytes) {
+            buffer.flip();
+            while (buffer.hasRemaining()) {
+                file.write(buffer);
+            }
+            buffer.clear();
+        }
+        return buffer;
+    }
+
+    private ByteBuffer filled(final int bytes) throws IOException {
+        while (buffer.remaining() < bytes) {
+            if (file.read(buffer.compact()) < 0) {
+                throw new EOFException("a temporary file of the settlement ends too early");
+            }
+            buffer.flip();
+        }
+        return buffer;
     }
 }

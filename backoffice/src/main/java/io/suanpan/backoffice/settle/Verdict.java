@@ -1,7 +1,5 @@
 package io.suanpan.backoffice.settle;
 
-import java.io.DataInput;
-import java.io.DataOutput;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.regex.Pattern;
@@ -32,18 +30,14 @@ record Verdict(PayoutNumber number, Status status, long amount, long count, long
         }
     }
 
-    static Verdict read(final DataInput in) throws IOException {
-        return new Verdict(new PayoutNumber(LocalDate.ofEpochDay(in.readLong()), in.readLong(), in.readBoolean()),
-            Status.values()[in.readByte()], in.readLong(), in.readLong(), in.readLong());
+    static Verdict read(final Spool in) throws IOException {
+        return new Verdict(new PayoutNumber(LocalDate.ofEpochDay(in.number()), in.number(), in.number() != 0),
+            Status.values()[(int) in.number()], in.number(), in.number(), in.number());
     }
 
-    void write(final DataOutput out) throws IOException {
-        out.writeLong(number.bookDate().toEpochDay());
-        out.writeLong(number.account());
-        out.writeBoolean(number.isFile());
-        out.writeByte(status.ordinal());
-        out.writeLong(amount);
-        out.writeLong(count);
-        out.writeLong(line);
+    void write(final Spool out) throws IOException {
+        out.add(number.bookDate().toEpochDay()).add(number.account()).add(number.isFile() ? 1 : 0).add(status.ordinal()).add(amount)
+            .add(count)
+            .add(line);
     }
 }

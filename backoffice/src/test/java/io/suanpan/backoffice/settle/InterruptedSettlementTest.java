@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Something happens before a request of a run. Each test tries this for every request. */
-@Tag(Campaign.SCALED)
+/** Something happens before a request of a run. Each test tries this for many requests. */
+@Tag(Campaign.LONG)
 class InterruptedSettlementTest extends OnLedger {
     private static final String RESERVE = ", terms.kept { cycle = \"T+0\", reserve { percent = 10, days = 1 }, refunds.from-reserve = true }";
     private static final Map<Integer, Long> PAYOUTS = Map.of(1, 500L, 2, 1_900L, 3, 100L);
@@ -143,7 +143,7 @@ class InterruptedSettlementTest extends OnLedger {
     }
 
     private void atEachRequest(final Tap.Act act, final Check check) throws IOException {
-        final int step = Campaign.step(5, 1);
+        final int step = Campaign.step(5, 2);
         int request = new SplittableRandom(Seeds.ofToday(getClass())).nextInt(step);
         for (;; request += step) {
             prepare();

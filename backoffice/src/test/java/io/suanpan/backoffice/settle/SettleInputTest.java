@@ -92,11 +92,27 @@ class SettleInputTest {
     }
 
     @Test
+    void shouldRefuseAListWithoutMerchants() throws IOException {
+        Files.writeString(home.resolve("merchants.csv"), HEADER);
+        assertBad("has no merchants", () -> MerchantList.read(plan(PLAN)).close());
+    }
+
+    @Test
+    void shouldReadADecimalCommaOnlyIfThePlanSaysSo() throws IOException {
+        final String answer = "payout_id;status;amount\n20261124-7;paid;1.234,50\n";
+        assertBad("bank.answers-decimal-mark", () -> rows(plan(PLAN), answer));
+        try (AnswerFile file = AnswerFile.read(home.resolve("answer"), plan(PLAN + "bank.answers-decimal-mark = \",\""), null)) {
+            assertEquals(123_450, Verdict.read(file.verdicts()).amount());
+        }
+    }
+
+    @Test
     void shouldReadEveryMerchantAndFindAnyDuplicate() throws IOException {
         final SplittableRandom random = new SplittableRandom(Seeds.next(getClass()));
         final Plan plan = plan(PLAN);
         for (int round = 0; round < Campaign.size(5, 100); round++) {
-            final List<Merchant> merchants = random.longs(3, Long.MAX_VALUE).distinct().limit(random.nextInt(1, 200))
+            final int most = round == 0 ? 20_000 : 200; // more than a buffer takes
+            final List<Merchant> merchants = random.longs(3, Long.MAX_VALUE).distinct().limit(random.nextInt(most / 4, most))
                 .mapToObj(
                     id -> new Merchant(id, 0, plan.terms().get(0), new Party("S" + PIECES.get(random.nextInt(2)) + "茶", "00" + id, "")))
                 .toList();
@@ -105,12 +121,12 @@ class SettleInputTest {
                 + merchant.party().account() + ",DEFAULT,\r\n";
             final String text = HEADER + merchants.stream().map(row).collect(Collectors.joining());
             Files.writeString(plan.merchants(), text);
-            try (MerchantList list = MerchantList.read(plan, 16)) {
+            try (MerchantList list = MerchantList.read(plan, most / 12)) {
                 list.rewind();
-                assertEquals(merchants, list.next(200));
+                assertEquals(merchants, list.next(most));
             }
             Files.writeString(plan.merchants(), text + row.apply(merchants.get(random.nextInt(merchants.size()))));
-            assertBad("twice", () -> MerchantList.read(plan, 16).close());
+            assertBad("twice", () -> MerchantList.read(plan, most / 12).close());
         }
     }
 

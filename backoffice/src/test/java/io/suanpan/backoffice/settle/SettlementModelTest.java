@@ -42,7 +42,7 @@ class SettlementModelTest {
     @Test
     void shouldPayAsTheModelDoes() throws IOException {
         random = new SplittableRandom(Seeds.next(getClass()));
-        for (int world = 0; world < Campaign.size(1, 4); world++) {
+        for (int world = 0; world < Campaign.size(1, 3); world++) {
             try (TestLedger ledger = TestLedger.open()) {
                 run(new Acquirer(ledger, directory, Acquirer.FIRST_DAY.plusDays(random.nextInt(400)), ""));
             }

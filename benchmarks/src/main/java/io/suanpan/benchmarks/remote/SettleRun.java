@@ -16,6 +16,7 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
 import java.io.Writer;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
- * Measures a settlement beside the node's rates in batches. A node with default settings runs in a process of its own. On each of a few
+ * Measures a settlement beside the node's rates in batches. A node with room for a day runs in a process of its own. On each of a few
  * days it takes plain transfers, and one payment with a fee for each merchant. Then the day is settled with all its files, and the bank
  * pays every payout. The figures are those of the last day, when the code is compiled and each merchant has a past. For one use.
  */
@@ -47,7 +48,8 @@ public final class SettleRun {
     private static final long FIRST_MERCHANT = 10;
     private static final long FEE = 30;
     private static final int LEAST_RETAINED = 1 << 18;
-    private static final int RETAINED_A_MERCHANT = 4;
+    /** Records that stay in memory: those of one day, and both its payouts. */
+    private static final int RETAINED_A_MERCHANT = 8;
     /** A prime above every number of merchants, so that its multiples visit each once, in no order. */
     private static final long STRIDE = 2_147_483_647;
     private static final LocalDate FIRST_DAY = LocalDate.of(2024, 1, 1);
@@ -57,6 +59,7 @@ public final class SettleRun {
     private final Progress progress;
     private SuanpanClient client;
     private long lastId;
+    private long heapBytes;
 
     /**
      * Prepares a run.
@@ -125,11 +128,11 @@ public final class SettleRun {
         final long nodeCpuNs = node.cpuNs();
         final long ownCpuNs = ownCpuNs();
         final long startNs = System.nanoTime();
-        final SettleReport settled = new Settlement(client, plan,
-            (done, all) -> progress.onProgress(date + " settling", (double) done / all, "")).run(date);
+        final SettleReport settled = new Settlement(client, plan, (done, all) -> onSettling(date, done, all)).run(date);
         final double seconds = secondsSince(startNs);
         final Report report = new Report("settle").put("merchants", merchants).put("tps", merchants / seconds).put("seconds", seconds)
-            .put("transfers_per_s", merchants / transferSeconds).put("payments_per_s", merchants / paySeconds)
+            .put("heap_mib", heapBytes >> 20).put("transfers_per_s", merchants / transferSeconds)
+            .put("payments_per_s", merchants / paySeconds)
             .put("share_of_transfers", transferSeconds / seconds).put("share_of_payments", paySeconds / seconds)
             .put("node_cpu_ns_per_merchant", (node.cpuNs() - nodeCpuNs) / merchants)
             .put("settle_cpu_ns_per_merchant", (ownCpuNs() - ownCpuNs) / merchants);
@@ -138,6 +141,15 @@ public final class SettleRun {
             settled.payouts() + " payouts of " + settled.total() + " = " + merchants + " of " + owed);
         answer(plan, date, owed, report);
         return report;
+    }
+
+    /** Measures the heap at the last merchant, on a day whose time does not count. */
+    private void onSettling(final LocalDate date, final long done, final long all) {
+        progress.onProgress(date + " settling", (double) done / all, "");
+        if (done == all && date.equals(FIRST_DAY.plusDays(DAYS - 2L))) {
+            System.gc();
+            heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        }
     }
 
     private void answer(final Plan plan, final LocalDate date, final long owed, final Report report) throws IOException {
