@@ -7,6 +7,7 @@ public final class Totals {
     /** Takes the folder as its argument. */
     public static void main(final String[] args) {
         final SparkSession spark = SparkSession.builder().master("local[1]").config("spark.ui.enabled", false)
+            .config("spark.sql.datetime.java8API.enabled", true)
             .config("spark.driver.bindAddress", "127.0.0.1").config("spark.driver.host", "127.0.0.1").getOrCreate();
         spark.read().parquet(args[0] + "/postings").createOrReplaceTempView("postings");
         spark.sql("""

@@ -13,7 +13,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 
 /**
- * File with rows of one table, ledger and book date: a row of the table {@code totals}.
+ * File with rows of one table, ledger and book date: a row of {@link Table#TOTALS}.
  *
  * @param file  path inside the folder
  * @param total sum of the table's {@linkplain Table#summed summed column}
