@@ -33,7 +33,7 @@ public final class Duck implements AutoCloseable {
         settings.setProperty("memory_limit", MEMORY);
         settings.setProperty("temp_directory", temporary.toAbsolutePath().toString());
         connection = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
-        run("set timezone = 'UTC'");
+        run("set timezone = 'UTC'; set checkpoint_threshold = '1TB'"); // a checkpoint would compress rows that are soon dropped
     }
 
     /** Text as a literal of SQL. */

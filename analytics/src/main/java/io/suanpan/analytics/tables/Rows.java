@@ -16,16 +16,17 @@ final class Rows implements AutoCloseable {
     private static final long NS_PER_US = 1_000;
 
     private final Duck duck;
+    private final Table table;
     private final String name;
-    private final DuckDBAppender appender;
+    private DuckDBAppender appender;
     private long count;
 
     Rows(final Duck duck, final Table table) throws SQLException {
         this.duck = duck;
+        this.table = table;
         name = SCHEMA + '.' + table.text();
         duck.run("create schema if not exists " + SCHEMA);
-        duck.run("create table " + name + " (" + table.written() + ")");
-        appender = duck.appender(SCHEMA, table.text());
+        create();
     }
 
     /** Rows that wait. */
@@ -71,7 +72,11 @@ final class Rows implements AutoCloseable {
     }
 
     Rows id(final Id128 value) throws SQLException {
-        return value.equals(Id128.ZERO) ? none() : text(value.toString());
+        if (value.equals(Id128.ZERO)) {
+            return none();
+        }
+        appender.appendUUID(value.hi(), value.lo());
+        return this;
     }
 
     /** Adds two columns: a time in microseconds, which every reader knows, and the exact timestamp. 0 = none. */
@@ -100,25 +105,31 @@ final class Rows implements AutoCloseable {
 
     /** Writes the rows of one ledger, without that column. */
     void write(final long ledger, final Path file) throws SQLException, IOException {
-        copy("select * exclude (ledger) from " + name + " where ledger = " + ledger, file);
+        copy(" where ledger = " + ledger, file);
     }
 
     /** Writes all rows, and forgets them. */
     void write(final Path file) throws SQLException, IOException {
         appender.flush();
-        copy("select * from " + name, file);
+        copy("", file);
         clear();
     }
 
     /** Forgets the rows that were written. */
     void clear() throws SQLException {
-        duck.run("truncate " + name);
+        close(); // cheaper than deleting them
+        create();
+    }
+
+    private void create() throws SQLException {
+        duck.run("create table " + name + " (" + table.written() + ")");
+        appender = duck.appender(SCHEMA, table.text());
         count = 0;
     }
 
-    private void copy(final String query, final Path file) throws SQLException, IOException {
+    private void copy(final String where, final Path file) throws SQLException, IOException {
         Files.createDirectories(file.getParent());
-        duck.run("copy (" + query + ") to " + Duck.literal(file.toAbsolutePath())
+        duck.run("copy (select " + table.toFile() + " from " + name + where + ") to " + Duck.literal(file.toAbsolutePath())
             + " (format parquet, compression zstd, compression_level 1, parquet_version v2)");
     }
 

@@ -2,23 +2,25 @@ package io.suanpan.analytics.tables;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Stored tables. Their types are those that Spark reads too: ids are text, and no number has more than 38 digits. */
 public enum Table {
     /** Each movement of posted money, once. */
     POSTINGS(Layout.BY_LEDGER_AND_DATE, "amount",
-        Table.MOVEMENT + ", kind varchar, transfer_id varchar, leg bigint, reference_id varchar, key_number bigint"),
+        Table.MOVEMENT + ", kind varchar, transfer_id uuid, leg bigint, reference_id uuid, key_number bigint"),
     /** Each payment that has posted money, with its fees. */
     PAYMENTS(Layout.BY_LEDGER_AND_DATE, "amount",
-        Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id varchar, rule varchar, rule_version bigint"),
+        Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id uuid, rule varchar, rule_version bigint"),
     /** Each refund and reversal of posted money. */
-    REFUNDS(Layout.BY_LEDGER_AND_DATE, "amount", Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, original_id varchar"),
+    REFUNDS(Layout.BY_LEDGER_AND_DATE, "amount", Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, original_id uuid"),
     /** Each change of a hold. */
     HOLD_CHANGES(Layout.BY_LEDGER_AND_DATE, "pending",
-        Table.MOVEMENT + ", kind varchar, hold_id varchar, pending bigint, ends_hold boolean, timeout_s bigint"),
+        Table.MOVEMENT + ", kind varchar, hold_id uuid, pending bigint, ends_hold boolean, timeout_s bigint"),
     /** Each declined payment. */
     DECLINES(Layout.BY_LEDGER_AND_DATE, "amount",
-        Table.MOVEMENT + ", operation varchar, reason varchar, leg bigint, available bigint, reference_id varchar"),
+        Table.MOVEMENT + ", operation varchar, reason varchar, leg bigint, available bigint, reference_id uuid"),
     /** Each account at the close of each book date. */
     CLOSING_BALANCES(Layout.BY_LEDGER_AND_DATE, "debits_posted", Table.BALANCES),
     /** The ledger's own sums at each day-cut. */
@@ -36,8 +38,10 @@ public enum Table {
     /** Names of ledgers and codes as they are now. */
     NAMES(Layout.WHOLE, null, "subject varchar, number bigint, name varchar");
 
-    private static final String USER_DATA = "user_data_128 varchar, user_data_64 ubigint, user_data_32 bigint";
-    private static final String MOVEMENT = "sequence bigint, time timestamptz, timestamp bigint, payment_id varchar, reference varchar, "
+    /** Type of an id until it is written: texts are slow on their way into DuckDB. */
+    private static final String ID = " uuid";
+    private static final String USER_DATA = "user_data_128 uuid, user_data_64 ubigint, user_data_32 bigint";
+    private static final String MOVEMENT = "sequence bigint, time timestamptz, timestamp bigint, payment_id uuid, reference varchar, "
         + "code bigint, debit_account_id bigint, credit_account_id bigint, amount bigint, " + USER_DATA;
     private static final String BALANCES = "account_id bigint, code bigint, version bigint, debits_pending bigint, debits_posted bigint, "
         + "credits_pending bigint, credits_posted bigint, balance bigint";
@@ -70,6 +74,13 @@ public enum Table {
 
     /** Names and types of the columns that a query sees. */
     List<String> columns() {
-        return List.of((layout == Layout.WHOLE ? written() : "book_date date, " + written()).split(", "));
+        return List.of((layout == Layout.WHOLE ? written() : "book_date date, " + written()).replace(ID, " varchar").split(", "));
+    }
+
+    /** Expressions that make the columns of a file from the values of a writer. An id is a number if it has only 64 bits. */
+    String toFile() {
+        return Stream.of(stored.split(", ")).map(column -> (column.endsWith(ID)
+            ? "if(@ < '00000000-0000-0001-0000-000000000000'::uuid, @::uhugeint::varchar, @::varchar) as @" : "@")
+            .replace("@", column.split(" ", 2)[0])).collect(Collectors.joining(", "));
     }
 }

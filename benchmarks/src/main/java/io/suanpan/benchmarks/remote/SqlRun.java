@@ -87,7 +87,7 @@ public final class SqlRun {
         final double parquetSeconds = exportParquet(JournalFiles.of(data));
         final double csvSeconds = exportCsv(JournalFiles.of(data));
         report.put("tps", orders * Order.LEGS / parquetSeconds).put("times_csv", csvSeconds / parquetSeconds)
-            .put("share_of_csv_bytes", report.number("parquet_bytes") / report.number("csv_bytes"));
+            .put("size_ratio", report.number("parquet_bytes") / report.number("csv_bytes"));
         try {
             query(new ParquetFolder(data.resolve(ParquetFolder.USUAL), true));
         } catch (final SQLException e) {

@@ -251,7 +251,7 @@ public final class Report {
             case "reconcile" -> Unit.NONE.text(number("tps")) + " rows/s reconciled";
             case "sql" -> String.format(Locale.ROOT, "%s postings/s to Parquet: %.1f times as fast as CSV, in %.0f %% of its bytes; totals "
                 + "%.1f times as fast as PostgreSQL", Unit.NONE.text(number("tps")), number("times_csv"),
-                100 * number("share_of_csv_bytes"),
+                100 * number("size_ratio"),
                 number("times_postgresql"));
             case "settle" -> Unit.NONE.text(number("tps")) + " merchants/s settled: " + Math.round(100 * number("share_of_payments"))
                 + " % of the rate of payments with a fee, " + Math.round(100 * number("share_of_transfers")) + " % of plain transfers";
