@@ -4,6 +4,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,8 +22,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Only {@link #read} changes an object, and only its reader may have that one. All others are thread-safe. Checks allocate nothing.
  */
 public final class Bounds {
-    /** Bounds of a key that may do all that its role allows. */
-    public static final Bounds NONE = new Bounds();
     /** Most ranges of all kinds together. */
     public static final int MOST_RANGES = 48;
 
@@ -34,11 +33,15 @@ public final class Bounds {
     private static final int KIND_BITS = 4;
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,19})(?:-([0-9]{1,19}))?");
 
+    /** Bounds of a key that may do all that its role allows. */
+    public static final Bounds NONE = new Bounds();
+
     private final Bound[] kinds = new Bound[MOST_RANGES];
     private final long[] ends = new long[2 * MOST_RANGES];
     private final String[] ruleNames = new String[MOST_RANGES];
+    /** For each kind, one bit for each of its ranges. */
+    private final long[] ranges = new long[KINDS.length];
     private int count;
-    private int present;
 
     /**
      * Reads the text of bounds.
@@ -89,20 +92,18 @@ public final class Bounds {
 
     /** Whether there is a bound of a kind. */
     public boolean has(final Bound kind) {
-        return (present & 1 << kind.ordinal()) != 0;
+        return ranges[kind.ordinal()] != 0;
     }
 
     /** Whether a value is in one of the ranges of a kind, or the kind has none. */
     public boolean allows(final Bound kind, final long value) {
-        if (!has(kind)) {
-            return true;
-        }
-        for (int i = 0; i < count; i++) {
-            if (kinds[i] == kind && value >= ends[2 * i] && value <= ends[2 * i + 1]) {
+        for (long left = ranges[kind.ordinal()]; left != 0; left &= left - 1) {
+            final int at = 2 * Long.numberOfTrailingZeros(left);
+            if (value >= ends[at] && value <= ends[at + 1]) {
                 return true;
             }
         }
-        return false;
+        return !has(kind);
     }
 
     /** Whether an account is inside; its ledger is unsigned. */
@@ -128,7 +129,7 @@ public final class Bounds {
     public Bounds read(final FrameWindow frames, final int end) {
         final UnsafeBuffer buffer = frames.buffer();
         count = 0;
-        present = 0;
+        Arrays.fill(ranges, 0);
         int first = end;
         while (areIn(buffer, frames.offset(first - 1))) {
             first--;
@@ -218,8 +219,8 @@ public final class Bounds {
         kinds[count] = kind;
         ends[2 * count] = from;
         ends[2 * count + 1] = to;
-        ruleNames[count++] = ruleName;
-        present |= 1 << kind.ordinal();
+        ruleNames[count] = ruleName;
+        ranges[kind.ordinal()] |= 1L << count++;
     }
 
     private String text(final int range) {

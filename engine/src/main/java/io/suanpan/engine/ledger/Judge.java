@@ -89,7 +89,7 @@ final class Judge {
         this.lookahead = lookahead;
         this.rows = rows;
         idempotency = new Idempotency(books, ruling);
-        confinement = new Confinement(books, idempotency, batch);
+        confinement = new Confinement(books, idempotency, lookahead, batch);
         accountRules = new AccountRules(books);
         final VelocityRules velocityRules = new VelocityRules(books, ruling);
         final PostingChecks checks = new PostingChecks(books.accounts, velocityRules, ruling);

@@ -41,6 +41,7 @@ public final class Confinement {
     private final AccountTable accounts;
     private final RecordTable records;
     private final Idempotency idempotency;
+    private final Lookahead lookahead;
     private final OpenBatch batch;
     private final Bounds bounds = new Bounds();
     /** Sequence of the last frame of the batch whose bounds were read. */
@@ -48,11 +49,12 @@ public final class Confinement {
     /** Key of the current command; 0 = it has no bounds. */
     private int key;
 
-    public Confinement(final Books books, final Idempotency idempotency, final OpenBatch batch) {
+    public Confinement(final Books books, final Idempotency idempotency, final Lookahead lookahead, final OpenBatch batch) {
         this.books = books;
         this.accounts = books.accounts;
         this.records = books.records;
         this.idempotency = idempotency;
+        this.lookahead = lookahead;
         this.batch = batch;
     }
 
@@ -181,9 +183,11 @@ public final class Confinement {
 
     private boolean allowsPayment(final UnsafeBuffer buffer, final int offset) {
         final long debitId = CommandFrame.debitAccountId(buffer, offset);
+        final long creditId = CommandFrame.creditAccountId(buffer, offset);
+        final int debit = lookahead.debitRow(debitId);
         return allowsTerms(CommandFrame.ledger(buffer, offset), CommandFrame.code(buffer, offset))
-            && hasId(debitId) && hasId(CommandFrame.creditAccountId(buffer, offset))
-            && allowsDebit(accounts.find(debitId), CommandFrame.flags(buffer, offset), CommandFrame.amount(buffer, offset));
+            && has(debitId, debit) && has(creditId, lookahead.creditRow(creditId))
+            && allowsDebit(debit, CommandFrame.flags(buffer, offset), CommandFrame.amount(buffer, offset));
     }
 
     private boolean allowsOnRecord(final UnsafeBuffer buffer, final int offset) {
@@ -224,9 +228,12 @@ public final class Confinement {
         return bounds.allows(Bound.LEDGERS, Integer.toUnsignedLong(ledger)) && bounds.allows(Bound.CODES, code);
     }
 
-    /** An account that does not exist is inside if its id is. */
     private boolean hasId(final long id) {
-        final int row = accounts.find(id);
+        return has(id, accounts.find(id));
+    }
+
+    /** An account that does not exist is inside if its id is. */
+    private boolean has(final long id, final int row) {
         return row == AccountTable.NONE ? bounds.allows(Bound.ACCOUNTS, id) : hasRow(row);
     }
 
