@@ -89,25 +89,38 @@ final class AccountRows {
     /** Only the row of a statement has the reference. */
     private String referenceOf(final UUID holdId) {
         final Transfer hold = books.records(List.of(holdId)).get(0);
-        final List<StatementRow> rows = hold.result() != Reason.OK ? List.of()
-            : page(Statement.of(account).fromNs(hold.timestampNs()).limit(1)).rows();
-        return rows.isEmpty() || !rows.get(0).id().equals(holdId) || rows.get(0).reference() == null ? "" : rows.get(0).reference();
+        final StatementRow row = hold.result() == Reason.OK ? first(Statement.of(account).fromNs(hold.timestampNs())) : null;
+        return row == null || !row.id().equals(holdId) || row.reference() == null ? "" : row.reference();
     }
 
     /** Time after the last known row of an earlier date, by bisection. */
     private long beginNs(final LocalDate date) {
-        final List<StatementRow> newest = page(Statement.of(account).newestFirst().limit(1)).rows();
+        final StatementRow newest = first(Statement.of(account).newestFirst());
         long low = 0;
-        for (long high = newest.isEmpty() ? 0 : newest.get(0).timestampNs() + 1; low < high;) {
+        for (long high = newest == null ? 0 : newest.timestampNs() + 1; low < high;) {
             final long middle = low + (high - low) / 2;
-            final List<StatementRow> rows = page(Statement.of(account).fromNs(middle).limit(1)).rows();
-            if (!rows.isEmpty() && (rows.get(0).bookDate() == null || rows.get(0).bookDate().isBefore(date))) {
-                low = rows.get(0).timestampNs() + 1;
-            } else {
-                high = middle;
+            final StatementRow before = middle == 0 ? null : first(Statement.of(account).newestFirst().toNs(middle));
+            if (before != null && !isBefore(before, date)) {
+                high = before.timestampNs();
+                continue;
             }
+            final StatementRow after = first(Statement.of(account).fromNs(middle + 1));
+            if (after == null || !isBefore(after, date)) {
+                return before == null ? low : before.timestampNs() + 1;
+            }
+            low = after.timestampNs() + 1;
         }
         return low;
+    }
+
+    private static boolean isBefore(final StatementRow row, final LocalDate date) {
+        return row.bookDate() == null || row.bookDate().isBefore(date);
+    }
+
+    /** Null = the statement is empty. */
+    private StatementRow first(final Statement statement) {
+        final List<StatementRow> rows = page(statement.limit(1)).rows();
+        return rows.isEmpty() ? null : rows.get(0);
     }
 
     private Statement.Page page(final Statement statement) {

@@ -125,7 +125,7 @@ final class ChannelNights {
             throw new IOException("book date " + date + " is not closed on this node, or is before the first day-cut");
         }
         final ItemFile.Origin origin = new ItemFile.Origin(bill == null ? NO_BILL : stamp(bill), hash(bill), settings());
-        try (WorkDirectory work = new WorkDirectory(null); Backlog earlier = backlog();
+        try (WorkDirectory work = new WorkDirectory(directory.work()); Backlog earlier = backlog();
             ItemFile.Output open = new ItemFile.Output(file(date), origin)) {
             final ReconcileSettings settings = channel.settings(date, work.path());
             final CarryOver carryOver = new CarryOver(settings, earlier, open::add);

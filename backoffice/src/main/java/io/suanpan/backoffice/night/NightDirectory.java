@@ -4,6 +4,7 @@ import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.journal.file.FileTree;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -35,6 +36,7 @@ final class NightDirectory implements Closeable {
                 throw new IOException(path + ": another night is running there. Wait for its end");
             }
             readDecisions();
+            FileTree.delete(work()); // a killed run has left its files
         } catch (final IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -47,6 +49,11 @@ final class NightDirectory implements Closeable {
 
     Path file(final LocalDate date, final String name) {
         return path.resolve(date.toString()).resolve(name);
+    }
+
+    /** Directory for temporary files. */
+    Path work() throws IOException {
+        return Files.createDirectories(file("work"));
     }
 
     static void write(final Path file, final String text) throws IOException {

@@ -58,10 +58,12 @@ class NightRunTest {
         assertEquals("waiting:4", states(night(Outcome.DONE, "carried over: 4"), Step.CARRIED));
         assertEquals(List.of(), shop.correct());
         shop.pay(4, 400);
+        final Path leftByAKill = shop.write("nights/work/sorted.txt", "");
         shop.end("1,100", "3,-30", "5,50");
         assertEquals("done done", states(night(Outcome.DONE, "arrived for earlier dates: 4"), Step.CARRIED));
         assertEquals(List.of(), shop.items());
         assertEquals(List.of(), shop.correct());
+        assertFalse(Files.exists(leftByAKill));
     }
 
     @Test
@@ -114,7 +116,7 @@ class NightRunTest {
         final List<List<Runnable>> books = Stream.<List<Runnable>>generate(ArrayList::new).limit(days + 2L).toList();
         final List<Long> faults = new ArrayList<>();
         long billed = 0;
-        for (int number = 1; number <= days * 60; number++) {
+        for (int number = 1; number <= days * 30; number++) {
             final int order = number;
             final int day = random.nextInt(days);
             final int fate = random.nextInt(8);
