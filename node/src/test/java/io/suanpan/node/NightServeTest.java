@@ -8,6 +8,7 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.config.DayCutSchedule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -81,12 +82,12 @@ class NightServeTest {
             final List<ServingNode> nodes = new ArrayList<>(cluster.nodes());
             Await.until("the first cut", () -> !nights(nodes.get(0)).contains("\"book_date\":null"));
             final boolean hasTwoDates = !nights(nodes.get(0)).contains(date.toString());
-            for (final ServingNode node : cluster.nodes()) {
-                if (nodes.size() == 3 && node.metric("suanpan_role{role=\"leader\"}") == 1) {
-                    node.kill();
-                    nodes.remove(node);
-                }
-            }
+            Await.until("a leader", () -> nodes.stream().anyMatch(NightServeTest::leads));
+            final ServingNode leader = nodes.stream().filter(NightServeTest::leads).findFirst().orElse(nodes.get(0));
+            leader.kill();
+            nodes.remove(leader);
+            Await.until("a new leader", () -> nodes.stream().anyMatch(NightServeTest::leads)
+                && nodes.stream().allMatch(node -> get(node, "/health/ready").statusCode() == 200));
             Await.until("the second cut", () -> nodes.stream().allMatch(node -> nights(node).contains(date.toString())));
             if (hasTwoDates) {
                 send(nodes.get(0), "{'op':'open_account','id':1,'ledger':156,'code':1001}");
@@ -140,9 +141,17 @@ class NightServeTest {
         return ended;
     }
 
+    private static boolean leads(final ServingNode node) {
+        return get(node, "/metrics").body().contains("suanpan_role{role=\"leader\"} 1");
+    }
+
     private static String nights(final ServingNode node) {
+        return get(node, "/v1/nights").body();
+    }
+
+    private static HttpResponse<String> get(final ServingNode node, final String path) {
         try {
-            return node.get("/v1/nights").body();
+            return node.get(path);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
