@@ -84,6 +84,9 @@ class NightRunTest {
         assertRefused("is not the id of an open item", () -> shop.night(run -> run.clearing(List.of(first.get(0), "7"))));
         assertEquals("waiting:4 done done", states(shop.night(), Step.DIFFERENCES));
         shop.night(run -> run.clearing(first));
+        for (final String name : List.of("night.conf", "nights/decisions.txt")) { // as an editor of Windows saves them
+            shop.write(name, '\uFEFF' + Files.readString(shop.home.resolve(name)).replace("\n", " \r\n\r\n"));
+        }
         assertEquals("waiting:3 done done", states(shop.night(run -> run.clearing(first)), Step.DIFFERENCES));
         assertEquals(List.of(-40L, 3L, 5L), shop.correct());
         shop.end();
