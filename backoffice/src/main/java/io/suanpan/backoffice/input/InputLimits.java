@@ -8,7 +8,7 @@ public final class InputLimits {
     public static final int CELL_CHARACTERS = 1 << 16;
     /** Cells of a row. */
     public static final int COLUMNS = 4_096;
-    /** Rows above the header that are searched for it. */
+    /** Rows above the header that are searched for it. Together they have no more characters than a line. */
     public static final int TITLE_ROWS = 100;
     /** Levels of XML elements, and of objects and lists in settings. */
     public static final int DEPTH = 64;
@@ -22,6 +22,12 @@ public final class InputLimits {
     public static final int UNPACKED_RATIO = 200;
     /** Bytes that no archive may exceed. */
     public static final long UNPACKED_BYTES = 64L << 30;
+
+    /** Refusal of a line with more than {@link #LINE_CHARACTERS}. */
+    public static final String LINE_TOO_LONG = "is longer than the limit of " + LINE_CHARACTERS
+        + " characters; check that this is the right file";
+    /** Refusal of a row with more than {@link #COLUMNS}. */
+    public static final String TOO_MANY_COLUMNS = "has more than the limit of " + COLUMNS + " columns; check that this is the right file";
 
     private InputLimits() {}
 }

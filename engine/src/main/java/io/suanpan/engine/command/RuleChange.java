@@ -41,8 +41,12 @@ public enum RuleChange {
     ONE_ATTEMPT_SUCCEEDS(3, "another attempt, or another form of a payment, can move the money of one order number twice"),
     /** What a velocity limit leaves is at least 0, so it accepts an amount of 0. */
     VELOCITY_LEAVES_ZERO(3, "a velocity limit that was lowered below its use shows a negative available amount"),
+    /** Commands, records and accounts have the key that has sent them, and the ledger keeps a key within its {@link Bounds}. */
+    KEYS_AND_BOUNDS(3, null),
     /** Accounts, ledgers and codes have names, which the digest covers. */
     NAMES(3, null, Operation.SET_NAME, Operation.LOOKUP_NAME),
+    /** The ledger keeps the {@link NightNote}s that acts carry, and the digest covers them. */
+    NIGHTS(3, null),
     /** A day-cut has the bound of its node and the flag {@code far_ahead}, see {@link DayCuts}. */
     DAY_CUT_HAS_BOUND(3, "a day-cut to a mistyped year is accepted, and cannot be taken back");
 

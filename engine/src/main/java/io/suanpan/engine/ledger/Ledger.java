@@ -33,10 +33,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Ledger {
     final Books books;
     final boolean remembersAll;
+    final Judge judge;
     HistoryFeed history;
     private final Lookahead lookahead;
     private final RowMemory rows;
-    private final Judge judge;
     private final Chains chains;
     private final Checkpoints checkpoints;
     private final LedgerState state;
@@ -112,6 +112,7 @@ public final class Ledger {
         if (history != null) {
             history.endEntry();
         }
+        judge.endEntry(commands, results);
         final int last = commands.offset(count - 1);
         sequence = CommandFrame.sequence(buffer, last);
         timestamp = CommandFrame.timestamp(buffer, last);
@@ -124,8 +125,8 @@ public final class Ledger {
      * Answers reads outside the order of commands, without changing the state or its digest. Results show the state
      * after the last applied command, with its sequence and timestamp: a hold that is due since then is still live.
      *
-     * @param frames  checked reads that are not linked; they receive that sequence and timestamp
-     * @param results receives one result for each read; the same count
+     * @param frames  checked reads that are not linked, and then the bounds of their key; they receive that sequence and timestamp
+     * @param results receives one result for each read
      * @param target  receives the rows of page reads, instead of {@link #rows()}
      */
     public void read(final FrameWindow frames, final FrameWindow results, final RowMemory target) {

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.PortContext;
 import io.suanpan.access.Tls;
+import io.suanpan.backoffice.input.InputLimits;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
@@ -19,12 +20,14 @@ import io.suanpan.history.HistoryContext;
 import io.suanpan.http.HttpContext;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.retention.RetentionRules;
+import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.format.Compression;
 import io.suanpan.tcp.TcpContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -71,9 +74,17 @@ public final class NodeSettings {
         if (!Files.isRegularFile(file)) {
             throw new SettingsException(file + (Files.exists(file) ? ": is not a file" : ": no such file"), null);
         }
-        // Without a directory in the name, the library would ignore an include.
-        return checked(() -> ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
-            ConfigParseOptions.defaults().setAllowMissing(false).setOriginDescription(file.toString())));
+        if (file.toFile().length() > InputLimits.SETTINGS_CHARACTERS) {
+            throw new SettingsException(file + ": is larger than the limit of " + InputLimits.SETTINGS_CHARACTERS
+                + " bytes; check that this is the right file", null);
+        }
+        try {
+            // Without a directory in the name, the library would ignore an include.
+            return checked(() -> ConfigFactory.parseFile(file.toAbsolutePath().toFile(),
+                ConfigParseOptions.defaults().setAllowMissing(false).setOriginDescription(file.toString())));
+        } catch (final StackOverflowError e) {
+            throw new SettingsException(file + ": is nested too deeply; check its brackets and includes", null);
+        }
     }
 
     /** Reads a text in HOCON, as {@link #read} does with a file. */
@@ -111,6 +122,11 @@ public final class NodeSettings {
     /** Commands between two checkpoints with digests; 0 = never. */
     public long checkpointCommands() {
         return reader().number("node.checkpoint-commands", 0);
+    }
+
+    /** Times at which the node cuts the day; null = it does not. */
+    public DayCutSchedule dayCut() {
+        return DayCutSchedule.read(reader());
     }
 
     /** Limits for the free space on the disk of the data directory. */
@@ -171,7 +187,7 @@ public final class NodeSettings {
 
     private static LedgerContext ledger(final Config given, final SortedMap<String, String> others) {
         final LedgerContext ledger = new LedgerContext();
-        final SettingsReader reader = new SettingsReader(given.withFallback(configOf(others)).withFallback(REFERENCE));
+        final SettingsReader reader = new SettingsReader(given.withFallback(JournaledSettings.of(others)).withFallback(REFERENCE));
         reader.integer("ledger.accounts", ledger::accounts);
         reader.integer("ledger.transfers", ledger::transfers);
         reader.integer("ledger.holds", ledger::holds);
@@ -346,6 +362,13 @@ public final class NodeSettings {
         return new ClusterSettings(reader());
     }
 
+    /** These settings with other addresses of the members. */
+    public NodeSettings withMembers(final List<MemberAddress> members, final List<String> httpAddresses) {
+        return new NodeSettings(
+            given.withValue("cluster.members", ConfigValueFactory.fromIterable(members.stream().map(MemberAddress::ingress).toList()))
+                .withValue("cluster.http-addresses", ConfigValueFactory.fromIterable(httpAddresses)));
+    }
+
     /** Whether the file sets {@code cluster.durability}. Otherwise it depends on the member's directory. */
     public boolean hasClusterDurability() {
         return given.hasPath("cluster.durability");
@@ -356,6 +379,7 @@ public final class NodeSettings {
         durability();
         checkpointCommands();
         disk();
+        dayCut();
         ledger(new TreeMap<>());
         journal();
         retention();
@@ -372,20 +396,5 @@ public final class NodeSettings {
 
     private SettingsReader reader() {
         return new SettingsReader(all);
-    }
-
-    private static Config configOf(final SortedMap<String, String> journaled) {
-        Config config = ConfigFactory.empty("the journal");
-        for (final var parameter : journaled.entrySet()) {
-            final boolean isTime = parameter.getKey().equals("retention_s");
-            final String name = switch (parameter.getKey()) {
-                case "retention_s" -> "ledger.retention";
-                case "remembers_all" -> "history.enabled";
-                default -> "ledger." + parameter.getKey().replace('_', '-');
-            };
-            config = config.withValue(name,
-                ConfigValueFactory.fromAnyRef(isTime ? parameter.getValue() + " s" : parameter.getValue(), "the journal"));
-        }
-        return config;
     }
 }

@@ -16,6 +16,7 @@ import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.PageSelection;
 import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.NameRules;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,13 +33,15 @@ public final class BookReads {
     private final ResultWriter writer;
     private final BookWriter bookWriter;
     private final PageSelection selection;
+    private final Confinement confinement;
     /** One record from the history. */
     private final RecordTable past = new RecordTable(1, 0);
 
-    public BookReads(final Books books, final ResultWriter writer) {
+    public BookReads(final Books books, final ResultWriter writer, final Confinement confinement) {
         this.books = books;
         this.nameRules = new NameRules(books);
         this.writer = writer;
+        this.confinement = confinement;
         this.bookWriter = new BookWriter(books);
         this.selection = new PageSelection(books.records);
     }
@@ -72,7 +75,8 @@ public final class BookReads {
         }
         select(commands, command, row);
         final int count = selection.count();
-        final boolean isContinued = books.retention.remembersAll() && selection.needsOlder();
+        final boolean isContinued = books.retention.remembersAll() && selection.needsOlder()
+            && CommandFrame.fromTimestamp(commands, command) <= books.postings.oldestTimestamp();
         // The answering thread looks for pages only if they have taken rows.
         final int unused = isContinued && count == 0 ? 1 : 0;
         if (count + unused > rows.free()) {
@@ -183,7 +187,8 @@ public final class BookReads {
         int count = 0;
         for (int rank = 0; rank < groups.size(); rank++) {
             final int group = groups.sorted(rank);
-            final int sums = date == 0 ? groups.sums(group) : groups.sumsAt(group, date);
+            final int sums = !confinement.seesGroup(group) ? GroupTable.NOT_OPEN
+                : date == 0 ? groups.sums(group) : groups.sumsAt(group, date);
             if (sums == GroupTable.FORGOTTEN) {
                 return ResultCode.BOOK_DATE_FORGOTTEN;
             }
@@ -207,6 +212,9 @@ public final class BookReads {
         }
         if (rule == FeeRules.NONE) {
             return ResultCode.NOT_FOUND;
+        }
+        if (!confinement.seesRule(rule)) {
+            return ResultCode.OUT_OF_BOUNDS;
         }
         final int count = rules.lines(rule);
         if (count > rows.free()) {

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
@@ -28,6 +29,7 @@ public final class Books {
     public final VelocityBooks velocityBooks;
     public final FeeRules feeRules;
     public final NameBooks names;
+    public final NightBooks nights;
     public final PostingFeed feed;
     public final BookDates dates;
     public final ClosingTable closings;
@@ -63,6 +65,7 @@ public final class Books {
         velocityBooks = new VelocityBooks(velocities, digest, undo);
         feeRules = new FeeRules(digest, undo);
         names = new NameBooks(digest, undo);
+        nights = new NightBooks(digest, undo);
         feed = new PostingFeed(accounts, records, feeRules, listener);
         formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
     }
@@ -205,6 +208,12 @@ public final class Books {
         groups.touch(accounts.group(row), dates.current());
         digest.enter(Mixing.mix(terms(row)));
         digest.enter(detailsHash(row));
+    }
+
+    /** Whether an account is inside the bounds of a key. */
+    public boolean isInside(final int row, final Bounds bounds) {
+        final int group = accounts.group(row);
+        return bounds.allowsAccount(accounts.rows[row + AccountTable.ID], groups.ledger(group), groups.code(group));
     }
 
     /** Book date of an account's opening; 0 = before all remembered day-cuts. */
@@ -357,6 +366,7 @@ public final class Books {
             case UndoLog.GROUP_CLOSING -> groups.takeBackClosing(record);
             case UndoLog.RULE_ADDED -> feeRules.takeBack(record);
             case UndoLog.NAME -> names.takeBack();
+            case UndoLog.NIGHT -> nights.takeBack();
             case UndoLog.CUT -> dates.takeBack(record);
             case UndoLog.RECORD_BALANCES ->
                 undo.popInto(records.balances, records.balancesAt(record), RecordTable.BALANCES);

@@ -3,8 +3,10 @@ import { account } from './account.js';
 import { isDue, refresh, request, sweep, use } from './api.js';
 import { books } from './books.js';
 import { h, patch, redraw } from './dom.js';
+import { events } from './events.js';
 import { members } from './members.js';
 import { learn, takeAsked } from './names.js';
+import { nights } from './nights.js';
 import { bookDate, useNode } from './node.js';
 import { overview } from './overview.js';
 import { badge, button, empty, field, href, loading, marked, note, onValues, route } from './parts.js';
@@ -12,7 +14,7 @@ import { search } from './search.js';
 import { term } from './terms.js';
 import { isChinese, localTime, t } from './text.js';
 
-const PAGES = new Map(Object.entries({ overview, books, members, account, search }));
+const PAGES = new Map(Object.entries({ overview, books, nights, members, events, account, search }));
 const NAMES_MS = 10000;
 const NAMES_AT_ONCE = 100;
 const TIME_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -79,7 +81,8 @@ function find({ q }) {
 }
 
 function top(node, { page }) {
-  const tabs = { overview: t('Overview'), books: t('Books'), members: node.own ? t('Members') : t('Node') };
+  const tabs = { overview: t('Overview'), books: t('Books'), nights: t('End of day'),
+    members: node.own ? t('Members') : t('Node'), events: t('Events') };
   const hint = t('Order number, payment id or account');
   const role = node.own ? `${t('Member {0}', node.own.member)} · ${term(node.role)}` : term(node.role);
   return [
@@ -101,6 +104,7 @@ function trouble({ stop, error, obstacle, metrics }) {
   if (stop?.status === 'stepped_down') {
     return ['warn', t('The leader has stepped down'), t('It returns as a follower.')];
   }
+  if (stop?.status === 'restarts') return ['warn', t('The node is starting'), t('The list of members changes.')];
   if (stop) return ['bad', t('The node has stopped'), t('It was asked to shut down.')];
   if (error) {
     return ['bad', t('No connection to the node'),
@@ -142,7 +146,7 @@ const bottom = node => [
     button(isChinese ? 'English' : '中文', () => restart(localStorage, 'language', isChinese ? 'en' : 'zh'),
       { lang: isChinese ? 'en' : 'zh-CN' }),
     button(theme() === 'dark' ? t('Light') : t('Dark'), switchTheme),
-    node.key?.key > 0 && [h('span', `${node.key.name} (${node.key.role})`),
+    node.key?.key > 0 && [h('span', `${node.key.name} (${[node.key.role, node.key.bounds ?? []].flat().join(' ')})`),
       sessionStorage.accessKey && button(t('Sign out'), () => restart(sessionStorage, 'accessKey', ''))]),
 ];
 
