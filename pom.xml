@@ -39,6 +39,7 @@
         <module>gateway-adapter</module>
         <module>backoffice</module>
         <module>node</module>
+        <module>feed</module>
         <module>benchmarks</module>
         <module>distribution</module>
     </modules>
@@ -82,6 +83,7 @@
         <jmh.version>1.37</jmh.version>
         <jnr-ffi.version>2.2.15</jnr-ffi.version>
         <junit.version>5.14.4</junit.version>
+        <kafka.version>4.4.0</kafka.version>
         <lincheck.version>3.7</lincheck.version>
         <lz4.version>1.10.2</lz4.version>
         <logback.version>1.6.6</logback.version>
@@ -181,6 +183,11 @@
             <dependency>
                 <groupId>io.suanpan</groupId>
                 <artifactId>suanpan-node</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.suanpan</groupId>
+                <artifactId>suanpan-feed</artifactId>
                 <version>${project.version}</version>
             </dependency>
 
@@ -349,6 +356,24 @@
                 <groupId>com.google.code.externalsortinginjava</groupId>
                 <artifactId>externalsortinginjava</artifactId>
                 <version>${externalsort.version}</version>
+            </dependency>
+
+            <!-- the feed -->
+            <dependency>
+                <groupId>org.apache.kafka</groupId>
+                <artifactId>kafka-clients</artifactId>
+                <version>${kafka.version}</version>
+                <!-- A tool uses the node's. -->
+                <exclusions>
+                    <exclusion>
+                        <groupId>at.yawk.lz4</groupId>
+                        <artifactId>lz4-java</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>com.github.luben</groupId>
+                        <artifactId>zstd-jni</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
 
             <!-- figures -->

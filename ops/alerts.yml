@@ -42,6 +42,21 @@ groups:
           summary: "{{ $labels.instance }} does not follow its cluster"
           runbook: docs/operate/monitor.md#suanpanstandbybehind
 
+      - alert: SuanpanFeedBehind
+        expr: suanpan_feed_lag_seconds > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The feed {{ $labels.feed }} on {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
+          runbook: docs/operate/monitor.md#suanpanfeedbehind
+
+      - alert: SuanpanFeedJournalMissing
+        expr: suanpan_feed_journal_missing == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} lacks commands that the feed {{ $labels.feed }} needs"
+          runbook: docs/operate/monitor.md#suanpanfeedjournalmissing
+
       - alert: SuanpanBooksWrong
         expr: suanpan_books_balanced == 0 or suanpan_task_failed{task="audit"} == 1
         labels: {severity: critical}

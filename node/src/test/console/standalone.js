@@ -1,6 +1,7 @@
 // A night at a standalone node with keys and 100,000 accounts, under load.
 const assert = require('node:assert/strict');
 const { execFileSync } = require('node:child_process');
+const fs = require('node:fs');
 const { click, confirm, fact, panel, photograph, run, search, see, signIn } = require('./browser');
 const {
   CHANNEL, FEES, GUARD, MERCHANT, SUSPENSE, call, home, load, move, open, openAccounts, send, serve, suanpan, until,
@@ -28,6 +29,15 @@ async function startEmpty(page) {
   await see('Yes, debits equal credits');
   await see('Everything if this disk fails');
   await photograph('empty');
+}
+
+async function showALateFeed() {
+  fs.mkdirSync(`${data}/feeds/shop`, { recursive: true });
+  fs.writeFileSync(`${data}/feeds/shop/progress`, `sequence=0\ncomplete_ms=${Date.now() - 600e3}\nneeds_after=0\n`);
+  await see('Yes, but a feed is behind');
+  await see(/min.* behind/, fact('Feed shop'));
+  fs.rmSync(`${data}/feeds`, { recursive: true });
+  await see('Yes, no payments now');
 }
 
 async function pay() {
@@ -218,5 +228,6 @@ async function stopAndReturn(page) {
   await see(/Sign in.*revoked/);
 }
 
-run(startEmpty, pay, askFiveQuestionsAtTheFirstScreen, agreeWithMetrics, askWhatAnOrderDidAndWhyItWasDeclined,
-  readTheBooks, watchTheNights, actOnAnAccount, listTheActs, showBadNews, holdRoles, stopAndReturn);
+run(startEmpty, showALateFeed, pay, askFiveQuestionsAtTheFirstScreen, agreeWithMetrics,
+  askWhatAnOrderDidAndWhyItWasDeclined, readTheBooks, watchTheNights, actOnAnAccount, listTheActs, showBadNews,
+  holdRoles, stopAndReturn);

@@ -37,7 +37,16 @@ final class OrderOptions {
         description = "Starts the nodes with the launcher of another build, such as ../old/suanpan. The load is that of this build.")
     private Path program;
 
+    @Option(names = "--feed", hidden = true,
+        description = "Then measures a feed to standard output: how fast it catches up, and its delay at a tenth of the highest rate.")
+    private boolean feed;
+
+    @Option(names = "--kafka", paramLabel = "HOST:PORT", hidden = true,
+        description = "With --feed: also measures a feed to this broker, and a bare producer of the same bytes, in temporary topics.")
+    private String kafka;
+
     void checkUnused() {
+        require(!feed && kafka == null, "--feed and --kafka", "need --scenario orders");
         require(preload == 0 && !echo && Stream.of(fees, durability, config, program).allMatch(Objects::isNull),
             "--fees, --preload, --cluster-durability, --echo, --config and --program", "need --scenario orders");
     }
@@ -52,7 +61,9 @@ final class OrderOptions {
         require(durability == null || durability.matches("cluster(\\+disk)?"), "--cluster-durability", "must be cluster or cluster+disk");
         require(members > 0 || (durability == null && !echo), "--cluster-durability and --echo", "need --members");
         require(config == null || Files.isRegularFile(config), "--config", config + " is no file");
+        require(!feed || members == 0, "--feed", "measures a standalone node; remove --members");
+        require(kafka == null || (feed && kafka.matches("[\\w.-]+:\\d{1,5}")), "--kafka", "must be HOST:PORT, and needs --feed");
         return new OrderSettings(legs, byRule, preload, durability == null ? "cluster+disk" : durability, echo,
-            program == null ? null : ReportOptions.launcher("--program", program), config);
+            program == null ? null : ReportOptions.launcher("--program", program), config, feed, kafka);
     }
 }

@@ -85,6 +85,7 @@ class BenchVerbTest {
         "bench --ids numbers                               | --ids: numbers needs --scenario orders",
         "bench --preload 5                                 | need --scenario orders",
         "bench --scenario orders --ring 65536              | --ring: is not possible with --scenario orders",
+        "bench --scenario orders --feed --members 3        | --feed: measures a standalone node",
         "bench --scenario orders --legs 17                 | --legs: must be 1 to 16",
         "bench --scenario orders --echo                    | need --members",
         "bench --scenario orders --engine redis --legs 2   | --engine: redis and postgresql take only",
@@ -275,6 +276,12 @@ class BenchVerbTest {
                 assertEquals(Set.of("ok", "exists", "exceeds_credits"), run.numbers("answers").keySet());
             }
         }
+    }
+
+    @Test
+    void shouldMeasureAFeed() {
+        assertEquals(0, run(SHORT + "--scenario orders --feed --data " + directory.resolve("data")), () -> out + "\n" + err);
+        assertTrue(out.toString().contains("The feed catches up at") && out.toString().contains("from answer to event"), out::toString);
     }
 
     /** The verdict depends on the speed of the machine; the checks of the runs and the arithmetic do not. */

@@ -14,6 +14,10 @@ import io.netty.pkitesting.X509Bundle;
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.process.SmallDisk;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.journal.JournalContext;
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.node.feeds.FeedNote;
+import io.suanpan.node.feeds.FeedNotes;
 import io.suanpan.node.logs.JsonLog;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.io.IOException;
@@ -133,6 +137,7 @@ class AlertsTest {
         snapshot();
         assertEquals(0, audit());
         Files.createFile(data.resolve("tasks/backup.ok"));
+        new FeedNotes(data).write(new FeedNote("payments", 1, System.currentTimeMillis() + Duration.ofHours(1).toMillis(), 0));
         prometheus.awaitReady();
     }
 
@@ -140,7 +145,7 @@ class AlertsTest {
     private ServingNode startBroken() throws Exception {
         final Path broken = home.resolve("broken");
         OldRules.begin(broken, ServingNode.SETTINGS);
-        NightShift.writeBooks(broken, ServingNode.SETTINGS, 350_000, Duration.ofHours(1));
+        NightShift.writeBooks(broken, ServingNode.SETTINGS + "journal.roll-bytes = 1 MiB", 350_000, Duration.ofHours(1));
         IoUtil.delete(broken.resolve("history").toFile(), false);
         final X509Bundle tls = new CertificateBuilder().subject("CN=broken").ecp256().setIsCertificateAuthority(true)
             .notAfter(Instant.now().plus(Duration.ofDays(1))).addSanIpAddress("127.0.0.1").buildSelfSigned();
@@ -195,6 +200,13 @@ class AlertsTest {
     }
 
     private void breakTasks() {
+        raise("FeedBehind", SINGLE, () -> new FeedNotes(data).write(new FeedNote("payments", 1, 0, 0)));
+        raise("FeedJournalMissing", "broken", () -> {
+            final List<Path> files = CycleFiles.list(home.resolve("broken").resolve(JournalContext.QUEUE_DIRECTORY));
+            new FeedNotes(home.resolve("broken")).write(new FeedNote("payments", 1, 0, 0));
+            assertTrue(files.size() > 1, files::toString);
+            Files.delete(files.get(0));
+        });
         raise("TaskOverdue", SINGLE,
             () -> Files.setLastModifiedTime(data.resolve("tasks/backup.ok"), FileTime.from(Instant.now().minus(Duration.ofHours(27)))));
         raise("TaskFailed", SINGLE, () -> {

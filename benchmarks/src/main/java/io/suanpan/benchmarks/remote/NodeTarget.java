@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.openjdk.jmh.annotations.State;
 
 /**
  * Node in another process. The run opens its accounts, fills its tables and reads its books through the Java client,
@@ -38,6 +40,9 @@ public class NodeTarget implements Target {
     private final ClientRequests requests;
     private final Callers callers;
     private final Answers answers = new Answers();
+
+    /** Receiver of the sequences of answers; null = none. */
+    volatile LongConsumer watcher;
 
     /** Starts a node for a run with {@link RunSettings#via()}, and connects to it. */
     public NodeTarget(final RunSettings settings) throws IOException {
@@ -76,10 +81,20 @@ public class NodeTarget implements Target {
         } else {
             final CompletableFuture<List<Outcome>> outcomes = count == 1
                 ? client.submit(requests.command(batch, 0)).thenApply(List::of) : client.submit(requests.batch(batch));
-            outcomes.whenComplete((all, failure) -> answer(handler, failure,
-                () -> ClientRequests.write(all, answers.begin(operation, count))));
+            outcomes.whenComplete((all, failure) -> answer(handler, failure, () -> {
+                watch(all);
+                ClientRequests.write(all, answers.begin(operation, count));
+            }));
         }
         return Submission.ACCEPTED;
+    }
+
+    private void watch(final List<Outcome> outcomes) {
+        final LongConsumer sequences = watcher;
+        if (sequences != null) {
+            outcomes.stream().filter(outcome -> outcome.status() == Outcome.Status.SUCCEEDED).mapToLong(Outcome::sequence).max()
+                .ifPresent(sequences);
+        }
     }
 
     /** Handlers expect one thread; the client may use several. */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -135,6 +136,11 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         return legs.size() == (isSearch ? settings.orders().legs() : 1) && legs.stream().allMatch(leg -> leg.result() == Reason.OK)
             && legs.get(0).debitAccountId() == order.customer() && legs.get(0).creditAccountId() == order.merchant()
             && legs.get(0).amount() == order.amount();
+    }
+
+    @Override
+    public void watchAnswers(final LongConsumer sequences) {
+        watcher = sequences;
     }
 
     @Override

@@ -45,6 +45,10 @@ public final class OrderRun {
             phases.openAccounts();
             target.setFees();
             measure(phases, target);
+            if (settings.orders().feed() && !settings.isRival()) {
+                new FeedRun(settings, target, report, progress).run(sum(OrderFlow::orders),
+                    (rate, seconds) -> phases.measure("paying beside the feed", paced(rate), seconds).figures());
+            }
             final Yardsticks yardsticks = new Yardsticks(settings, progress);
             yardsticks.measure();
             yardsticks.addTo(report);
@@ -86,9 +90,13 @@ public final class OrderRun {
     }
 
     private LoadShape half() {
+        return paced(report.number("commands_per_s") / 2);
+    }
+
+    private LoadShape paced(final double rate) {
         final LoadShape shape = settings.shape();
         return new LoadShape(shape.drivers(), shape.sessions(), PACED_IN_FLIGHT, shape.batch(),
-            Math.max(1, report.number("commands_per_s") / 2), shape.idle(), shape.patience());
+            Math.max(1, rate), shape.idle(), shape.patience());
     }
 
     private void check(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {

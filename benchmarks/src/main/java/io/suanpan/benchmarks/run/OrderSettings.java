@@ -12,5 +12,9 @@ import java.nio.file.Path;
  * @param echo              whether a cluster is compared with one that only echoes, at half of its highest rate
  * @param program           launcher of the build whose nodes are measured; null = this build
  * @param config            more settings of the nodes; null = none
+ * @param feed              whether a feed is measured afterwards
+ * @param kafka             address of a broker for that feed; null = none
  */
-public record OrderSettings(int legs, boolean byRule, long preload, String clusterDurability, boolean echo, Path program, Path config) {}
+public record OrderSettings(
+    int legs, boolean byRule, long preload, String clusterDurability, boolean echo, Path program, Path config, boolean feed,
+    String kafka) {}

@@ -4,6 +4,7 @@ import io.suanpan.benchmarks.load.Order;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** Target that takes the scenario {@code orders}, in processes of its own. */
@@ -15,6 +16,11 @@ public interface OrderTarget extends Target {
 
     /** Searches an order by its number or id. Returns whether it is stored as paid, with the same accounts and amount. */
     boolean finds(Order order) throws IOException;
+
+    /** Passes on the highest sequence of each answer that has paid something, on the thread that answers; null = no longer. */
+    default void watchAnswers(final LongConsumer sequences) {
+        // Other databases have no sequences.
+    }
 
     /** Main process of each server. Any thread. */
     List<ProcessHandle> servers();

@@ -76,9 +76,15 @@ public final class JsonBytes {
      * @param name ASCII that needs no escape
      */
     public JsonBytes name(final String name) {
-        separate();
-        quoteAscii(name);
-        put(':');
+        final int at = length + (first ? 0 : 1);
+        final int size = name.length();
+        reserve(size + ",\"\":".length());
+        bytes[length] = ',';
+        bytes[at] = '"';
+        copy(name, at + 1);
+        bytes[at + size + 1] = '"';
+        bytes[at + size + 2] = ':';
+        length = at + size + 3;
         first = true;
         return this;
     }
@@ -259,12 +265,14 @@ public final class JsonBytes {
     }
 
     private void putAscii(final String value) {
-        final int size = value.length();
-        reserve(size);
-        for (int i = 0; i < size; i++) {
-            bytes[length + i] = (byte) value.charAt(i);
-        }
-        length += size;
+        reserve(value.length());
+        copy(value, length);
+        length += value.length();
+    }
+
+    @SuppressWarnings("deprecation") // right for ASCII, and the only copy of a string without a loop or a new array
+    private void copy(final String ascii, final int at) {
+        ascii.getBytes(0, ascii.length(), bytes, at);
     }
 
     private void putUnsigned(final long value) {
@@ -304,9 +312,12 @@ public final class JsonBytes {
     }
 
     private void putHex(final long bits, final int from, final int to) {
+        reserve(2 * Long.BYTES);
+        int at = length;
         for (int shift = from; shift >= to; shift -= 4) {
-            put((char) HEX[(int) (bits >>> shift) & 0xF]);
+            bytes[at++] = HEX[(int) (bits >>> shift) & 0xF];
         }
+        length = at;
     }
 
     private void put(final char ascii) {

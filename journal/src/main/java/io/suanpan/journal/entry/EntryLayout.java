@@ -72,7 +72,8 @@ public final class EntryLayout {
     static final int SCHEMA_VERSION_OFFSET = 68;
     static final int FRAME_BYTES_OFFSET = 70;
     static final int PAYLOAD_CRC_OFFSET = 72;
-    static final int HEADER_CRC_OFFSET = 76;
+    /** Offset of the checksum of the header. */
+    public static final int HEADER_CRC_OFFSET = 76;
 
     private EntryLayout() {}
 

@@ -20,6 +20,7 @@ public final class DocumentScanner implements AutoCloseable {
     /** Bytes of a header word. */
     public static final int WORD_BYTES = 4;
 
+    private static final int FIRST_READ_BYTES = 4 << 10;
     private static final int LENGTH_MASK = 0x3FFF_FFFF;
     private static final int METADATA = 0x4000_0000;
     private static final int INCOMPLETE = 0x8000_0000;
@@ -51,6 +52,8 @@ public final class DocumentScanner implements AutoCloseable {
     private long documentPosition;
     private int documentLength;
     private long documents;
+    /** Bytes of the next read, unless a document needs more. */
+    private int readBytes = Integer.MAX_VALUE;
     private Stop stop = Stop.NONE;
 
     /** Creates a scanner with its own window. */
@@ -117,6 +120,31 @@ public final class DocumentScanner implements AutoCloseable {
         return false;
     }
 
+    /**
+     * Continues a scan that has stopped, with what a writer has added since. It reads little at first.
+     *
+     * @param again whether the last document is read once more
+     */
+    void resume(final boolean again) {
+        if (again) {
+            position = documentPosition;
+            documents--;
+        }
+        try {
+            size = bytes.size();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read " + file.path(), e);
+        }
+        windowLength = 0;
+        readBytes = FIRST_READ_BYTES;
+        stop = Stop.NONE;
+    }
+
+    /** Whether the scan has stopped at a document that its writer has begun, but not published. */
+    boolean isUnfinished() {
+        return stop == Stop.NONSENSE && (window.memory.getInt((int) (position - windowStart)) & INCOMPLETE) != 0;
+    }
+
     private static Stop stopAt(final int word) {
         if (word == 0) {
             return Stop.OPEN;
@@ -143,7 +171,9 @@ public final class DocumentScanner implements AutoCloseable {
         windowStart = from;
         window.memory.clear();
         try {
-            windowLength = bytes.read(from, window.memory);
+            final int wanted = Math.min(window.memory.capacity(), Math.max(length, readBytes));
+            windowLength = bytes.read(from, wanted == window.memory.capacity() ? window.memory : window.memory.slice(0, wanted));
+            readBytes = 2 * wanted;
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read " + file.path() + " at offset " + from, e);
         }

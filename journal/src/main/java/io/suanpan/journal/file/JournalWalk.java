@@ -9,6 +9,7 @@ import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.entry.Parameters;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
@@ -45,7 +46,7 @@ public final class JournalWalk implements AutoCloseable {
 
     /** Creates a walk with windows that the caller manages. */
     JournalWalk(final List<JournalFile> files, final Window.Source windows) {
-        this.files = List.copyOf(files);
+        this.files = new ArrayList<>(files);
         scanner = new DocumentScanner(windows);
     }
 
@@ -61,6 +62,24 @@ public final class JournalWalk implements AutoCloseable {
             }
         }
         return false;
+    }
+
+    /** Lets a walk that has stopped look again at the same place, because a node may have written meanwhile. */
+    public void resume() {
+        if (fileIndex >= 0 && !JournalFile.isArchived(files.get(fileIndex).path())) {
+            scanner.resume(fault != null && scanner.stop() == DocumentScanner.Stop.NONE);
+            fault = null;
+        }
+    }
+
+    /** Adds a file that the node has begun after the others. Call {@link #resume} next. */
+    public void add(final JournalFile file) {
+        files.add(file);
+    }
+
+    /** Whether the fault is only that the last document of the newest file is not published yet. */
+    public boolean isUnfinished() {
+        return fileIndex == files.size() - 1 && scanner.isUnfinished();
     }
 
     private boolean nextFile() {

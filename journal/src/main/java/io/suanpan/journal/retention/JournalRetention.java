@@ -31,6 +31,7 @@ public final class JournalRetention {
     /** Null = there is no archive. */
     private Predicate<Path> archived;
     private boolean force;
+    private long readUpTo = Long.MAX_VALUE;
 
     /**
      * Prepares a retention.
@@ -67,7 +68,13 @@ public final class JournalRetention {
         return directories.isEmpty() ? this : archive(isArchived);
     }
 
-    /** Allows deleting files that are too young or not archived yet. Files that a snapshot needs always stay. */
+    /** Keeps the commands after a sequence for feeds. */
+    public JournalRetention readUpTo(final long sequence) {
+        readUpTo = sequence;
+        return this;
+    }
+
+    /** Allows deleting files that are too young, not archived yet, or needed by a feed. Files that a snapshot needs always stay. */
     public JournalRetention force() {
         force = true;
         return this;
@@ -114,6 +121,9 @@ public final class JournalRetention {
         }
         if (force) {
             return Verdict.DELETE;
+        }
+        if (next.firstSequence() - 1 > readUpTo) {
+            return Verdict.UNREAD;
         }
         if (archived != null) {
             return archived.test(file.path()) ? Verdict.DELETE : Verdict.NOT_ARCHIVED;

@@ -12,6 +12,8 @@ public enum Verdict {
     NEEDED("a snapshot needs it"),
     /** It is within the age and the size that are wanted. */
     WANTED("must be kept, as the settings say"),
+    /** A feed needs it. */
+    UNREAD("a feed needs it"),
     /** The file must be archived first. */
     NOT_ARCHIVED("is not archived yet"),
     /** It is younger than a file must be to go without an archive. */

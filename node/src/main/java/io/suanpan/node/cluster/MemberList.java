@@ -22,7 +22,7 @@ public final class MemberList implements HttpResource {
 
     private static final Duration LIMIT = Duration.ofSeconds(3);
     private static final Predicate<String> SHOWN = Pattern
-        .compile("^(suanpan_(build_info|task_|disk_|client_elections_total)|process_uptime_seconds)").asPredicate();
+        .compile("^(suanpan_(build_info|task_|disk_|feed_|client_elections_total)|process_uptime_seconds)").asPredicate();
     private static final int OK = 200;
     private static final int BYTES = 4_096;
 

@@ -196,7 +196,7 @@ public final class EngineOpening {
         if (fromGenesis && (ledger.remembersAll() || Files.isDirectory(data.resolve("history")))) {
             requireReadableUpTo(catalog.list().stream().mapToLong(CatalogEntry::sequence).max().orElse(0));
         }
-        final JournalTrim trim = takesSnapshots ? new JournalTrim(data, settings.retention(), settings.archiveTo()) : null;
+        final JournalTrim trim = takesSnapshots ? new JournalTrim(data, settings) : null;
         final Snapshotter snapshotter = takesSnapshots ? snapshotter(ledger, catalog, trim) : null;
         if (snapshotter != null) {
             context.onDrained(snapshotter::onDrained);

@@ -11,6 +11,7 @@ import io.suanpan.journal.retention.JournalRetention;
 import io.suanpan.journal.retention.RetentionPlan;
 import io.suanpan.journal.retention.RetentionRules;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.feeds.FeedNotes;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
 import io.suanpan.replication.member.ClusterFiles;
@@ -39,6 +40,7 @@ public final class JournalTrim implements AutoCloseable {
     private final Path queue;
     private final RetentionRules rules;
     private final Path archive;
+    private final long warnBytes;
     private final ScheduledThreadPoolExecutor runner = new ScheduledThreadPoolExecutor(1, JournalTrim::thread,
         new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicLong archived = new AtomicLong();
@@ -53,11 +55,12 @@ public final class JournalTrim implements AutoCloseable {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Creates the trim of a data directory. With null as archive, files are deleted by the rules alone. */
-    JournalTrim(final Path data, final RetentionRules rules, final Path archive) {
+    /** Creates the trim of a data directory. Without an archive in the settings, files are deleted by the rules alone. */
+    JournalTrim(final Path data, final NodeSettings settings) {
         this.data = data;
-        this.rules = rules;
-        this.archive = archive;
+        rules = settings.retention();
+        archive = settings.archiveTo();
+        warnBytes = settings.disk().warnBytes();
         queue = data.resolve(JournalContext.QUEUE_DIRECTORY);
     }
 
@@ -67,7 +70,7 @@ public final class JournalTrim implements AutoCloseable {
      * @param journaled last sequence in the journal; 0 while the node recovers, and no file may be deleted
      */
     static JournalTrim watching(final NodeSettings settings, final Path data, final LongSupplier journaled) {
-        final JournalTrim trim = new JournalTrim(data, settings.retention(), settings.archiveTo());
+        final JournalTrim trim = new JournalTrim(data, settings);
         if (trim.isWanted()) {
             final var unused = trim.runner.scheduleWithFixedDelay(() -> trim.look(journaled), 0, LOOK_MS, TimeUnit.MILLISECONDS);
         }
@@ -153,9 +156,14 @@ public final class JournalTrim implements AutoCloseable {
 
     private void delete(final long floor) {
         final JournalRetention retention = new JournalRetention(queue, rules).archives(archive == null ? List.of() : List.of(archive));
+        final FeedNotes feeds = new FeedNotes(data);
+        if (data.toFile().getUsableSpace() >= warnBytes) { // a feed must not stop payments by filling the disk
+            retention.readUpTo(feeds.readUpTo());
+        }
         final RetentionPlan plan = retention.plan(floor, TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         retention.delete(plan);
         if (!plan.deleted().isEmpty()) {
+            feeds.reportDeleted(plan.deleted().get(plan.deleted().size() - 1).lastSequence());
             LOG.info("Deleted {} journal files, {} MiB: {}", plan.deleted().size(), plan.deletedBytes() / MIB,
                 plan.deleted().stream().map(file -> file.file().getFileName().toString()).toList());
         }

@@ -9,6 +9,7 @@ import io.suanpan.history.DiskHistory;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
 import io.suanpan.journal.CommitStatus;
+import io.suanpan.node.feeds.FeedMeters;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
 import io.suanpan.node.watch.WatchedNode;
@@ -50,6 +51,7 @@ final class NodeMeters {
         if (node.data() != null) {
             node.disk().meters().forEach(this::add);
             tasks(node.data(), snapshotMs);
+            new FeedMeters(node.data(), node.status()::sequence).meters().forEach(this::add);
         }
     }
 

@@ -19,6 +19,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     private final DiskWatch disk;
     private final ClockWatch clock;
     private final TableWatch tables;
+    private final ExpiryWatch expiries = new ExpiryWatch(this);
     private final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
     /** Null = the node has no schedule. */
     private volatile DayCutWatch dayCut;
@@ -87,6 +88,9 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         tables.look(reading);
         if (obstacle() == null) { // before that, a member replays commands of earlier rules
             service.onRules(reading.rules());
+            if (leads() && fullDisk() == null) {
+                expiries.look(reading.sequence());
+            }
         }
     }
 

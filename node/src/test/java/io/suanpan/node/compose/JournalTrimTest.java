@@ -14,7 +14,10 @@ import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.StructureVerifier;
 import io.suanpan.journal.VerifyReport;
 import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.JournalFile;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.feeds.FeedNote;
+import io.suanpan.node.feeds.FeedNotes;
 import io.suanpan.snapshot.SnapshotOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +80,25 @@ class JournalTrimTest {
             node.snapshotter().request().get();
         }
         assertTrue(files().size() > 2, () -> "the first snapshot needs all but the first file: " + files());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1000 TiB, 1"})
+    void shouldKeepWhatAFeedNeedsUnlessTheDiskIsAlmostFull(final String warnBytes, final int alarm) throws Exception {
+        final Path data = home.resolve("data");
+        try (NodeEngine node = open(
+            settings("keep-bytes = 1, must-keep-for = 0 s }\nnode { reserve-free-bytes = 0, warn-free-bytes = " + warnBytes))) {
+            node.engine().execute(List.of(account(1), account(2)));
+            new FeedNotes(data).write(new FeedNote("payments", BATCHES * BATCH, 0, BATCHES * BATCH / 2));
+            for (int round = 0; round < ROUNDS; round++) {
+                pay(node, round);
+                node.snapshotter().request().get();
+            }
+        }
+
+        final long first = new JournalFile(files().get(0)).firstSequence();
+        assertTrue(first > 1);
+        assertEquals(alarm == 1, first > BATCHES * BATCH / 2 + 1);
     }
 
     @Test

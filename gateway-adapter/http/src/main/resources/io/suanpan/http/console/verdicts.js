@@ -1,5 +1,6 @@
 // Answers to the three questions of the first screen. Each is { verdict: [level, words], facts }.
 // docs/operate/console.md has the same rules.
+import { feedFacts } from './feeds.js';
 import { leaderOf, perSecond, sum } from './node.js';
 import { NONE, ago, amount, bytes, count, currency, decimal, duration, millis, percent, t } from './text.js';
 
@@ -141,6 +142,7 @@ export function speedAnswer(node, { recent, points } = { points: [] }) {
   const ring = node.metrics.get('suanpan_commands_in_flight') / node.metrics.get('suanpan_ring_size_commands');
   const disk = diskRoom(node);
   const tables = tableRoom(node, points).map(table => table.level);
+  const feeds = feedFacts(node);
   const isSlow = recent?.answer_us?.p99 > SLOW_US;
   const verdict = () => {
     if (node.obstacle) return ['bad', t('No, the node is not ready')];
@@ -151,6 +153,7 @@ export function speedAnswer(node, { recent, points } = { points: [] }) {
     if (isSlow) return ['warn', t('Answers are slow')];
     if (disk?.level) return ['warn', t('Yes, but the disk is filling')];
     if (tables.includes('warn')) return ['warn', t('Yes, but a table is nearly full')];
+    if (feeds.some(([, , level]) => level)) return ['warn', t('Yes, but a feed is behind')];
     if (!recent) return ['unknown', t('Loading…')];
     return ['ok', recent.payments ? t('Yes, it keeps up') : t('Yes, no payments now')];
   };
@@ -159,5 +162,6 @@ export function speedAnswer(node, { recent, points } = { points: [] }) {
     [t('99% answered within'), millis(recent?.answer_us?.p99), isSlow && 'warn'],
     ring >= 0 && [t('Ring in use'), percent(ring), ring >= NEARLY_FULL && 'warn'],
     disk && [t('Disk full in'), timeLeft(node, disk.leftS), disk.level],
+    ...feeds,
   ] };
 }

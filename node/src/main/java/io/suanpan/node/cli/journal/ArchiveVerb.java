@@ -14,6 +14,7 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.node.feeds.FeedNotes;
 import io.suanpan.node.tasks.Task;
 import io.suanpan.node.tasks.TaskNotes;
 import java.nio.file.Path;
@@ -27,8 +28,8 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan journal archive}: archives closed journal files. */
 @Command(name = "archive", description = "Moves closed journal files to an archive: compressed, checked and with a manifest.",
-    footer = {"", "It deletes a file from the data directory when its archive was read back and recovery no longer needs the "
-        + "file. Without --up-to or --all-closed it archives only such files. If it is interrupted, the next run continues."})
+    footer = {"", "It deletes a file from the data directory when its archive was read back and neither recovery nor a feed needs "
+        + "the file. Without --up-to or --all-closed it archives only such files. If it is interrupted, the next run continues."})
 final class ArchiveVerb extends Verb {
     private static final int PASSES = 3;
 
@@ -78,7 +79,7 @@ final class ArchiveVerb extends Verb {
         final DirectoryLock lock = keep ? null : DirectoryLock.take(data);
         boolean isArchived = false;
         try {
-            final long floor = SnapshotRange.oldest(data);
+            final long floor = Math.min(SnapshotRange.oldest(data), keep ? Long.MAX_VALUE : new FeedNotes(data).readUpTo());
             final List<ArchiveOutcome> outcomes = run(floor, key);
             out().println(choice.isJson() ? ArchiveOutput.json(outcomes, floor) : ArchiveOutput.text(outcomes, floor));
             isArchived = true;

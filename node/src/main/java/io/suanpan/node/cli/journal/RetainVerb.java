@@ -11,6 +11,7 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.SnapshotRange;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.feeds.FeedNotes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +22,10 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan journal retain}: deletes old journal files. */
 @Command(name = "retain", description = "Deletes the oldest journal files that are no longer needed. The settings of the journal decide.",
-    footer = {"", "It deletes a file if the file is older than journal.keep-for or beyond journal.keep-bytes, no snapshot needs it, and "
-        + "it is archived. Without an archive it must be older than journal.must-keep-for. --force skips the check of archive and "
-        + "age, but never deletes a file that a snapshot needs."})
+    footer = {"",
+        "It deletes a file if the file is older than journal.keep-for or beyond journal.keep-bytes, no snapshot or feed needs it, and "
+            + "it is archived. Without an archive it must be older than journal.must-keep-for. --force skips the check of feeds, "
+            + "archive and age, but never deletes a file that a snapshot needs."})
 final class RetainVerb extends Verb {
     private static final double MIB = 1 << 20;
 
@@ -41,7 +43,7 @@ final class RetainVerb extends Verb {
     @Option(names = "--dry-run", description = "Show what would be deleted, and delete nothing.")
     private boolean dryRun;
 
-    @Option(names = "--force", order = Verb.RARE, description = "Delete files even if they are not archived or too new.")
+    @Option(names = "--force", order = Verb.RARE, description = "Delete files even if they are not archived, too new, or needed by a feed.")
     private boolean force;
 
     @Override
@@ -66,7 +68,7 @@ final class RetainVerb extends Verb {
             archives.add(settings.archiveTo());
         }
         final JournalRetention retention = new JournalRetention(data.resolve(JournalContext.QUEUE_DIRECTORY), settings.retention())
-            .archives(archives);
+            .archives(archives).readUpTo(new FeedNotes(data).readUpTo());
         return force ? retention.force() : retention;
     }
 
@@ -80,6 +82,9 @@ final class RetainVerb extends Verb {
         try {
             final RetentionPlan plan = plan(retention);
             retention.delete(plan);
+            if (!plan.deleted().isEmpty()) {
+                new FeedNotes(data).reportDeleted(plan.deleted().get(plan.deleted().size() - 1).lastSequence());
+            }
             print(plan);
         } finally {
             lock.close();

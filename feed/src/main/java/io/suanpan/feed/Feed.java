@@ -1,0 +1,149 @@
+package io.suanpan.feed;
+
+import io.suanpan.backoffice.events.BookEvent;
+import io.suanpan.backoffice.events.SavedReplays;
+import io.suanpan.feed.format.Cursor;
+import io.suanpan.feed.sink.Sink;
+import io.suanpan.node.serve.ShutdownSignal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One run of a feed, on the calling thread: it finds its place, and then reads the journal and hands the events to a delivery. */
+final class Feed {
+    private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
+    private static final long SHORT_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long LONG_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long SIGN_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Least time between two snapshots. The node deletes whole files, so there is at most one for each. */
+    private static final long SNAPSHOT_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /**
+     * Choices of the user.
+     *
+     * @param from        start of a feed that has no cursor
+     * @param forgets     whether cursor and snapshots are ignored
+     * @param isOnce      whether the run ends at the end of the journal
+     * @param heartbeatNs time between two heartbeats; 0 = there are none
+     */
+    record Settings(Start from, boolean forgets, boolean isOnce, boolean hasDeclines, long heartbeatNs) {}
+
+    private final Settings settings;
+    private final Source source;
+    private final SavedReplays own;
+    private final Progress progress;
+    private final ShutdownSignal stop;
+
+    private long snapshotSequence;
+    private Path snapshotFile;
+    private long snapshotNs = System.nanoTime();
+
+    /**
+     * Prepares a run.
+     *
+     * @param own null = the feed keeps nothing
+     */
+    Feed(final Settings settings, final Source source, final SavedReplays own, final Progress progress, final ShutdownSignal stop) {
+        this.settings = settings;
+        this.source = source;
+        this.own = own;
+        this.progress = progress;
+        this.stop = stop;
+    }
+
+    /** Finds the place at which the sink continues, and stores it there. */
+    void start(final Sink sink) throws IOException, InterruptedException {
+        final Cursor stored = sink.open(settings.forgets());
+        final Start start = stored == null ? settings.from() : Start.after(stored);
+        source.load(start, settings.forgets() ? null : own);
+        if (stored != null) { // a new feed that cannot start must leave no note
+            progress.begin(source.baseSequence());
+        }
+        snapshotSequence = source.isOwnBase() ? source.baseSequence() : 0;
+        if (own != null && settings.forgets()) {
+            own.deleteAllBut(0);
+        }
+        snapshot(); // the node can delete the one of its own that was loaded
+        final Cursor place = source.seek(start);
+        if (stored == null) {
+            progress.begin(Math.max(snapshotSequence, source.baseSequence()));
+            sink.commit(place);
+            sink.force();
+        }
+        LOG.info("The feed {} after {}", stored == null ? "begins" : "continues", place);
+    }
+
+    /** Delivers events until the feed is stopped, or has caught up once. Closes the sink. */
+    void follow(final Sink sink) throws IOException, InterruptedException {
+        try (Delivery delivery = new Delivery(sink, settings.hasDeclines(), progress::onDelivered, stop)) {
+            final long completeMs = read(delivery);
+            delivery.add(slice(Slice.Kind.BARRIER, List.of(), completeMs));
+            snapshot();
+        }
+    }
+
+    /** Returns the time up to which all events were read. It always hands over one entry, because the start can lie in it. */
+    private long read(final Delivery delivery) throws IOException, InterruptedException {
+        long signNs = System.nanoTime() - SIGN_NS;
+        long entryNs = System.nanoTime();
+        long heartbeatNs = System.nanoTime();
+        long completeMs;
+        boolean hasRead = false;
+        do {
+            final long nowMs = System.currentTimeMillis();
+            final List<BookEvent> events = source.next();
+            final long nowNs = System.nanoTime();
+            completeMs = events == null ? nowMs : Math.min(nowMs, TimeUnit.NANOSECONDS.toMillis(source.ledger().timestamp()));
+            if (events != null) {
+                delivery.add(slice(Slice.Kind.ENTRY, events, completeMs));
+                entryNs = nowNs;
+            } else if (settings.isOnce()) {
+                return completeMs;
+            } else if (hasRead || nowNs - signNs >= SIGN_NS) {
+                delivery.add(slice(Slice.Kind.END, List.of(), completeMs));
+                signNs = nowNs;
+            } else {
+                LockSupport.parkNanos(nowNs - entryNs < SIGN_NS ? SHORT_WAIT_NS : LONG_WAIT_NS);
+            }
+            hasRead = events != null;
+            if (settings.heartbeatNs() > 0 && nowNs - heartbeatNs >= settings.heartbeatNs()) {
+                delivery.add(slice(Slice.Kind.HEARTBEAT, List.of(), completeMs));
+                heartbeatNs = nowNs;
+            }
+            if (own != null && nowNs - snapshotNs >= SNAPSHOT_NS && !Objects.equals(source.file(), snapshotFile)) {
+                delivery.add(slice(Slice.Kind.BARRIER, List.of(), completeMs));
+                snapshot();
+            }
+        } while (!stop.await(0));
+        return completeMs;
+    }
+
+    private Slice slice(final Slice.Kind kind, final List<BookEvent> events, final long completeMs) {
+        return new Slice(kind, events, source.place(), source.ledger().timestamp(), source.ledger().bookDate(), completeMs);
+    }
+
+    /** Keeps the state, which must not be ahead of the stored cursor. */
+    private void snapshot() {
+        final long sequence = source.ledger().sequence();
+        if (own != null && sequence > snapshotSequence) {
+            try {
+                own.write(source.replay());
+                own.deleteAllBut(sequence);
+            } catch (final IOException | UncheckedIOException e) {
+                LOG.warn("Cannot write the feed's snapshot, so the node keeps more of its journal: {}", e.toString());
+                snapshotNs = System.nanoTime();
+                return;
+            }
+            snapshotSequence = sequence;
+            progress.onSnapshot(sequence);
+        }
+        snapshotNs = System.nanoTime();
+        snapshotFile = source.file();
+    }
+}

@@ -1,0 +1,239 @@
+package io.suanpan.feed.format;
+
+import io.suanpan.backoffice.events.BookEvent;
+import io.suanpan.backoffice.events.ChangeEvent;
+import io.suanpan.backoffice.events.DayCutEvent;
+import io.suanpan.backoffice.events.DeclineEvent;
+import io.suanpan.backoffice.events.ExpiryEvent;
+import io.suanpan.backoffice.events.PaymentEvent;
+import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Names;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.command.TrialBalanceRecord;
+import io.suanpan.engine.ledger.books.Posting;
+import io.suanpan.text.CommandWriter;
+import io.suanpan.text.JsonBytes;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Writes events into a parcel, with the names and forms of the text format. Single thread. */
+public final class EventWriter {
+    /** Version of the schema. New members and types do not change it. */
+    private static final int SCHEMA = 1;
+
+    private final Parcel parcel;
+    private final JsonBytes json;
+    private final CommandBatch batch = CommandBatch.onHeap(1 + Fee.MAX_LINES);
+
+    private int bookDate;
+    private String bookDateText;
+
+    /** Creates a writer that adds to a parcel. */
+    public EventWriter(final Parcel parcel) {
+        this.parcel = parcel;
+        this.json = parcel.json;
+    }
+
+    /** Writes an event of the journal entry that ends at a place. */
+    public void write(final BookEvent event, final Cursor entryEnd) {
+        json.startObject().name("id").text(entryEnd.at(event).toString());
+        if (event instanceof PaymentEvent payment) {
+            head("payment", event);
+            payment(payment);
+        } else if (event instanceof ExpiryEvent expiry) {
+            head("hold_expired", event);
+            expiry(expiry);
+        } else if (event instanceof DeclineEvent decline) {
+            head("decline", event);
+            decline(decline);
+        } else if (event instanceof ChangeEvent change) {
+            change(change);
+        } else {
+            head("day_cut", event);
+            dayCut((DayCutEvent) event);
+        }
+        json.endObject();
+        parcel.end();
+    }
+
+    /**
+     * Writes a heartbeat: all events up to a place are before it.
+     *
+     * @param timestamp that of the last command
+     * @param nowMs     milliseconds since 1970
+     */
+    public void heartbeat(final Cursor place, final long timestamp, final int date, final long nowMs) {
+        json.startObject().name("id").text(place + "_" + nowMs);
+        head("heartbeat", place.sequence(), timestamp, date);
+        json.name("sent_at").text(Instant.ofEpochMilli(nowMs).toString()).endObject();
+        parcel.end();
+    }
+
+    private void head(final String type, final BookEvent event) {
+        head(type, event.sequence(), event.timestamp(), event.bookDate());
+    }
+
+    private void head(final String type, final long sequence, final long timestamp, final int date) {
+        if (date != bookDate) {
+            bookDate = date;
+            bookDateText = date(date);
+        }
+        json.name("type").text(type).name("schema").plain(SCHEMA).name("sequence").plain(sequence).name("timestamp").plain(timestamp)
+            .name("book_date").text(bookDateText);
+    }
+
+    private void payment(final PaymentEvent payment) {
+        final Movement first = payment.first();
+        order(payment.operation(), payment.isEntry(), payment.id(), first.reference());
+        if (!first.posting().rule().isEmpty()) {
+            json.name("rule").escaped(first.posting().rule()).name("rule_version").plain(first.posting().ruleVersion());
+        }
+        summary(first.posting());
+        if (first.posting().key() != 0) {
+            json.name("key").plain(first.posting().key());
+        }
+        legs(payment.movements());
+    }
+
+    private void expiry(final ExpiryEvent expiry) {
+        final Movement movement = expiry.movement();
+        id("hold_id", movement.posting().reference());
+        reference(movement.reference());
+        summary(movement.posting());
+        legs(expiry.isInPayment() ? List.of() : List.of(movement));
+    }
+
+    private void order(final Operation operation, final boolean isEntry, final Id128 id, final String reference) {
+        json.name("op").text(isEntry && (operation == Operation.TRANSFER || operation == Operation.HOLD) ? "entry" : operation.text());
+        id("payment_id", id);
+        reference(reference);
+    }
+
+    private void reference(final String reference) {
+        if (reference != null && !reference.isEmpty()) {
+            json.name("reference").escaped(reference);
+        }
+    }
+
+    private void summary(final Posting first) {
+        json.name("ledger").plain(Integer.toUnsignedLong(first.ledger())).name("amount").unsigned(first.amount());
+        if (!first.userData128().equals(Id128.ZERO)) {
+            id("user_data_128", first.userData128());
+        }
+        if (first.userData64() != 0) {
+            json.name("user_data_64").unsigned(first.userData64());
+        }
+        if (first.userData32() != 0) {
+            json.name("user_data_32").plain(Integer.toUnsignedLong(first.userData32()));
+        }
+    }
+
+    private void legs(final List<Movement> movements) {
+        json.name("legs").startArray();
+        for (final Movement movement : movements) {
+            final Posting posting = movement.posting();
+            json.startObject().name("kind").text(movement.kind());
+            if (!posting.expired()) {
+                id("id", posting.id());
+            }
+            links(movement);
+            json.name("ledger").plain(Integer.toUnsignedLong(posting.ledger())).name("code").plain(posting.code())
+                .name("amount").unsigned(posting.amount()).name("pending").plain(movement.pending()).name("posted")
+                .plain(movement.posted());
+            account("debit", posting.debit());
+            account("credit", posting.credit());
+            json.endObject();
+        }
+        json.endArray();
+    }
+
+    private void links(final Movement movement) {
+        final Posting posting = movement.posting();
+        if (posting.kind() == Operation.REFUND || posting.kind() == Operation.REVERSE) {
+            id("original_id", posting.reference());
+        } else if (posting.kind() == Operation.HOLD && !posting.expired()) {
+            json.name("timeout_s").plain(Integer.toUnsignedLong(movement.timeoutS()));
+            if ((movement.flags() & TransferFlags.CLOSING_DEBIT) != 0) {
+                json.name("closing_debit").bool(true);
+            }
+            if ((movement.flags() & TransferFlags.CLOSING_CREDIT) != 0) {
+                json.name("closing_credit").bool(true);
+            }
+        } else if (posting.kind() != Operation.TRANSFER) {
+            id("hold_id", posting.reference());
+            json.name("ends_hold").bool(posting.endsHold());
+        }
+    }
+
+    private void account(final String side, final Balances after) {
+        json.name(side).startObject().name("account_id").unsigned(after.accountId()).name("version").unsigned(after.version())
+            .name("debits_pending").unsigned(after.debitsPending()).name("debits_posted").unsigned(after.debitsPosted())
+            .name("credits_pending").unsigned(after.creditsPending()).name("credits_posted").unsigned(after.creditsPosted()).endObject();
+    }
+
+    private void decline(final DeclineEvent decline) {
+        order(decline.command().operation(), decline.isEntry(), decline.command().id(), decline.command().merchantReference());
+        json.name("result").text(decline.result().text());
+        if (decline.leg() != 0) {
+            json.name("leg").plain(decline.leg());
+        }
+        if (decline.figures() != null) {
+            json.name("available").plain(decline.figures().available()).name("limit").unsigned(decline.figures().limit());
+        }
+        command(decline.command());
+    }
+
+    private void change(final ChangeEvent change) {
+        final Command command = change.command();
+        final boolean isName = command.operation() == Operation.SET_NAME;
+        if (command.operation() == Operation.SET_RULE) {
+            head("rule_change", change);
+            json.name("rule").escaped(command.rule()).name("rule_version").plain(command.ruleVersion());
+        } else if (isName && command.names().subject() != Names.Subject.ACCOUNT) {
+            head("name_change", change);
+        } else {
+            head("account_change", change);
+            json.name("account_id").unsigned(isName ? command.names().number() : command.id().lo());
+        }
+        json.name("op").text(command.operation().text());
+        command(command);
+    }
+
+    private void command(final Command command) {
+        command.encode(batch.clear());
+        if (!command.fees().isEmpty()) {
+            batch.fees(0, command.fees());
+        }
+        CommandWriter.writeMembers(batch.buffer(), 0, json.name("command").startObject());
+        CommandWriter.writeDetails(batch.buffer(), 0, IntStream.range(1, batch.count()).mapToObj(i -> i << CommandFrame.SHIFT).toList(),
+            json);
+        json.endObject();
+    }
+
+    private void dayCut(final DayCutEvent cut) {
+        json.name("closed_book_date").text(date(cut.closedBookDate())).name("totals").startArray();
+        for (final TrialBalanceRecord row : cut.totals()) {
+            json.startObject().name("ledger").plain(Integer.toUnsignedLong(row.ledger())).name("code").plain(row.code())
+                .name("debits_pending").sum(row.debitsPending()).name("debits_posted").sum(row.debitsPosted())
+                .name("credits_pending").sum(row.creditsPending()).name("credits_posted").sum(row.creditsPosted()).endObject();
+        }
+        json.endArray();
+    }
+
+    private void id(final String name, final Id128 id) {
+        json.name(name).id(id.hi(), id.lo());
+    }
+
+    private static String date(final int epochDay) {
+        return epochDay == 0 ? null : LocalDate.ofEpochDay(epochDay).toString();
+    }
+}
