@@ -20,7 +20,9 @@ public final class ProgressReport implements JournalProgress, AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MIB = 1L << 20;
     private static final int BAR_WIDTH = 120;
-    private static final String THINGS = "things";
+
+    /** Stands for what is counted, if the progress has no bytes. */
+    static final String THINGS = "things";
 
     private final String task;
     private final String counted;
@@ -47,7 +49,7 @@ public final class ProgressReport implements JournalProgress, AutoCloseable {
         this(task, "sequence", "commands", err, interactive, clock);
     }
 
-    private ProgressReport(final String task, final String counted, final String done, final PrintStream err,
+    ProgressReport(final String task, final String counted, final String done, final PrintStream err,
         final boolean interactive, final LongSupplier clock) {
         this.counted = counted;
         this.done = done;

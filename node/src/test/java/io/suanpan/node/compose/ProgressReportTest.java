@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,21 @@ class ProgressReportTest {
         }
         final String bar = shown.toString(StandardCharsets.UTF_8);
         assertTrue(bar.contains("recovering") && bar.contains("1,500,000 commands/s"), bar);
+    }
+
+    @Test
+    void shouldCountThingsWithoutBytes() {
+        for (final boolean interactive : List.of(false, true)) {
+            try (ProgressReport report = new ProgressReport("settling", ProgressReport.THINGS, "merchants",
+                new PrintStream(shown, true, StandardCharsets.UTF_8), interactive, () -> nowNs)) {
+                report.onProgress(0, 1_000, 1_000, 9_000);
+                nowNs += TimeUnit.SECONDS.toNanos(2);
+                report.onProgress(0, 5_000, 5_000, 9_000);
+            }
+        }
+        final String[] said = shown.toString(StandardCharsets.UTF_8).split("\n", 2);
+        assertEquals("settling: 5,000 of at most 9,000, 2,000 merchants/s, at most 2 s left", said[0]);
+        assertTrue(said[1].contains("5000/9000") && said[1].contains("2,000 merchants/s"), said[1]);
     }
 
     @Test
