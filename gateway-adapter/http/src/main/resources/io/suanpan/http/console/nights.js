@@ -20,7 +20,8 @@ const before = (date, back) => new Date(Date.parse(date) - back * DAY_MS).toISOS
 /** @type {(node: any) => any[]} */
 export function nights(node) {
   const lateS = node.metrics.get('suanpan_day_cut_late_seconds');
-  return [heading(t('End of day')), when(use('/v1/nights', EVERY_MS), answer => view(answer, lateS))];
+  return [heading(t('End of day')),
+    when(use('/v1/nights', EVERY_MS), (/** @type {any} */ answer) => view(answer, lateS))];
 }
 
 /** @type {(answer: {book_date: ?string, nights: Night[]}, lateS: number) => any[]} */
