@@ -55,6 +55,14 @@
             <artifactId>suanpan-analytics</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-feed</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-clients</artifactId>
+        </dependency>
+        <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>
