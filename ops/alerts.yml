@@ -56,6 +56,23 @@ groups:
           summary: "{{ $labels.instance }} has lost old records"
           runbook: docs/operate/monitor.md#suanpanhistorydamaged
 
+      - alert: SuanpanBooksMismatch
+        # A client usually comes before the first scrape of a restored node, so the counter can begin above 0.
+        expr: >-
+          sum by (cluster) (suanpan_books_mismatches_total > 0
+            unless suanpan_books_mismatches_total == suanpan_books_mismatches_total offset 1h)
+        labels: {severity: critical}
+        annotations:
+          summary: "Clients of {{ $labels.cluster }} have stopped, because its books are foreign or have gone back"
+          runbook: docs/operate/monitor.md#suanpanbooksmismatch
+
+      - alert: SuanpanBooksClosed
+        expr: max by (cluster) (suanpan_books_closed and suanpan_ready == 1) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cluster }} was restored, and refuses payments until an operator opens its books"
+          runbook: docs/operate/monitor.md#suanpanbooksclosed
+
       - alert: SuanpanReadOnly
         expr: max by (cluster) (suanpan_read_only) == 1
         labels: {severity: critical}

@@ -261,6 +261,8 @@ export interface Row extends Balances {
  * It sends each command with the same id to one node after the other, until it has an answer or the deadline passes. No
  * payment is made twice by this. A malformed command throws a TypeError, which names the member and the rule; nothing was
  * applied.
+ *
+ * It remembers the ledger's identity and its newest answer. It stops if a node has other books, or has lost that answer.
  */
 export class Client {
     /**
@@ -268,8 +270,18 @@ export class Client {
      * @param options.key key for the nodes, if they ask for one
      * @param options.deadlineMs longest time of a call, 10 s if left out. A long one makes unknown outcomes rarer, and costs
      *     nothing while a node answers
+     * @param options.seen the property of an earlier client. The books must have that state
      */
-    constructor(addresses: string | string[], options?: {key?: string; deadlineMs?: number});
+    constructor(addresses: string | string[], options?: {key?: string; deadlineMs?: number; seen?: string});
+
+    /** Identity of the ledger and the newest answer, as a short text. Store it for the client of your next start. */
+    readonly seen: string;
+
+    /**
+     * Why the client has stopped for good: the books are foreign, or have gone back. All calls then end at once with this text:
+     * commands as unknown, and reads with an Error. null = it has not stopped.
+     */
+    readonly stopReason: string | null;
 
     /** Moves an amount from the debit account to the credit account. */
     transfer(members: Transfer): Promise<Outcome>;

@@ -36,6 +36,9 @@ const TEXTS = new Set(["reference", "rule", "name", "owner"]);
 // Members that change the meaning of a command if they get lost.
 const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "whole"];
 
+const SEEN = /^[0-9a-f]{1,16}-[0-9]{1,19}-[0-9]{1,19}$/;
+const OTHER_BOOKS = ["urn:problem:suanpan:foreign_books", "urn:problem:suanpan:books_gone_back"];
+
 // A request of this size has fewer than 8,190 commands, whatever they are.
 const REQUEST_LENGTH = 100_000;
 const LONGEST_COMMAND = 1_000_000;
@@ -100,10 +103,27 @@ class Call {
     }
 }
 
+/** Identity of the ledger and the newest answer. Each request names them, and a node without them refuses it. */
+class Books {
+    stopReason = null;
+
+    constructor(seen) {
+        this.seen = seen;
+    }
+
+    note(answered = "") {
+        if (SEEN.test(answered)) {
+            const [old, now] = [this.seen.split("-"), answered.split("-")];
+            this.seen = [(/^0+$/.test(old[0]) ? now : old)[0], ...(BigInt(now[1]) > BigInt(old[1]) ? now : old).slice(1)].join("-");
+        }
+    }
+}
+
 /** Sends calls in their order, one request after the other, until each has an outcome. */
 class Sender {
     /** Newest sequence that was answered. */
     sequence = 0n;
+    #books;
     #addresses;
     #headers;
     #deadlineMs;
@@ -115,7 +135,8 @@ class Sender {
     #trouble = "none";
     #isReadOnly = false; // whether the last refusal said so, and no answer has come since
 
-    constructor(addresses, key, deadlineMs) {
+    constructor(books, addresses, key, deadlineMs) {
+        this.#books = books;
         this.#addresses = addresses;
         this.#headers = {"Content-Type": "application/json", "Accept-Encoding": "identity", ...key && {Authorization: `Bearer ${key}`}};
         this.#deadlineMs = deadlineMs;
@@ -141,7 +162,9 @@ class Sender {
     async #send() {
         let pauseMs = SHORTEST_PAUSE_MS;
         while (this.#waiting.size > 0) {
-            if (await this.#sendSome()) {
+            if (this.#books.stopReason) {
+                this.#stop();
+            } else if (await this.#sendSome()) {
                 pauseMs = SHORTEST_PAUSE_MS;
             } else {
                 await pause(pauseMs * (1 + Math.random()) / 2);
@@ -149,6 +172,12 @@ class Sender {
             }
         }
         this.#isSending = false;
+    }
+
+    /** The outcomes are unknown, because the caller may be repeating a payment that only the lost books have. */
+    #stop() {
+        this.#waiting.forEach(call => call.end("unknown", null, `the client has stopped: ${this.#books.stopReason}`));
+        this.#waiting.clear();
     }
 
     /** Sends one request. Returns whether the next one can follow at once. */
@@ -190,8 +219,9 @@ class Sender {
         const protocol = PROTOCOLS[url.protocol];
         let patience;
         return new Promise((resolve, reject) => {
+            const headers = {...this.#headers, "X-Suanpan-Books": this.#books.seen};
             const request = protocol.request(url, {
-                method: body ? "POST" : "GET", agent: protocol.agent, headers: this.#headers, lookup, maxHeaderSize: LONGEST_HEAD});
+                method: body ? "POST" : "GET", agent: protocol.agent, headers, lookup, maxHeaderSize: LONGEST_HEAD});
             let isUnsent = true;
             const sent = () => { isUnsent = false; };
             const fail = error => reject(Object.assign(error, {isUnsent}));
@@ -204,6 +234,7 @@ class Sender {
             request.on("error", fail);
             request.on("response", async response => {
                 try {
+                    this.#books.note(response.headers["x-suanpan-books"]);
                     const chunks = [];
                     for await (const chunk of response) {
                         chunks.push(chunk);
@@ -260,6 +291,10 @@ class Sender {
             return true;
         }
         this.#trouble = `${this.#addresses[this.#node]}: ${problem.detail ?? status}`;
+        if (OTHER_BOOKS.includes(problem.type)) {
+            this.#books.stopReason = this.#trouble;
+            return true;
+        }
         this.#node = (this.#node + 1) % this.#addresses.length;
         // A read-only node does not look at the id, and the caller may be repeating a payment that was made.
         this.#isReadOnly = problem.type === "urn:problem:suanpan:read_only";
@@ -271,10 +306,11 @@ class Sender {
 }
 
 export class Client {
+    #books;
     #commands;
     #reads;
 
-    constructor(addresses, {key, deadlineMs = 10_000} = {}) {
+    constructor(addresses, {key, deadlineMs = 10_000, seen = "0-0-0"} = {}) {
         const all = [addresses].flat();
         for (const address of all.length ? all : [""]) {
             if (!/^https?:\/\/[^/?#@]+$/.test(address)) {
@@ -284,9 +320,21 @@ export class Client {
         if (key && !/^[!-~]+$/.test(key)) {
             throw new TypeError("key: must have no spaces, line ends or characters beyond ASCII");
         }
+        if (!SEEN.test(seen)) {
+            throw new TypeError(`seen: must be the value of client.seen, is ${JSON.stringify(seen)}`);
+        }
         deadlineMs = Math.min(deadlineMs, LONGEST_DEADLINE_MS);
-        this.#commands = new Sender(all, key, deadlineMs);
-        this.#reads = new Sender(all, key, deadlineMs); // of their own, so that no payment waits for a page
+        this.#books = new Books(seen);
+        this.#commands = new Sender(this.#books, all, key, deadlineMs);
+        this.#reads = new Sender(this.#books, all, key, deadlineMs); // of their own, so that no payment waits for a page
+    }
+
+    get seen() {
+        return this.#books.seen;
+    }
+
+    get stopReason() {
+        return this.#books.stopReason;
     }
 
     transfer(members) {

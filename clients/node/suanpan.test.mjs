@@ -39,6 +39,24 @@ async function all(rows) {
     return read;
 }
 
+test("it stops when the books lack what it has seen", async () => {
+    const first = new Client(NODE, {deadlineMs});
+    const {answer} = await first.lookupAccount({id: 1});
+    const [identity, sequence, timestamp] = first.seen.split("-");
+    assert.deepEqual([/[^0]/.test(identity), BigInt(sequence), BigInt(timestamp)], [true, answer.sequence, answer.timestamp]);
+    assert.ok((await new Client(NODE, {deadlineMs, seen: first.seen}).lookupAccount({id: 1})).answer);
+    for (const [seen, cause] of [[`${identity}-${2n ** 60n}-${timestamp}`, /have gone back/], [`2-${sequence}-${timestamp}`, /are foreign/]]) {
+        const stopped = new Client(NODE, {deadlineMs, seen});
+        const {status, text} = await pay(stopped, {reference: order("stopped")});
+        assert.equal(status, "unknown");
+        assert.match(text, cause);
+        assert.match(stopped.stopReason, cause);
+        await assert.rejects(stopped.search(order("stopped")), cause);
+    }
+    assert.deepEqual(await first.search(order("stopped")), []);
+    assert.throws(() => new Client(NODE, {seen: "1\r\n"}), /seen/);
+});
+
 test("everyday calls", async () => {
     for (const id of [CHANNEL, WALLET, MERCHANT, FEES, RICH, PAYER, SHOP]) {
         await client.execute("open_account", {id, ledger: CNY, code: 1, flags: id === CHANNEL ? [] : ["debits_must_not_exceed_credits"]});

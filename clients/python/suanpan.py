@@ -355,6 +355,9 @@ _TEXTS = frozenset(("reference", "rule", "name", "owner"))
 
 _WITH_ID = frozenset(("transfer", "hold", "capture", "increment", "release", "refund", "reverse", "entry", "pay"))
 
+_SEEN = re.compile(r"[0-9a-f]{1,16}-[0-9]{1,19}-[0-9]{1,19}")
+_OTHER_BOOKS = ("urn:problem:suanpan:foreign_books", "urn:problem:suanpan:books_gone_back")
+
 # A request of this size has fewer than 8,190 commands, whatever they are.
 _REQUEST_BYTES = 100_000
 _LONGEST_COMMAND = 1_000_000
@@ -402,6 +405,19 @@ class _Call:
         self.end(Outcome(status, reason, text, str(answer.get("id", self.id)), answer))
 
 
+class _Books:
+    """Identity of the ledger and the newest answer. Each request names them, and a node without them refuses it."""
+
+    def __init__(self, seen: str) -> None:
+        self.seen = seen
+        self.stop_reason: Optional[str] = None
+
+    def note(self, answered: str) -> None:
+        if _SEEN.fullmatch(answered):
+            old, new = self.seen.split("-"), answered.split("-")
+            self.seen = "-".join([(old if int(old[0], 16) else new)[0], *(new if int(new[1]) > int(old[1]) else old)[1:]])
+
+
 class _Connection(asyncio.Protocol):
     """HTTP/1.1 connection to a node, for one request after the other.
 
@@ -436,16 +452,18 @@ class _Connection(asyncio.Protocol):
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport: asyncio.Transport = transport  # type: ignore[assignment]
 
-    async def exchange(self, path: str, body: str) -> Tuple[int, Any]:
+    async def exchange(self, path: str, body: str, books: _Books) -> Tuple[int, Any]:
         """Sends a POST, or a GET without a body. Returns the status and the JSON of the answer."""
         data = body.encode()
-        head = f"{'POST' if body else 'GET'} {path} HTTP/1.1\r\n{self._head}Content-Length: {len(data)}\r\n\r\n"
+        head = f"{'POST' if body else 'GET'} {path} HTTP/1.1\r\n{self._head}Content-Length: {len(data)}\r\n"
+        head += f"X-Suanpan-Books: {books.seen}\r\n\r\n"
         self._received.clear()
         self._transport.write(head.encode() + data)
         status = 100
         while status < 200:  # interim answers come before the real one
             version, code = (await self._line() or await self._line()).split()[:2]
             status, headers = int(code), await self._headers()
+        books.note(headers.get("x-suanpan-books", "").strip())
         connection = headers.get("connection", "")
         self.is_open &= "close" not in connection and (version != "http/1.0" or "keep-alive" in connection)
         answer = b"" if status in (204, 304) else await self._body(headers)
@@ -557,9 +575,11 @@ class _Sender:
     except that others read the sequence.
     """
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, addresses: Tuple[str, ...], key: Optional[str], deadline_s: float) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, books: _Books, addresses: Tuple[str, ...], key: Optional[str],
+                 deadline_s: float) -> None:
         self.sequence = 0  # the newest that was answered
         self._loop = loop
+        self._books = books
         self._addresses = addresses
         self._key = key
         self._deadline_s = deadline_s
@@ -587,11 +607,19 @@ class _Sender:
         """Sends what waits, one request after the other, until nothing waits."""
         pause_s = _SHORTEST_PAUSE_S
         while self._waiting:
-            if await self._send_some():
+            if self._books.stop_reason:
+                self._stop()
+            elif await self._send_some():
                 pause_s = _SHORTEST_PAUSE_S
             else:
                 await asyncio.sleep(random.uniform(pause_s / 2, pause_s))
                 pause_s = min(2 * pause_s, _LONGEST_PAUSE_S)
+
+    def _stop(self) -> None:
+        """The outcomes are unknown, because the caller may be repeating a payment that only the lost books have."""
+        calls, self._waiting = self._waiting, {}
+        for call in calls:
+            call.end(Outcome(Status.UNKNOWN, None, f"the client has stopped: {self._books.stop_reason}", call.id))
 
     async def _send_some(self) -> bool:
         """Sends one request. Returns whether the next one can follow at once."""
@@ -605,7 +633,7 @@ class _Sender:
             if not calls:
                 return True
             body = f"[{','.join(call.text for call in calls)}]" if calls[0].text else ""
-            status, answer = await asyncio.wait_for(self._connection.exchange(calls[0].path, body), _PATIENCE_S)
+            status, answer = await asyncio.wait_for(self._connection.exchange(calls[0].path, body, self._books), _PATIENCE_S)
             if status == 200 and not body and isinstance(answer, list):  # a search
                 answer = {"result": "ok", "sequence": 0, "transfers": answer}
             if status == 200:
@@ -663,6 +691,9 @@ class _Sender:
             return True
         self._trouble = f"{self._addresses[self._node]}: {problem.get('detail', status)}"
         self._disconnect()
+        if problem.get("type") in _OTHER_BOOKS:
+            self._books.stop_reason = self._trouble
+            return True
         self._node = (self._node + 1) % len(self._addresses)
         # A read-only node does not look at the id, and the caller may be repeating a payment that was made.
         self._is_read_only = problem.get("type") == "urn:problem:suanpan:read_only"
@@ -682,23 +713,43 @@ class Client:
     The client sends each command with the same id to one node after the other, until it has an answer or the deadline
     passes. No payment is made twice by this. A malformed command raises a ValueError, which names the member and the rule;
     nothing was applied.
+
+    The client remembers the ledger's identity and its newest answer. It stops if a node has other books, or has lost that answer:
+    see stop_reason.
     """
 
-    def __init__(self, *addresses: str, key: Optional[str] = None, deadline_s: float = 10.0) -> None:
+    def __init__(self, *addresses: str, key: Optional[str] = None, deadline_s: float = 10.0, seen: str = "0-0-0") -> None:
         """Creates a client. It connects at the first call.
 
         addresses: such as http://127.0.0.1:8711; of a cluster, those of all members
         key: key for the nodes, if they ask for one
         deadline_s: longest time of a call. A long one makes unknown outcomes rarer, and costs nothing while a node answers
+        seen: the property of an earlier client. The books must have that state
         """
         for address in addresses or ("",):
             if not re.fullmatch(r"https?://[^/?#@]+", address):
                 raise ValueError(f"addresses: must be http://HOST:PORT or https://HOST:PORT, is {address!r}")
         if key and not re.fullmatch(r"[!-~]+", key):
             raise ValueError("key: must have no spaces, line ends or characters beyond ASCII")
-        self._settings = addresses, key, deadline_s
+        if not _SEEN.fullmatch(seen):
+            raise ValueError(f"seen: must be the value of Client.seen, is {seen!r}")
+        self._books = _Books(seen)
+        self._settings = self._books, addresses, key, deadline_s
         self._begin()
         _clients.add(self)
+
+    @property
+    def seen(self) -> str:
+        """Identity of the ledger and the newest answer, as a short text. Store it for the client of your next start."""
+        return self._books.seen
+
+    @property
+    def stop_reason(self) -> Optional[str]:
+        """Why the client has stopped for good: the books are foreign, or have gone back. None = it has not.
+
+        All calls then end at once with this text: commands as unknown, and reads with a TimeoutError.
+        """
+        return self._books.stop_reason
 
     def transfer(self, **members: Unpack[Transfer]) -> Outcome:
         """Moves an amount from the debit account to the credit account."""

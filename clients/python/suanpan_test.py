@@ -236,6 +236,22 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(pay(self.client).reason, "ok", "the parent's connection lives")
 
 
+class BooksTest(unittest.TestCase):
+    def test_it_stops_when_the_books_lack_what_it_has_seen(self):
+        first = Client(NODE, deadline_s=PATIENT_S)
+        read = first.lookup_account(id=1).answer
+        identity, sequence, timestamp = first.seen.split("-")
+        self.assertEqual((int(identity, 16) != 0, int(sequence), int(timestamp)), (True, read["sequence"], read["timestamp"]))
+        self.assertIsNotNone(Client(NODE, deadline_s=PATIENT_S, seen=first.seen).lookup_account(id=1).reason)
+        for seen, cause in ((f"{identity}-{2 ** 60}-{timestamp}", "have gone back"), (f"2-{sequence}-{timestamp}", "are foreign")):
+            client = Client(NODE, deadline_s=PATIENT_S, seen=seen)
+            stopped = pay(client, reference=order("stopped"))
+            self.assertEqual((stopped.status, cause in stopped.text, cause in client.stop_reason), (Status.UNKNOWN, True, True))
+            self.assertRaisesRegex(TimeoutError, cause, client.search, order("stopped"))
+        self.assertEqual(first.search(order("stopped")), [])
+        self.assertRaisesRegex(ValueError, "seen", Client, NODE, seen="1\r\n")
+
+
 class ProxyTest(unittest.TestCase):
     """Values that are never sent, and answers that a node would not write."""
 

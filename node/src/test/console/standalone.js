@@ -184,6 +184,8 @@ async function showBadNews(page) {
   await forge('**/metrics', text => text.replace('\nsuanpan_read_only 0', '\nsuanpan_read_only 1'));
   await click('Overview', 'link');
   await see(/The node refuses payments.*No, debits and credits differ.*No, a disk is full/);
+  await forge('**/metrics', text => text.replace('\nsuanpan_books_closed 0', '\nsuanpan_books_closed 1'));
+  await see(/The books were restored.*No, the books are closed/);
   await forge('**/metrics', text => text.replace('\nsuanpan_commands_in_flight 0', '\nsuanpan_commands_in_flight 1'));
   await see('No, commands are stuck');
   await page.unrouteAll({ behavior: 'ignoreErrors' });

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.HistoryReader;
+import io.suanpan.engine.ring.Resend;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
@@ -51,6 +52,11 @@ public final class Entrance {
     /** Entrance for the commands of one connection, which keep their order, except that refunds and reversals can be passed. One thread. */
     public static Entrance inOrder(final Node node) {
         return new Entrance(node, node, true);
+    }
+
+    /** Entrance for commands that the key with a number sends again after a restore. Thread-safe. */
+    public static Entrance forResending(final Node node, final int key) {
+        return new Entrance(node, Resend.through(node, key), false);
     }
 
     /** Entrance for {@link Node#read}. Thread-safe. */

@@ -62,6 +62,11 @@ public class Node implements Submitter {
         return status;
     }
 
+    /** Highest sequence in an answer of this node. A member that forwards commands can be ahead of its own ledger. */
+    public long answeredSequence() {
+        return 0;
+    }
+
     /** History of the ledger; null = it has none, or has not started. */
     public final RecordHistory history() {
         return host.history();

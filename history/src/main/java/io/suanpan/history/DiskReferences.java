@@ -123,8 +123,8 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
         }
     }
 
-    /** Whether references are lost, and were not rebuilt. */
-    boolean areLost() {
+    @Override
+    public boolean areLost() {
         return lastLost() > 0 && rebuilt.rows(lastLost()) == null;
     }
 

@@ -1,8 +1,12 @@
 package io.suanpan.journal;
 
+import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.archive.ArchivedFile;
+import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.ring.RingFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +46,12 @@ public record JournalFiles(Path directory, List<Path> archives, long covered) {
 
     /** Files with documents, oldest first. If a file is also archived, the one in the data directory is returned. */
     public List<JournalFile> list() {
+        for (final Path archive : archives) {
+            final String foreign = ArchiveEnd.foreignTo(archive, LineageNote.read(queue()));
+            if (foreign != null) {
+                throw new DamagedJournalException(new JournalPlace(archive, 0, 0, 0), foreign);
+            }
+        }
         return ArchivedFile.merge(CycleFiles.list(queue()), archives).stream().map(JournalFile::new).toList();
     }
 

@@ -19,6 +19,7 @@ import io.suanpan.node.cli.HistoryVerb;
 import io.suanpan.node.cli.Iso8583Verb;
 import io.suanpan.node.cli.MigrateVerb;
 import io.suanpan.node.cli.NodeUrl;
+import io.suanpan.node.cli.RestoreVerb;
 import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
 import io.suanpan.node.cli.Terminal;
@@ -42,6 +43,7 @@ import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.config.SettingsException;
 import io.suanpan.node.exec.BadLineException;
 import io.suanpan.node.exec.ScriptFailedException;
+import io.suanpan.replication.member.DamagedRecordingException;
 import io.suanpan.replication.seed.SeedException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -73,6 +75,7 @@ import picocli.CommandLine.ParseResult;
         ClusterVerb.class,
         KeysVerb.class,
         BackupVerb.class,
+        RestoreVerb.class,
         VersionVerb.class,
         HelpCommand.class,
         ExportVerb.class,
@@ -103,7 +106,7 @@ public final class SuanpanCommand implements Terminal.Owner {
         IOException.class, UncheckedIOException.class, OpeningException.class, NoAnswerException.class, UnknownRulesException.class,
         DamagedJournalException.class, DirectoryInUseException.class, StateException.class, ScriptFailedException.class,
         AuditFailedException.class, PastFailedException.class, ExportFailedException.class, SeedException.class,
-        SettleException.class);
+        SettleException.class, DamagedRecordingException.class);
 
     private final Terminal terminal;
     private final PrintWriter out;

@@ -227,6 +227,8 @@ class AlertsTest {
         raise("Overloaded", SINGLE, () -> until("too many reads wait",
             () -> Stream.generate(() -> crowd.sendAsync(waiting, BodyHandlers.discarding())).limit(8).toList().stream()
                 .allMatch(answer -> answer.join().statusCode() == 503) && single.err().contains("was overloaded")));
+        raise("BooksMismatch", SINGLE, () -> single.send(single.request("/v1/accounts/1").header("X-Suanpan-Books", "0-1000000-1")));
+        raise("BooksClosed", SINGLE, () -> Program.ask("restore", "close", "--node", "127.0.0.1:" + single.port()));
         raise("DiskLow", SINGLE, () -> disk.leave(48 * MIB));
         awaitFiring("DiskFilling", SINGLE);
         raise("ReadOnly", SINGLE, () -> disk.leave(16 * MIB));

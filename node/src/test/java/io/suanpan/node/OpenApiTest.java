@@ -173,11 +173,12 @@ class OpenApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/v1/snapshots", "/v1/cluster", "/health/live", "/health/ready", "/health/leader", "/metrics", "/openapi.json"})
+    @ValueSource(strings = {"/v1/snapshots", "/v1/books", "/v1/cluster", "/health/live", "/health/ready", "/health/leader", "/metrics",
+        "/openapi.json"})
     void shouldAnswerOperatorsAsDescribed(final String path) throws IOException {
         for (final String method : api.part("paths", path).keySet()) {
             final HttpResponse<String> answer = method.equals(GET) ? node.get(path)
-                : node.send(node.request(path).POST(BodyPublishers.noBody()));
+                : node.send(node.request(path + (path.equals("/v1/books") ? "?action=open" : "")).POST(BodyPublishers.noBody()));
             assertEquals(path.equals("/v1/cluster") ? 404 : 200, answer.statusCode(), answer::body);
             api.requireDescribed(path, method, answer);
         }

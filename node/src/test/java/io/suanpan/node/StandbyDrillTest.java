@@ -166,8 +166,10 @@ class StandbyDrillTest {
         final Path config = Files.writeString(home.resolve("site.conf"), ServingNode.SETTINGS + "http.port = 0\n"
             + "cluster.members = [\"localhost:" + SITE_PORT + "\"]\n");
         final String next = awaitReady("site.out", start("site.out", "serve", "--config", config.toString(), "--data", site.toString()));
-        final long present = Long.parseLong(get(next + "/v1/cluster").get("sequence"));
+        final long present = Long.parseLong(get(next + "/v1/books").get("kept_sequence"));
         assertTrue(present >= before, present + " of " + before);
+        assertNull(post(next, payments(1)), "the books are closed");
+        assertEquals(0, Program.ask("restore", "open", "--node", next).exitCode());
         requirePrefix(next, present);
         requireOnce(next, firstUnasked);
     }

@@ -1,6 +1,8 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
@@ -80,6 +82,19 @@ public final class SnapshotChoice {
             try (SnapshotFile file = catalog.open(chosen.file())) {
                 loaded = SnapshotLoader.load(file, ledger, parameters);
             }
+        }
+    }
+
+    /**
+     * Checks that the loaded state, if there is one, belongs to the ledger that has written the journal; 0 = that is unknown.
+     *
+     * @throws SnapshotException if it does not
+     */
+    @Internal
+    public void requireOf(final long identity, final Ledger ledger) {
+        if (loaded != null && ledger.lineage().isForeign(identity)) {
+            throw SnapshotException.damaged(chosen.file().toString(), 0,
+                "it belongs to another journal: to that of " + ledger.lineage().describe() + ", not of ledger " + Lineage.text(identity));
         }
     }
 

@@ -63,7 +63,7 @@ final class Tap implements AutoCloseable {
                 while (true) {
                     final byte[] message = message(in);
                     isIdle = false;
-                    if (number++ == request) {
+                    if (ByteBuffer.wrap(message).getLong(Long.BYTES) != -1 && number++ == request) { // -1 asks about the books
                         act(act);
                     }
                     node.getOutputStream().write(message);

@@ -25,7 +25,7 @@ public enum RuleChange {
     PACKED_REFERENCES(3, null),
     /** An {@code upgrade} with a mark gives a history to a ledger that began without one. */
     LATE_HISTORY(3, null),
-    /** A ledger has an identity, and its snapshots have a timeline. A restored cluster is closed. */
+    /** A ledger has an identity, and its snapshots have a timeline. Restored books are closed. */
     IDENTITY(3, null),
     /** Members write a cluster's snapshot while commands continue. So Aeron can list a snapshot that is not whole. */
     SNAPSHOT_IN_BACKGROUND(3, null),

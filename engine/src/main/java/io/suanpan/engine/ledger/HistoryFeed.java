@@ -42,7 +42,7 @@ final class HistoryFeed {
 
     /** Begins with the records that the history does not have. Records that have already left memory are lost for it. */
     HistoryFeed(final Books books, final Timeline timeline, final RecordHistory history, final long timestamp) {
-        requireSame(history.lineage(), timeline.lineage());
+        requireSame(history, timeline.lineage());
         this.timeline = timeline;
         this.books = books;
         this.records = books.records;
@@ -67,9 +67,11 @@ final class HistoryFeed {
         }
     }
 
-    private static void requireSame(final Lineage stored, final Lineage own) {
-        if (own.isForeign(stored.identity())) {
-            throw new StateException("history: it belongs to other books: to " + stored.describe() + ", not to " + own.describe() + CURE);
+    /** Refuses the history of another ledger. */
+    private static void requireSame(final RecordHistory history, final Lineage own) {
+        final String foreign = history.lineage().foreignTo("history: it", own);
+        if (foreign != null) {
+            throw new StateException(foreign + CURE);
         }
     }
 

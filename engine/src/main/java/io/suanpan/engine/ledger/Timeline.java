@@ -139,8 +139,11 @@ public final class Timeline {
         }
     }
 
-    /** Applies an act. Only two change anything. */
+    /** Applies an act. Only two change anything, and only under rules that no older build follows. */
     void onAct(final UnsafeBuffer commands, final int command) {
+        if (!books.rules().has(RuleChange.IDENTITY)) {
+            return;
+        }
         if (Act.RESTORED.isAt(commands, command)) {
             final long sequence = CommandFrame.sequence(commands, command);
             final int index = (int) (sequence - CommandFrame.sequence(commands, entry.offset(0)));

@@ -26,6 +26,11 @@ public interface ReferenceLog {
      */
     default void requireNewest(final long timestamp) {}
 
+    /** Whether some references are lost or damaged. Any thread. */
+    default boolean areLost() {
+        return false;
+    }
+
     /**
      * Appends the reference of a record. Copies it. Waits while the disk cannot keep up. The ledger's thread only.
      *

@@ -32,7 +32,7 @@ public enum BooksVerdict {
                 "this node has not applied sequence " + seen.sequence() + " yet, which the client has seen; ask another, or later";
             case FOREIGN -> "the books are foreign: the client has seen "
                 + (seen.identity() == 0 ? seen.describe() : "ledger " + Lineage.text(seen.identity())) + ", but the node has "
-                + (identity == 0 ? "an empty ledger" : "ledger " + Lineage.text(identity))
+                + (identity == 0 ? "a ledger without an identity" : "ledger " + Lineage.text(identity))
                 + ". Check the node's data directory and the client's addresses; then restart the client";
             case GONE_BACK -> "the books have gone back: the client has seen " + seen.describe() + ", which they no longer have."
                 + " Stop all clients, and follow Restore in the runbook";

@@ -21,7 +21,12 @@ public final class Resend {
 
     /** Whether closed books refuse frames that begin at offset 0, and have some operations, given as bits. */
     public static boolean isNeeded(final UnsafeBuffer frames, final int operations) {
-        return (operations & CHANGES) != 0 && !Act.RESEND.isAt(frames, 0);
+        return areChanges(operations) && !Act.RESEND.isAt(frames, 0);
+    }
+
+    /** Whether some operations, given as bits, change the books. */
+    public static boolean areChanges(final int operations) {
+        return (operations & CHANGES) != 0;
     }
 
     /** Whether a batch has room for the act. */
@@ -30,7 +35,7 @@ public final class Resend {
     }
 
     /** Copies a batch that {@link #fits} behind the act of a key. */
-    public static CommandBatch of(final CommandBatch batch, final int key) {
+    private static CommandBatch of(final CommandBatch batch, final int key) {
         final CommandBatch marked = CommandBatch.onHeap(batch.count() + 1);
         Act.RESEND.encode(key, marked);
         for (int i = 0; i < batch.count(); i++) {

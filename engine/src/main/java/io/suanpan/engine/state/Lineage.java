@@ -43,6 +43,11 @@ public record Lineage(long identity, long epoch, long keptSequence, long keptTim
         return identity != 0 && otherIdentity != 0 && identity != otherIdentity;
     }
 
+    /** Sentence which says that a part with this lineage does not belong to another; null = it may. */
+    public String foreignTo(final String part, final Lineage other) {
+        return isForeign(other.identity) ? part + " belongs to other books: to " + describe() + ", not to " + other.describe() : null;
+    }
+
     /** Identity and epoch, for operators. */
     public String describe() {
         return "ledger " + identityText() + (epoch == 0 ? "" : " (restored at " + Instant.EPOCH.plusNanos(epoch) + ")");

@@ -16,6 +16,8 @@ final class Answer {
     static final int UNKNOWN = 5;
     static final int NOT_ALLOWED = 6;
     static final int READ_ONLY = 7;
+    static final int SAME_BOOKS = 8;
+    static final int OTHER_BOOKS = 9;
 
     private ByteBuffer bytes;
     private int start;
@@ -48,6 +50,23 @@ final class Answer {
     /** Sequence of the last result; 0 = there is none. */
     long sequence() {
         return status() == RESULTS && results() > 0 ? bytes.getLong(result(results() - 1) + Layout.SEQUENCE) : 0;
+    }
+
+    /** Index of the result with the highest sequence; -1 = there is none. Only a repeated command answers an earlier one. */
+    int newest() {
+        int newest = status() == RESULTS ? results() - 1 : -1;
+        for (int i = newest; i > 0 && reason(i) == Reason.EXISTS; i--) {
+            newest = sequence(i - 1) > sequence(newest) ? i - 1 : newest;
+        }
+        return newest;
+    }
+
+    long sequence(final int index) {
+        return bytes.getLong(result(index) + Layout.SEQUENCE);
+    }
+
+    long timestamp(final int index) {
+        return bytes.getLong(result(index) + Layout.TIMESTAMP);
     }
 
     /** Start of a result frame. */

@@ -48,6 +48,9 @@ final class Call<T> {
             final RuntimeException fault = new IllegalArgumentException(answer.text());
             return () -> future.completeExceptionally(fault);
         }
+        if (answer.status() == Answer.NOT_ALLOWED) { // if an earlier attempt was lost, the outcome stays unknown
+            return missing(isAfterLoss, answer.text());
+        }
         try {
             final T value = request.read(answer, 0, isAfterLoss);
             return () -> future.complete(value);
@@ -58,14 +61,23 @@ final class Call<T> {
 
     /** Ends the call without an answer. */
     void unanswered(final String why) {
-        final boolean isUnknown = isSent || wasLost;
-        finish(() -> {
+        finish(missing(isSent || wasLost, why));
+    }
+
+    private Runnable missing(final boolean isUnknown, final String why) {
+        return () -> {
             try {
                 future.complete(request.missing(isUnknown, why));
             } catch (final UnansweredException e) {
                 future.completeExceptionally(e);
             }
-        });
+        };
+    }
+
+    /** Ends the call of a client that has stopped. The caller may be repeating a payment that only the lost books have. */
+    void stopped(final String why) {
+        wasLost = true;
+        unanswered("the client has stopped: " + why);
     }
 
     void finish(final Runnable task) {

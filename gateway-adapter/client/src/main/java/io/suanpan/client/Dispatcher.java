@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
@@ -21,13 +20,11 @@ final class Dispatcher implements Runnable {
     /** Precision of deadlines and pauses. */
     private static final long TICK_MS = 10;
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(TICK_MS);
-    /** Time for a new connection to be accepted, and for a node to send anything while calls wait. */
-    private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(3);
+    /** Time for a node to send anything while calls wait. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(6);
-    private static final int LONGEST_PAUSE = 7;
     private static final long MAX_OPEN_BYTES = 64L << 20;
 
-    private final Address[] nodes;
+    private final NodeChoice node;
     private final byte[] key;
     private final SSLContext tls;
     private final Selector selector;
@@ -35,33 +32,30 @@ final class Dispatcher implements Runnable {
     private final SharedWrites writes = new SharedWrites();
     private volatile boolean isClosed;
     private volatile long sequence;
+    /** Why no call is sent any more; null = the books are those that the client knows. */
+    private volatile String stopReason;
 
     // Guarded by the map.
     private final Map<Long, Call<?>> open = new LinkedHashMap<>();
+    private final BooksGuard books = new BooksGuard();
     private long openBytes;
     private long lastNumber;
     /** Connection that takes requests; null = there is none. */
     private Connection ready;
-    /** For each node, the number of connections that must still end before requests have options again. */
-    private final int[] withoutOptions;
 
     // Only for the thread that has the turn.
     private List<Runnable> answered = new ArrayList<>();
     private Connection connection;
     private long connectedNs;
-    private int node;
-    private int failures;
-    private long nextConnectNs = System.nanoTime();
-    private long nextLookNs = nextConnectNs;
+    private long nextLookNs = System.nanoTime();
     private String trouble = "no node has answered yet";
     /** Why the node takes no more requests; null = it does. The connection stays until it has answered all. */
     private String refusal;
 
     Dispatcher(final Address[] nodes, final byte[] key, final SSLContext tls) {
-        this.nodes = nodes;
+        this.node = new NodeChoice(nodes);
         this.key = key;
         this.tls = tls;
-        this.withoutOptions = new int[nodes.length];
         try {
             selector = Selector.open();
         } catch (final IOException e) {
@@ -105,7 +99,7 @@ final class Dispatcher implements Runnable {
             }
             isAlone = open.isEmpty();
             to = openBytes > MAX_OPEN_BYTES ? null : ready;
-            if (openBytes <= MAX_OPEN_BYTES) {
+            if (openBytes <= MAX_OPEN_BYTES && stopReason == null) {
                 call.number = ++lastNumber;
                 open.put(call.number, call);
                 openBytes += call.message.length();
@@ -113,7 +107,9 @@ final class Dispatcher implements Runnable {
                 turn.requireReader();
             }
         }
-        if (call.number == 0) {
+        if (call.number == 0 && stopReason != null) {
+            call.stopped(stopReason);
+        } else if (call.number == 0) {
             call.unanswered("the client has too many open requests");
         } else if (to != null) {
             writes.write(call, to, place, isAlone);
@@ -128,12 +124,31 @@ final class Dispatcher implements Runnable {
         call.isSent = true;
         call.retryNs = 0;
         call.sentNs = System.nanoTime();
-        return to.add(call.message.bytes(call.number, withoutOptions[node] == 0));
+        return to.add(call.message.bytes(call.number, !node.isOlder()));
     }
 
     /** Sequence of the newest command that was answered. */
     long sequence() {
         return sequence;
+    }
+
+    Seen seen() {
+        synchronized (open) {
+            return books.seen();
+        }
+    }
+
+    /** Sends no further call until a node has confirmed a state. */
+    void expect(final Seen state) {
+        synchronized (open) {
+            books.expect(state);
+            ready = null;
+            turn.requireReader();
+        }
+    }
+
+    String stopReason() {
+        return stopReason;
     }
 
     void close() {
@@ -167,7 +182,7 @@ final class Dispatcher implements Runnable {
 
     private boolean needsReader() {
         synchronized (open) {
-            return !open.isEmpty() || ready == null || isClosed;
+            return !open.isEmpty() || (ready == null && stopReason == null) || books.isAsking() || isClosed;
         }
     }
 
@@ -207,48 +222,66 @@ final class Dispatcher implements Runnable {
         }
     }
 
-    /** Sends all open calls on a new connection, in their order. */
+    /** Sends all open calls on a new connection, in their order, as soon as its node has confirmed the books. An older node cannot. */
     private void sendAllIfReady() {
         synchronized (open) {
-            if (ready != null || refusal != null || !connection.isReady()) {
+            if (ready != null || refusal != null || stopReason != null || !connection.isReady()) {
                 return;
             }
-            ready = connection;
-            for (final Call<?> call : open.values()) {
-                if (call.retryNs == 0) {
-                    send(call, connection);
-                }
+            if (books.allowsCalls() || (node.isOlder() && !books.knowsIdentity())) {
+                ready = connection;
+                open.values().stream().filter(call -> call.retryNs == 0 && !call.isSent).forEach(call -> send(call, connection));
+            } else if (books.ask(connection)) {
+                connectedNs = System.nanoTime();
             }
         }
         connection.flush();
     }
 
-    private void onAnswer(final Answer answer) {
+    private void onBooks(final Answer answer) throws IOException {
+        final String text = answer.text();
+        final boolean isOlder = answer.status() == Answer.BAD_INPUT;
+        synchronized (open) {
+            if (answer.status() == Answer.SAME_BOOKS) {
+                books.onSame(Seen.identity(text));
+                return;
+            }
+            if (answer.status() == Answer.OTHER_BOOKS) {
+                stopReason = node + ": " + text;
+                open.values().forEach(call -> answered.add(() -> call.stopped(stopReason)));
+                open.clear();
+            } else if (isOlder && !books.knowsIdentity()) { // it ends this connection
+                node.onRefusedOption();
+            }
+        }
+        throw new IOException(isOlder ? "the node runs an older build, which cannot have the books that this client has seen" : text);
+    }
+
+    private void onAnswer(final Answer answer) throws IOException {
+        if (answer.number() == Seen.QUESTION) {
+            onBooks(answer);
+            return;
+        }
         final int status = answer.status();
         final Call<?> call;
         final boolean wasLost;
         synchronized (open) {
             call = open.get(answer.number());
+            if (books.onResults(answer, connection)) {
+                connection.flushSoon();
+            }
             if (call == null) {
                 return; // its deadline has passed
             }
             wasLost = call.wasLost;
             writes.onAnswer(connection.heardNs() - call.sentNs);
-            if (status == Answer.BAD_INPUT && call.message.wantsOnlyReferences() && answer.text().startsWith("length:")) {
-                withoutOptions[node] = 2; // an older node: it ends this connection, and the next one sends the read again
-                return;
-            }
             if (status > Answer.BAD_INPUT && status != Answer.NOT_ALLOWED) {
                 refused(call, answer);
                 return;
             }
         }
-        failures = 0;
+        node.onAnswer();
         sequence = Math.max(sequence, call.isRead() ? 0 : answer.sequence());
-        if (status == Answer.NOT_ALLOWED) {
-            notAllowed(call, answer.text());
-            return;
-        }
         final Runnable finish = call.answered(answer, wasLost);
         synchronized (open) {
             remove(call);
@@ -256,31 +289,16 @@ final class Dispatcher implements Runnable {
         answered.add(() -> call.finish(finish));
     }
 
-    /** Ends a call that the key does not allow. If an earlier attempt was lost, its outcome stays unknown. */
-    private void notAllowed(final Call<?> call, final String why) {
-        synchronized (open) {
-            remove(call);
-            call.isSent = false;
-        }
-        call.unanswered(why);
-    }
-
     private void refused(final Call<?> call, final Answer answer) {
         call.isSent = false;
         // A read-only node does not look at the id, and the caller may be repeating a payment that was made.
         call.wasLost |= answer.status() == Answer.UNKNOWN || answer.status() == Answer.READ_ONLY;
-        call.retryNs = System.nanoTime() + pauseNs(call.refusals++);
+        call.retryNs = System.nanoTime() + NodeChoice.pauseNs(call.refusals++);
         trouble = answer.text();
         if (answer.status() != Answer.OVERLOADED && answer.status() != Answer.READ_ONLY) { // another node may take it
             refusal = trouble;
             ready = null;
         }
-    }
-
-    /** A random time that doubles with each refusal, up to a second. */
-    private static long pauseNs(final int refusals) {
-        final long most = TICK_NS << Math.min(refusals, LONGEST_PAUSE);
-        return most / 2 + ThreadLocalRandom.current().nextLong(most / 2);
     }
 
     private void remove(final Call<?> call) {
@@ -317,34 +335,30 @@ final class Dispatcher implements Runnable {
         }
         if (to != null) {
             to.flush();
-        } else if (refusal == null) {
+        } else if (refusal == null && stopReason == null) {
             connect(now);
-        } else if (!isAwaited) {
+        } else if (!isAwaited && refusal != null) {
             throw new IOException(refusal);
         }
     }
 
     private void connect(final long now) throws IOException {
-        if (connection == null && now - nextConnectNs >= 0) {
-            final InetSocketAddress address = nodes[node].resolved();
-            if (address != null) {
-                connectedNs = now;
-                connection = new Connection(address, key, tls, selector);
-            } else if (now - nextConnectNs > CONNECT_NS) {
-                throw new IOException("the name server does not answer");
-            }
-        } else if (connection != null && now - connectedNs > CONNECT_NS) {
+        final InetSocketAddress address = connection == null ? node.due(now) : null;
+        if (address != null) {
+            connectedNs = now;
+            connection = new Connection(address, key, tls, selector);
+        } else if (connection != null && now - connectedNs > NodeChoice.CONNECT_NS) {
             throw new IOException("the node does not accept the connection");
         }
     }
 
     /** Ends the connection, and turns to the next node. Calls without an answer will be sent again. */
     private void lose(final Throwable cause) {
-        trouble = nodes[node] + ": " + (cause.getMessage() == null ? cause : cause.getMessage());
+        trouble = node + ": " + (cause.getMessage() == null ? cause : cause.getMessage());
         refusal = null;
         synchronized (open) {
             ready = null;
-            withoutOptions[node] = Math.max(0, withoutOptions[node] - 1);
+            books.onConnectionEnded();
             for (final Call<?> call : open.values()) {
                 call.wasLost |= call.isSent;
                 call.isSent = false;
@@ -354,9 +368,7 @@ final class Dispatcher implements Runnable {
             connection.close();
             connection = null;
         }
-        node = (node + 1) % nodes.length;
-        failures++;
-        nextConnectNs = System.nanoTime() + (failures <= nodes.length ? 0 : pauseNs(failures - nodes.length));
+        node.onConnectionEnded();
     }
 
     private void end() {

@@ -84,7 +84,7 @@ final class Message {
     }
 
     /** Whether references are the only option. A node without options can answer the rest of such a request. */
-    boolean wantsOnlyReferences() {
+    private boolean wantsOnlyReferences() {
         return options == REFERENCES;
     }
 

@@ -25,6 +25,9 @@ import java.util.concurrent.ForkJoinPool;
  * the next node and sends the unanswered requests again with the same ids, until it has an answer or the deadline
  * passes. No payment is made twice by this.
  *
+ * <p>The client remembers the ledger's identity and its newest answer. It {@linkplain #stopReason() stops} if a node has other books,
+ * or has lost that answer.
+ *
  * <p>The client has one daemon thread. Callers can be virtual threads.
  */
 public final class SuanpanClient implements AutoCloseable {
@@ -122,6 +125,31 @@ public final class SuanpanClient implements AutoCloseable {
         final Call<T> call = new Call<>(request, least, System.nanoTime() + patienceNs, executor);
         dispatcher.submit(call);
         return call.future;
+    }
+
+    /** Identity of the ledger and the newest answer, as a short text. Store it, and pass it to {@link #expect} after your next start. */
+    public String seen() {
+        return dispatcher.seen().toString();
+    }
+
+    /**
+     * Makes all later calls wait until a node has confirmed a state. If its books lack that state, the client stops.
+     *
+     * @param seen value of {@link #seen()}, also of another client
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public void expect(final String seen) {
+        dispatcher.expect(Seen.parse(seen));
+    }
+
+    /**
+     * Reason why the client has stopped for good: the node's books are foreign, or have gone back. All calls then end at once with this
+     * text, as {@link Outcome.Status#UNKNOWN} or with an {@link UnansweredException}. When the books are right again, create a new client.
+     *
+     * @return null = it has not stopped
+     */
+    public String stopReason() {
+        return dispatcher.stopReason();
     }
 
     /** Closes the client. Open calls end as unknown, so wait for them first. */

@@ -7,6 +7,7 @@ import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.ring.Resend;
 import io.suanpan.text.CommandParser;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 final class Commands {
     /** Size up to which the event loop parses a body itself: about 100 commands, 50 µs. */
     private static final int SHORT_BYTES = 16_384;
+    private static final String RESEND = "resend=true";
     private static final byte[] EMPTY_ARRAY = {'[', ']', '\n'};
 
     private final KeyCheck keys;
@@ -51,13 +53,22 @@ final class Commands {
     }
 
     private void onBody(final Exchange exchange, final BodyReader body) {
-        if (!exchange.enter()) {
-            return;
+        if (exchange.enter()) {
+            BooksHeader.beforeCommands(node, exchange,
+                () -> run(exchange, body, isResent(exchange) ? Entrance.forResending(node, exchange.key().number()) : ordered));
         }
+    }
+
+    /** Whether a request says that its commands were lost in a restore. */
+    static boolean isResent(final Exchange exchange) {
+        return RESEND.equals(exchange.query());
+    }
+
+    private void run(final Exchange exchange, final BodyReader body, final Entrance entrance) {
         if (body.length() <= SHORT_BYTES) {
-            run(exchange, body.bytes(), body.length(), PendingReply.Kind.COMMANDS, ordered);
+            run(exchange, body.bytes(), body.length(), PendingReply.Kind.COMMANDS, entrance);
         } else {
-            exchange.onWorker(() -> run(exchange, body.bytes(), body.length(), PendingReply.Kind.COMMANDS, ordered));
+            exchange.onWorker(() -> run(exchange, body.bytes(), body.length(), PendingReply.Kind.COMMANDS, entrance));
         }
     }
 
@@ -77,7 +88,7 @@ final class Commands {
         final Problem problem = obstacle(isLocal);
         if (problem != null) {
             exchange.problem(problem);
-        } else if (exchange.enter()) {
+        } else if (BooksHeader.allows(node, exchange) && exchange.enter()) {
             freshness.await(sequences, exchange, () -> read(exchange, line, !path.isSearch(), isLocal ? local : ordered));
         }
     }
@@ -135,9 +146,12 @@ final class Commands {
                 exchange.problem(refusal);
             } else if (bench.batch.count() == 0) {
                 exchange.send(new HttpAnswer(200, EMPTY_ARRAY));
+            } else if (isResent(exchange) && !Resend.fits(bench.batch)) {
+                exchange.problem(Problem.badInput(new TextFault(-1, "", Resend.SIZE_RULE)));
             } else if (exchange.takeRows(bench.batch.mostRows())) {
                 keys.journalRelease(exchange.key(), bench.batch);
-                answering.send(bench.batch, new PendingReply(exchange, line, kind, answering != ordered, node, keys, metrics));
+                answering.send(bench.batch,
+                    new PendingReply(exchange, line, kind, answering == local && local != ordered, node, keys, metrics));
             }
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));

@@ -84,7 +84,7 @@ final class PendingReply implements Entrance.Caller {
             case OVERLOADED ->
                 Problem.overloaded(isLocal ? "the member has too many open reads (cluster.local-reads)" : "the ring is full");
             case STOPPED -> Problem.stopped(node.status().fault());
-            case READ_ONLY -> Problem.readOnly();
+            case READ_ONLY -> node.host().lineage().isClosed() ? Problem.closed() : Problem.readOnly();
             case ACCEPTED, MALFORMED -> malformed(node.host().refusal(batch));
         });
     }
@@ -116,6 +116,7 @@ final class PendingReply implements Entrance.Caller {
             sequence = Math.max(sequence, results.sequence(i));
         }
         exchange.appliedSequence(sequence);
+        BooksHeader.answer(node, exchange, results);
         final boolean isRead = kind == Kind.READ;
         if (isRead && results.resultCode(0) == ResultCode.OUT_OF_BOUNDS.number()) {
             exchange.problem(Problem.outOfBounds(exchange.key()));

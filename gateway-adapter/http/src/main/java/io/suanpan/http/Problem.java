@@ -2,6 +2,8 @@ package io.suanpan.http;
 
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Refusal;
+import io.suanpan.engine.ring.BooksVerdict;
+import io.suanpan.engine.ring.Resend;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
 
@@ -89,6 +91,20 @@ record Problem(
             "the node is read-only, because a disk is almost full; this request was not applied, but an earlier one with the same ids"
                 + " may have been; send it again later",
             Applied.NO, null, 1, null);
+    }
+
+    static Problem closed() {
+        return new Problem(503, "read_only", "The node accepts no payments",
+            Resend.CLOSED + "; this request was not applied, but an earlier one with the same ids may have been", Applied.NO, null, 1,
+            null);
+    }
+
+    /** Of a request whose client has seen a state that the node does not have. */
+    static Problem otherBooks(final BooksVerdict verdict, final String detail) {
+        return verdict.stops()
+            ? new Problem(409, verdict == BooksVerdict.FOREIGN ? "foreign_books" : "books_gone_back",
+                "The books lack what the client has seen", detail, Applied.NO, null, 0, null)
+            : new Problem(503, "sequence_not_reached", "The node has not applied this sequence yet", detail, Applied.NO, null, 1, null);
     }
 
     static Problem recallNeeded() {

@@ -131,7 +131,7 @@ final class Router implements Listener.Handler {
         final String query = exchange.query();
         if (!method.equals("POST")) {
             exchange.problem(Problem.methodNotAllowed(method, "POST"));
-        } else if (query != null) {
+        } else if (query != null && !Commands.isResent(exchange)) {
             exchange.problem(Problem.badInput(new TextFault(-1, query.split("[=&]", 2)[0], Query.NO_PARAMETER)));
         } else {
             commands.post(exchange);
@@ -235,6 +235,9 @@ final class Router implements Listener.Handler {
             .name("sequence").plain(status.sequence())
             .name("durability").text(durability);
         writeBooks(body);
+        if (node.host().lineage().isClosed()) {
+            body.name("closed").bool(true);
+        }
         writeRules(body);
         if (isWhole) {
             health.accept(body);

@@ -38,7 +38,9 @@ final class Outbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
     final RowWriter rows;
+    private final SuanpanClient client;
     private final OutboxTable table;
+    private final BooksTable books;
     private final Accounts accounts;
     private final WalletPostings postings;
     private final Counters counters;
@@ -54,10 +56,13 @@ final class Outbox implements AutoCloseable {
         return thread;
     });
     private boolean isFailing;
+    private boolean hasToldStop;
 
     Outbox(final SuanpanClient client, final DataSource dataSource, final SuanpanProperties properties, final Counters counters,
         final LongSupplier clockMs) {
         this.table = new OutboxTable(dataSource);
+        this.client = client;
+        this.books = new BooksTable(client, new JdbcTemplate(dataSource), table.background);
         this.accounts = new Accounts(client);
         this.postings = new WalletPostings(client);
         this.rows = new RowWriter(accounts, new JdbcTemplate(dataSource), table.background, properties.getRows());
@@ -65,6 +70,9 @@ final class Outbox implements AutoCloseable {
         this.clockMs = clockMs;
         this.reservationS = (int) TimeUnit.MILLISECONDS.toSeconds(properties.getReservationTimeout().toMillis());
         table.create();
+        if (properties.isRememberBooks()) {
+            books.load();
+        }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task logs its failures
@@ -181,11 +189,17 @@ final class Outbox implements AutoCloseable {
     private void deleteDelivered() {
         final List<Row> done = new ArrayList<>();
         delivered.drainTo(done);
+        books.store();
         rows.flush();
         table.deleteAll(done);
     }
 
     private void sweepAndLog() {
+        if (client.stopReason() != null && !hasToldStop) {
+            hasToldStop = true;
+            LOG.error("THE WALLETS HAVE STOPPED: {}. If an operator has accepted the loss, delete the row of suanpan_books, and restart the"
+                + " application", client.stopReason());
+        }
         try {
             sweep();
             isFailing = false;

@@ -102,12 +102,14 @@ public class SuanpanAutoConfiguration {
     @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
     static class Metrics {
         @Bean
-        MeterBinder suanpanMetrics(final Counters counters) {
+        MeterBinder suanpanMetrics(final SuanpanClient client, final Counters counters) {
             return registry -> {
                 timer(registry, "succeeded", counters.succeeded);
                 timer(registry, "declined", counters.declined);
                 timer(registry, "unknown", counters.unknown);
                 timer(registry, "failed", counters.failed);
+                Gauge.builder("suanpan.stopped", () -> client.stopReason() == null ? 0 : 1)
+                    .description("1 if the ledger's books are foreign, or have gone back").register(registry);
                 Gauge.builder("suanpan.outbox.rows", () -> counters.outboxRows).description("Rows in suanpan_outbox").register(registry);
                 Gauge.builder("suanpan.outbox.stuck", () -> counters.stuckRows).description("Committed calls that the ledger declines")
                     .register(registry);

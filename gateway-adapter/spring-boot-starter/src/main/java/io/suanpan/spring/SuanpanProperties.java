@@ -24,6 +24,8 @@ public final class SuanpanProperties {
     private Duration timeout = Duration.ofSeconds(10);
     /** Time after which the ledger releases money that a transaction has reserved. */
     private Duration reservationTimeout = Duration.ofHours(1);
+    /** Whether the table suanpan_books remembers the ledger across restarts. Turn it off only if each start has a new ledger. */
+    private boolean rememberBooks = true;
     /** Tables of the application that get a copy of the balances. */
     private List<Rows> rows = new ArrayList<>();
 
@@ -73,6 +75,14 @@ public final class SuanpanProperties {
 
     public void setReservationTimeout(final Duration value) {
         reservationTimeout = atLeast("reservation-timeout", value, Duration.ofMinutes(1));
+    }
+
+    public boolean isRememberBooks() {
+        return rememberBooks;
+    }
+
+    public void setRememberBooks(final boolean value) {
+        rememberBooks = value;
     }
 
     public List<Rows> getRows() {

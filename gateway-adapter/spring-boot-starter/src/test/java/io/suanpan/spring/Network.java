@@ -92,7 +92,7 @@ final class Network implements AutoCloseable {
             final ByteArrayOutputStream passed = new ByteArrayOutputStream();
             do {
                 final byte[] request = message(in);
-                if (delaysWrites && request[OPERATION] < FIRST_READ) {
+                if (delaysWrites && isCall(request) && request[OPERATION] < FIRST_READ) {
                     delayed.add(request);
                     write(caller, loss(request));
                 } else {
@@ -103,6 +103,11 @@ final class Network implements AutoCloseable {
         }
     }
 
+    /** Whether a request or an answer is not the client's own question about the books, whose number is -1. */
+    private static boolean isCall(final byte[] message) {
+        return ByteBuffer.wrap(message).getLong(Long.BYTES) != -1;
+    }
+
     private void answers(final Socket node, final Socket caller) {
         try (caller) {
             final InputStream in = new BufferedInputStream(node.getInputStream());
@@ -110,7 +115,7 @@ final class Network implements AutoCloseable {
                 final ByteArrayOutputStream passed = new ByteArrayOutputStream();
                 do {
                     final byte[] answer = message(in);
-                    passed.write(losesAnswer.getAsBoolean() ? loss(answer) : answer);
+                    passed.write(isCall(answer) && losesAnswer.getAsBoolean() ? loss(answer) : answer);
                 } while (in.available() > 0);
                 write(caller, passed.toByteArray());
             }

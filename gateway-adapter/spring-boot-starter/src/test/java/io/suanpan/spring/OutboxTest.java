@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class OutboxTest extends WalletFixture {
         pool = pool(url());
         jdbc = new JdbcTemplate(pool);
         transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
-        jdbc.execute("DROP TABLE IF EXISTS suanpan_outbox, wallet");
+        jdbc.execute("DROP TABLE IF EXISTS suanpan_outbox, suanpan_books, wallet");
         jdbc.execute("CREATE TABLE wallet (id BIGINT PRIMARY KEY, balance DECIMAL(9, 2), frozen DECIMAL(9, 2), suanpan_version BIGINT)");
         jdbc.execute("INSERT INTO wallet (id) VALUES (7)");
         restart();
@@ -92,6 +93,24 @@ class OutboxTest extends WalletFixture {
         commit(all);
         assertMoney(1_050, 22);
         ledger.assertAvailable(user.frozenAccountId(), 11);
+    }
+
+    /** The node has started in an empty directory, and the application has started again too. */
+    @Test
+    void shouldOverwriteNoWalletWithTheBalanceOfOtherBooks() throws IOException {
+        wallets.credit("more", user, Amount.minor(49_900));
+        sweep();
+        network.close();
+        ledger.close();
+        openLedger();
+        IntStream.range(0, 3).forEach(i -> wallets.credit("other-" + i, user, Amount.minor(1))); // a higher version than that of the row
+        restart();
+
+        assertTrue(assertThrows(OutcomeUnknownException.class, () -> wallets.credit("new", user, Amount.minor(100))).getMessage()
+            .contains("the books are foreign"));
+        assertThrows(OutcomeUnknownException.class, this::sweep);
+        assertEquals("500.00", jdbc.queryForObject("SELECT balance FROM wallet", String.class));
+        assertEquals("DOWN", new HealthCheck(network.client, counters).status);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ring.Resend;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import java.io.ByteArrayOutputStream;
@@ -154,7 +155,8 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
         switch (reason) {
             case OVERLOADED -> refuse(Wire.OVERLOADED, "the node has too many open commands or reads");
             case STOPPED -> refuse(Wire.STOPPED, "the node shuts down or has failed");
-            case READ_ONLY -> refuse(Wire.READ_ONLY, "the node is read-only, because a disk is almost full");
+            case READ_ONLY -> refuse(Wire.READ_ONLY,
+                node.host().lineage().isClosed() ? Resend.CLOSED : "the node is read-only, because a disk is almost full");
             case ACCEPTED, MALFORMED -> refuse(Wire.BAD_INPUT, Faults.text(batch, node));
         }
     }

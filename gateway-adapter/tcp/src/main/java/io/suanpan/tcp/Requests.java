@@ -5,11 +5,15 @@ import io.suanpan.access.AccessKey;
 import io.suanpan.access.Admission;
 import io.suanpan.access.Entrance;
 import io.suanpan.access.Refusal;
+import io.suanpan.access.SeenBooks;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.ring.BooksMark;
+import io.suanpan.engine.ring.BooksVerdict;
+import io.suanpan.engine.state.Lineage;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -46,6 +50,14 @@ final class Requests {
         number = received.getLongLE(start + Wire.NUMBER_OFFSET);
         options = received.getUnsignedShortLE(start + Wire.OPTIONS_OFFSET);
         final long minSequence = has(Wire.LOCAL) ? received.getLongLE(start + Wire.HEADER_BYTES) : 0;
+        if (has(Wire.BOOKS)) {
+            final int mark = start + Wire.HEADER_BYTES;
+            compare(
+                new BooksMark(received.getLongLE(mark), received.getLongLE(mark + Long.BYTES), received.getLongLE(mark + 2 * Long.BYTES)),
+                open.begin(number, 0, taken));
+            received.skipBytes(length);
+            return;
+        }
         final CommandBatch batch = service.batch();
         final ByteBuffer memory = received.internalNioBuffer(start, length);
         frames.wrap(memory, memory.position() + length - (count << CommandFrame.SHIFT), count << CommandFrame.SHIFT);
@@ -61,6 +73,15 @@ final class Requests {
         } else {
             entrance.send(batch, open.reserve(reply, batch.count() - batch.references(), received.readableBytes()));
         }
+    }
+
+    /** Answers whether the books have a state that the client has seen. */
+    private void compare(final BooksMark seen, final Reply reply) {
+        final var unused = SeenBooks.compare(service.node, seen).thenAccept(verdict -> {
+            final long identity = service.node.host().lineage().identity();
+            reply.refuse(verdict.stops() ? Wire.OTHER_BOOKS : verdict == BooksVerdict.SAME ? Wire.SAME_BOOKS : Wire.NOT_LEADER,
+                verdict == BooksVerdict.SAME ? Lineage.text(identity) : verdict.explain(seen, identity));
+        });
     }
 
     private boolean has(final int option) {

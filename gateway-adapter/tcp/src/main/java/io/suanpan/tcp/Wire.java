@@ -50,6 +50,7 @@ final class Wire {
     static final int LOCAL = 1;
     static final int SEARCH = 2;
     static final int REFERENCES = 4;
+    static final int BOOKS = 8;
     /** Most bytes of a reference in an answer, with its length. */
     static final int REFERENCE_BYTES = 1 + ReferenceFrames.MAX_BYTES;
     /** Statuses of answers. */
@@ -61,6 +62,8 @@ final class Wire {
     static final int UNKNOWN = 5;
     static final int NOT_ALLOWED = 6;
     static final int READ_ONLY = 7;
+    static final int SAME_BOOKS = 8;
+    static final int OTHER_BOOKS = 9;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
@@ -105,7 +108,7 @@ final class Wire {
 
     /** Whether options exist and fit together. */
     static boolean areKnown(final int options) {
-        return options <= (LOCAL | SEARCH | REFERENCES) && (options & (LOCAL | SEARCH)) != SEARCH;
+        return options == BOOKS || (options <= (LOCAL | SEARCH | REFERENCES) && (options & (LOCAL | SEARCH)) != SEARCH);
     }
 
     /** Size of an answer with results. */

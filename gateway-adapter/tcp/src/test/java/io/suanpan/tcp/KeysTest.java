@@ -155,6 +155,9 @@ class KeysTest {
                 socket.getOutputStream().write(ByteBuffer.allocate(40).order(ByteOrder.LITTLE_ENDIAN)
                     .putInt(Wire.MAGIC).putInt(Wire.VERSION).putInt(128).putInt(176).putInt(208).putInt(8190).array());
                 final byte[] request = new byte[144];
+                in.readFully(request); // the question about the books
+                socket.getOutputStream().write(ByteBuffer.allocate(17).order(ByteOrder.LITTLE_ENDIAN)
+                    .putInt(17).putShort((short) Wire.SAME_BOOKS).putShort((short) 0).put(request, 8, 8).put((byte) '1').array());
                 in.readFully(request);
                 if (attempt == 1) {
                     socket.getOutputStream().write(ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN)

@@ -39,7 +39,9 @@ final class RecordFormatter {
         final Operation kind = Operation.ofNumber(transfer.kind());
         final boolean hasReference = (transfer.flags() & TransferFlags.HAS_REFERENCE) != 0;
         final String reference = hasReference ? texts.references().apply(transfer.recordTimestamp()) : null;
-        if (reference != null) {
+        if (reference != null && reference.isEmpty()) {
+            out.name("reference_lost").bool(true);
+        } else if (reference != null) {
             out.name("reference").escaped(reference);
         }
         out.name("kind").text(kind.text());

@@ -3,13 +3,14 @@ package io.suanpan.text;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.Names.Subject;
+import io.suanpan.engine.log.RecordHistory;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 
 /**
  * Texts that an answer shows beside the members of its records.
  *
- * @param references finds the reference of a transfer that has one, by its timestamp; may answer null
+ * @param references finds the reference of a transfer that has one, by its timestamp; may answer null. An empty text = it is lost
  * @param names      names of ledgers and codes
  * @param keys       finds the name of a key by its number; may answer null
  */
@@ -24,7 +25,7 @@ public record RecordTexts(LongFunction<String> references, CodeNames names, IntF
 
     /** Texts of a node, with the names as they are now. */
     public static RecordTexts of(final Node node) {
-        return new RecordTexts(node::reference, node.host().codeNames());
+        return new RecordTexts(timestamp -> reference(node, timestamp), node.host().codeNames());
     }
 
     /** The same texts with the names of keys. */
@@ -49,5 +50,11 @@ public record RecordTexts(LongFunction<String> references, CodeNames names, IntF
         if (name != null) {
             out.name(member).escaped(name);
         }
+    }
+
+    private static String reference(final Node node, final long timestamp) {
+        final String found = node.reference(timestamp);
+        final RecordHistory history = node.history();
+        return found == null && history != null && history.references().areLost() ? "" : found;
     }
 }

@@ -33,7 +33,12 @@ public record ArchiveEnd(Path directory, Lineage lineage, long sequence, long ti
 
     /** Reason why the archive is not that of a ledger; null = it may be. */
     public String foreignTo(final Lineage ledger) {
-        return !lineage.isForeign(ledger.identity()) ? null : "the archive " + directory + " belongs to other books: to "
-            + lineage.describe() + ", not to " + ledger.describe() + ". Name this ledger's own archive, or a new directory";
+        return foreignTo(directory, ledger);
+    }
+
+    /** As {@link #foreignTo(Lineage)}, for the archive in a directory. Reads only its note. */
+    public static String foreignTo(final Path directory, final Lineage ledger) {
+        final String foreign = LineageNote.read(directory).foreignTo("the archive " + directory, ledger);
+        return foreign == null ? null : foreign + ". Name this ledger's own archive, or a new directory";
     }
 }

@@ -51,6 +51,13 @@ public final class LineageNote {
             .orElse(Lineage.NONE);
     }
 
+    /** Reason why the journal in the directory of a member or standby does not belong to its log; null = it may. */
+    public static String foreignPart(final Path data) {
+        final Path journal = data.resolve(PLACES.get(0));
+        final String foreign = read(journal).foreignTo("the journal " + journal, read(data.resolve(PLACES.get(1))));
+        return foreign == null ? null : foreign + ". Put this node's own journal back, or seed the directory again";
+    }
+
     /** Writes the note of a directory that exists, if it is not up to date. A failure is only logged: a node must start on a full disk. */
     public static void write(final Path directory, final Lineage lineage) {
         if (!Files.isDirectory(directory) || text(read(directory)).equals(text(lineage))) {
@@ -65,9 +72,10 @@ public final class LineageNote {
         }
     }
 
-    /** Writes all notes in the directory of a node, if its ledger has an identity or an epoch. */
+    /** Writes all notes in the directory of a node, if its ledger has an identity. A replay of earlier epochs changes none. */
     public static void writeAll(final Path data, final Lineage lineage) {
-        if (!lineage.equals(Lineage.NONE)) {
+        final Lineage noted = ofData(data);
+        if (lineage.identity() != 0 && (noted.identity() != lineage.identity() || noted.epoch() <= lineage.epoch())) {
             PLACES.forEach(place -> write(data.resolve(place), lineage));
         }
     }

@@ -1,5 +1,7 @@
 package io.suanpan.node.backup;
 
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.journal.file.LineageNote;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.HistoryFetch;
@@ -24,6 +26,7 @@ public final class BackupRun {
     private final BackupContext context;
     private final List<URI> nodes;
     private final BackupOutput output;
+    private final SourceBooks books;
     private final Supplier<Deadline> once;
     private long goal = Long.MAX_VALUE;
     private Deadline deadline;
@@ -47,6 +50,7 @@ public final class BackupRun {
         this.nodes = nodes;
         this.output = new BackupOutput(out, json);
         this.once = once;
+        this.books = new SourceBooks(nodes, context.directory());
     }
 
     /**
@@ -56,10 +60,12 @@ public final class BackupRun {
      * @throws InterruptedException if the thread is interrupted; everything is closed then too
      */
     public boolean run() throws InterruptedException {
+        final Lineage lineage = books.require();
         final ShutdownSignal shutdown = new ShutdownSignal();
         boolean clean = false;
         try {
             try (LogBackup backup = LogBackup.launch(context)) {
+                LineageNote.writeAll(context.directory(), lineage);
                 history = new HistoryFetch(nodes, context.directory().resolve(MemberParts.HISTORY));
                 shutdown.install();
                 clean = watch(backup, shutdown);
@@ -73,12 +79,18 @@ public final class BackupRun {
     private boolean watch(final LogBackup backup, final ShutdownSignal shutdown) throws InterruptedException {
         final ClusterNodes members = new ClusterNodes(nodes);
         boolean enough = false;
+        boolean wasLive = false;
         while (!enough && !backup.isEnded() && !shutdown.await(once != null ? LOOK_SOON_MS : LOOK_MS)) {
             final BackupStatus status = backup.look();
             output.tell(status);
+            if (status.live() && !wasLive) { // it may be another cluster now
+                LineageNote.writeAll(context.directory(), books.require());
+            }
+            wasLive = status.live();
             final boolean isHistoryHere = status.snapshot() < 0 || history.run(status.snapshot(), FETCH_NS);
             output.tell(history);
             if (System.nanoTime() - reportDueNs >= 0 && has(status) && isHistoryHere) {
+                LineageNote.writeAll(context.directory(), books.require());
                 members.reportBackup();
                 reportDueNs = System.nanoTime() + REPORT_NS;
                 goal = Long.MAX_VALUE; // the next report needs the log up to its own time

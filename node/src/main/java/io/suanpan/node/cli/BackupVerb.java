@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan backup}: copies the data directory of a standalone node. */
 @Command(name = "backup", description = "Copies the snapshot, the history and the journal of a standalone node, which may run meanwhile.",
-    footer = {"", "The backup is a data directory. To restore it, copy it and start a node on the copy."})
+    footer = {"", "The backup is a data directory. To restore it, copy it and start a node on the copy. "
+        + "That node refuses payments until suanpan restore open."})
 public final class BackupVerb extends Verb {
     @Option(names = "--data", paramLabel = "DIR", description = "Data directory of the node (default: ./data).")
     private Path data;

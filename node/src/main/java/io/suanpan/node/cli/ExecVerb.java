@@ -4,6 +4,8 @@ import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.Resend;
+import io.suanpan.engine.ring.Submitter;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.node.compose.EngineOpening;
@@ -74,6 +76,10 @@ public final class ExecVerb extends Verb {
         description = "Send the commands to this cluster. Name its members in the order of their ids, as HOST:PORT (default port: 9100).")
     private String cluster;
 
+    @Option(names = "--resend", order = Verb.RARE,
+        description = "The commands were lost in a restore. Run them also while the books are closed to others.")
+    private boolean resend;
+
     @Mixin
     private final WaitOption wait = new WaitOption(30);
 
@@ -104,7 +110,7 @@ public final class ExecVerb extends Verb {
         final int maxDaysAhead = settings.engine().maxDaysAhead();
         try (NodeEngine engine = openEngine(settings, clock)) {
             final Node node = new Node(engine.engine(), engine.durability());
-            new Script(node, clock, in, out).on(node, maxDaysAhead).stoppedBy(node.status()::fault).run();
+            new Script(marking(node), clock, in, out).on(node, maxDaysAhead).stoppedBy(node.status()::fault).run();
         }
     }
 
@@ -114,12 +120,16 @@ public final class ExecVerb extends Verb {
     private void runOnCluster(final InputStream in, final OutputStream out)
         throws BadLineException, ScriptFailedException, InterruptedException {
         if (data != null || durability != null || fromGenesis || !archive.directories().isEmpty() || until() != null) {
-            throw usage("--cluster: can be combined only with --config and --wait");
+            throw usage("--cluster: can be combined only with --config, --resend and --wait");
         }
         try (ClusterConnection connection = new ClusterConnection(NodeSettings.of(config), members())) {
             awaitLeader(connection.client().status());
-            new Script(connection.client(), null, in, out).run();
+            new Script(marking(connection.client()), null, in, out).run();
         }
+    }
+
+    private Submitter marking(final Submitter target) {
+        return resend ? Resend.through(target, 0) : target;
     }
 
     private void awaitLeader(final ClusterClientStatus client) throws InterruptedException {

@@ -8,10 +8,12 @@ import io.suanpan.http.RefusedActException;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.rules.RulesRequest;
 import io.suanpan.node.rules.RulesResource;
+import io.suanpan.replication.wire.LoggedSettings;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -45,6 +47,15 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
         }
     }
 
+    /** The switch puts the leader's settings into the log. Members with other settings would stop there, even the majority. */
+    @Override
+    public void requireSame(final Map<String, String> settings) {
+        final String differences = settings.isEmpty() ? "" : new LoggedSettings(node.ledger()).differences(settings);
+        if (!differences.isEmpty()) {
+            throw new RefusedActException(differences + "'s leader. Correct the settings of the member that is wrong, and seed it again");
+        }
+    }
+
     @Override
     public void upgrade(final RulesRequest request) {
         final int members = node.context().members().size();
@@ -67,7 +78,7 @@ public final class ClusterUpgrade implements RulesResource.Upgrade {
     }
 
     private void lead(final int rules) {
-        final String check = new RulesRequest(rules, RulesRequest.Step.CHECK).path();
+        final String check = new RulesRequest(rules, RulesRequest.Step.CHECK, node.ledger().parameters()).path();
         final String obstacles = Stream.of(RulesResource.obstacle(node.member().copies(), rules),
             OtherMembers.obstacles(addresses, node.context().memberId(), check)).filter(Objects::nonNull).collect(Collectors.joining(". "));
         if (!obstacles.isEmpty()) {

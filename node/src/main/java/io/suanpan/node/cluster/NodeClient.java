@@ -56,7 +56,8 @@ public final class NodeClient {
         client = builder.build();
     }
 
-    CompletableFuture<HttpResponse<String>> get(final URI node, final String path, final Duration limit) {
+    /** Sends a GET, and does not wait. */
+    public CompletableFuture<HttpResponse<String>> get(final URI node, final String path, final Duration limit) {
         return send(HttpRequest.newBuilder(node.resolve(path)), limit, BodyHandlers.ofString());
     }
 

@@ -15,14 +15,20 @@ import java.nio.file.Path;
  */
 final class DefaultDurability {
     private static final String NOTE = "forces-by-default";
+    private static final String MIGRATED = "migrated";
 
     private DefaultDurability() {}
+
+    /** Notes that a member began with format 1. Its directory has no votes yet, so it would look like a seeded one. */
+    static void noteMigrated(final Path directory) throws IOException {
+        Files.write(directory.resolve(MemberParts.CLUSTER).resolve(MIGRATED), new byte[0]);
+    }
 
     /** Default of a directory. Call it before each start, because it notes that a directory is new. */
     static ClusterDurability note(final Path directory) {
         final ClusterFiles files = new ClusterFiles(directory);
         final Path note = directory.resolve(MemberParts.CLUSTER).resolve(NOTE);
-        if (!Files.exists(note) && (!files.exist() || files.isCopy())) {
+        if (!Files.exists(note) && !Files.exists(note.resolveSibling(MIGRATED)) && (!files.exist() || files.isCopy())) {
             try {
                 Files.createDirectories(note.getParent());
                 Files.write(note, new byte[0]);

@@ -274,6 +274,7 @@ final class DirectoryMigration {
         if (log != null) {
             final ContinuedLog continued = new ContinuedLog(to, log.end());
             continued.write(ledger, context.parameters(), journalEnd);
+            DefaultDurability.noteMigrated(to);
             ledger = null;
             return continued.read(context);
         }

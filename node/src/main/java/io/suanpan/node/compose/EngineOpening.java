@@ -2,6 +2,8 @@ package io.suanpan.node.compose;
 
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.Act;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
@@ -21,7 +23,10 @@ import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.ParametersMismatchException;
 import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryInUseException;
+import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.journal.queue.JournalFullException;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.snapshot.SnapshotChoice;
@@ -147,7 +152,7 @@ public final class EngineOpening {
         }
         if (durability == Durability.MEMORY) {
             final LedgerContext ledger = fitting(settings.newLedger(tables)).remembersAll(false);
-            return new NodeEngine(Suanpan.open(context.ledger(ledger)), ledger, null, null, null, null, null);
+            return new NodeEngine(Suanpan.open(context.ledger(ledger)), ledger, null, null, null, null, null, null);
         }
         try {
             return openJournaled(context);
@@ -189,6 +194,7 @@ public final class EngineOpening {
 
     private NodeEngine openJournaled(final SuanpanContext context) {
         requireMigrated(data);
+        OwnParts.requireArchive(data, ownArchive());
         final SortedMap<String, String> journaled = JournaledParameters.read(data);
         final LedgerContext ledger = fitting(settings.ledger(journaled));
         final SnapshotCatalog catalog = new SnapshotCatalog(data);
@@ -201,14 +207,18 @@ public final class EngineOpening {
         if (snapshotter != null) {
             context.onDrained(snapshotter::onDrained);
         }
-        context.ledger(ledger).state(choice::load);
+        context.ledger(ledger).state(loaded -> {
+            choice.load(loaded);
+            choice.requireOf(LineageNote.ofData(data).identity(), loaded);
+        });
         while (true) {
             final ChronicleCommandLog log = ChronicleCommandLog.open(journal(ledger));
             try {
                 final DiskHistory history = history(ledger, journaled, log);
                 final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history)),
-                    history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim);
+                    history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim, data);
                 requireSameBooks(engine, choice);
+                closeIfRestored(engine);
                 grow(engine, settings.sizes(journaled));
                 if (history != null && history.lost() > 0) {
                     damage.report("records 1 to " + history.lost() + " are missing");
@@ -233,6 +243,32 @@ public final class EngineOpening {
             reader.checkRest();
         } catch (final DamagedJournalException e) {
             throw new OpeningException(e.getMessage() + ". Nothing was changed. Start without --from-genesis", e);
+        }
+    }
+
+    /** Archive that this engine continues; null = none. */
+    private Path ownArchive() {
+        return takesSnapshots ? settings.archiveTo() : null;
+    }
+
+    /** The act comes before all other commands. The mark goes only when the journal has the act on disk. */
+    private void closeIfRestored(final NodeEngine engine) {
+        try {
+            if (OwnParts.isRestored(data, ownArchive(), engine.host())) {
+                if (engine.engine().status().ledger().rules().has(RuleChange.IDENTITY)) {
+                    engine.engine().execute(Act.RESTORED.command());
+                    CycleFiles.list(data.resolve(JournalContext.QUEUE_DIRECTORY)).forEach(CycleFiles::force);
+                } else {
+                    LoggerFactory.getLogger(EngineOpening.class)
+                        .warn("THIS DIRECTORY COMES FROM A BACKUP, so payments may be missing. The node"
+                            + " takes payments all the same, because only version 3 of the rules can close the books; see suanpan upgrade");
+                }
+                RestoreMark.remove(data);
+            }
+            LineageNote.writeAll(data, engine.host().lineage());
+        } catch (final RuntimeException e) {
+            engine.close();
+            throw e;
         }
     }
 
@@ -262,8 +298,8 @@ public final class EngineOpening {
             return null;
         }
         try {
-            return new DiskHistory(history(settings, ledger, data).damageListener(damage::report));
-        } catch (final HistoryException e) {
+            return OwnParts.own(new DiskHistory(history(settings, ledger, data).damageListener(damage::report)), data);
+        } catch (final HistoryException | StateException e) {
             log.close();
             throw e;
         }

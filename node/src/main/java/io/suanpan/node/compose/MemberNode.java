@@ -148,6 +148,7 @@ public final class MemberNode extends WatchedNode {
     /** Ledger of a member or a standby in a directory, if it fits into the heap. */
     static LedgerContext ledger(final NodeSettings settings, final Path directory) {
         EngineOpening.requireMigrated(directory);
+        OwnParts.requireOfCluster(directory, settings.archiveTo());
         final LedgerContext ledger = settings.clusterLedger(JournaledParameters.read(directory));
         HeapNeed.require(ledger, Runtime.getRuntime().maxMemory());
         return ledger;
@@ -155,7 +156,8 @@ public final class MemberNode extends WatchedNode {
 
     /** Opener of the history in a directory; null = the ledger has none. */
     static Supplier<RecordHistory> history(final NodeSettings settings, final LedgerContext ledger, final Path directory) {
-        return !ledger.remembersAll() ? null : () -> new DiskHistory(EngineOpening.history(settings, ledger, directory));
+        return !ledger.remembersAll() ? null
+            : () -> OwnParts.own(new DiskHistory(EngineOpening.history(settings, ledger, directory)), directory);
     }
 
     static MemberNode join(final ClusterMemberContext context, final NodeSettings settings) {
@@ -217,6 +219,11 @@ public final class MemberNode extends WatchedNode {
     @Override
     public boolean takesCommands() {
         return forwards || leads();
+    }
+
+    @Override
+    public long answeredSequence() {
+        return client.status().lastSequence();
     }
 
     /** Member id of the leader; negative = unknown. */

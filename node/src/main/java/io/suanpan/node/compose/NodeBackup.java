@@ -4,6 +4,8 @@ import io.suanpan.history.HistoryBackup;
 import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalBackup;
 import io.suanpan.journal.JournaledParameters;
+import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -61,6 +63,8 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal) {
             throw new IOException("the journal has sequence " + journal.firstSequence() + " to " + journal.lastSequence()
                 + ", and does not continue the snapshot of sequence " + snapshot + ". Take a snapshot and try again");
         }
+        LineageNote.writeAll(to, LineageNote.ofData(data));
+        RestoreMark.put(to);
         if (Files.exists(data.resolve("keys"))) {
             Files.copy(data.resolve("keys"), to.resolve("keys"));
         }

@@ -1,15 +1,19 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.CommitStatus;
+import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.recovery.RecoveryReport;
 import io.suanpan.snapshot.SnapshotChoice;
 import io.suanpan.snapshot.Snapshotter;
 import io.suanpan.snapshot.format.SnapshotFacts;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -24,9 +28,15 @@ import java.util.List;
  * @param choice      choice of the snapshot at the start; null = there is no journal
  * @param snapshotter null = the engine takes no snapshots
  * @param trim        archiving and deletion of old journal files; null = the engine takes no snapshots
+ * @param data        directory of the engine; null = it keeps nothing on disk
  */
 public record NodeEngine(Suanpan engine, LedgerContext ledger, ChronicleCommandLog log, DiskHistory history, SnapshotChoice choice,
-    Snapshotter snapshotter, JournalTrim trim) implements AutoCloseable {
+    Snapshotter snapshotter, JournalTrim trim, Path data) implements AutoCloseable {
+    /** Host of the engine's ledger. */
+    public LedgerHost host() {
+        return new Node(engine, durability()).host();
+    }
+
     /** Failures that an acknowledged command survives. */
     public Durability durability() {
         return log == null ? Durability.MEMORY : log.durability();
@@ -56,6 +66,9 @@ public record NodeEngine(Suanpan engine, LedgerContext ledger, ChronicleCommandL
     public void close() {
         try {
             engine.close();
+            if (data != null) { // a new ledger gets its identity with its first command
+                LineageNote.writeAll(data, host().lineage());
+            }
         } finally {
             if (snapshotter != null) {
                 snapshotter.close();

@@ -1,6 +1,5 @@
 package io.suanpan.node.compose;
 
-import io.suanpan.engine.Node;
 import io.suanpan.journal.recovery.RecoveryReport;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.watch.WatchedNode;
@@ -22,7 +21,7 @@ public final class StandaloneNode extends WatchedNode {
      * @param data directory in which it was opened
      */
     public StandaloneNode(final NodeEngine engine, final NodeSettings settings, final Path data) {
-        super(new Node(engine.engine(), engine.durability()).host(), engine.durability().text(), engine.ledger(),
+        super(engine.host(), engine.durability().text(), engine.ledger(),
             engine.recovery() == null ? null : data, settings.disk());
         this.engine = engine;
         this.checkpointCommands = settings.checkpointCommands();

@@ -5,6 +5,7 @@ import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.ring.Resend;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.text.CommandParser;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,6 +43,7 @@ public final class Script {
     private Consumer<CommandBatch> check = commands -> {};
     private Supplier<Throwable> fault = () -> null;
     private Function<CommandBatch, String> refusals = commands -> null;
+    private BooleanSupplier isClosed = () -> false;
     private long lineNumber;
 
     /**
@@ -69,6 +72,7 @@ public final class Script {
         answers.texts(() -> RecordTexts.of(node));
         node.host().maxDaysAhead(() -> clock != null && clock.isSet() ? 0 : maxDaysAhead);
         refusals = node.host()::refusal;
+        isClosed = () -> node.host().lineage().isClosed();
         return this;
     }
 
@@ -159,7 +163,8 @@ public final class Script {
             submission = engine.submit(batch, answer);
         }
         if (submission == Submission.READ_ONLY) {
-            throw new ScriptFailedException("line " + lineNumber + ": refused; the cluster is read-only, because a disk is almost full."
+            throw new ScriptFailedException("line " + lineNumber + ": refused, because "
+                + (isClosed.getAsBoolean() ? Resend.CLOSED + '.' : "the cluster is read-only: a disk is almost full.")
                 + " An earlier run may have applied the line. Run the script again later", null);
         }
         if (submission != Submission.ACCEPTED) {

@@ -8,6 +8,7 @@ import io.suanpan.http.RefusedActException;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.text.JsonBytes;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -38,6 +39,13 @@ public final class RulesResource extends ChangeResource<RulesRequest> {
          * @throws RefusedActException if it does not know yet
          */
         default void requireReady() {}
+
+        /**
+         * Compares the parameters of the leader's ledger with this node's.
+         *
+         * @throws RefusedActException if they differ
+         */
+        default void requireSame(final Map<String, String> settings) {}
     }
 
     /**
@@ -91,6 +99,7 @@ public final class RulesResource extends ChangeResource<RulesRequest> {
             if (obstacle != null) {
                 throw new RefusedActException(obstacle);
             }
+            upgrade.requireSame(request.settings());
             return "possible";
         }
         upgrade.requireReady();

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.metrics.ResultCounts;
+import io.suanpan.engine.ring.BooksVerdict;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
@@ -45,6 +46,12 @@ final class NodeMeters {
             node::dayCutLateS));
         add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full.",
             () -> node.fullDisk() != null));
+        add(Meter.flag("suanpan_books_closed", "1 while the books refuse payments after a restore.",
+            () -> node.host().lineage().isClosed()));
+        add(Meter.counters("suanpan_books_mismatches_total", "Clients that had to stop, because the books are foreign or have gone back.",
+            samples -> Stream.of(BooksVerdict.values()).filter(BooksVerdict::stops)
+                .forEach(verdict -> samples.add((double) node.host().booksCheck().count(verdict), verdict.text())),
+            "reason"));
         add(Meter.gauge("suanpan_recovery_duration_seconds", "Time that the node needed to become ready; 0 = it is not yet.",
             () -> recoveryNs.getAsLong() / NS_IN_S));
         if (node.data() != null) {

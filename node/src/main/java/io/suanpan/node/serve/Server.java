@@ -8,6 +8,7 @@ import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.events.EventLog;
 import io.suanpan.node.events.EventWatch;
 import io.suanpan.node.nights.NightsResource;
+import io.suanpan.node.restore.BooksResource;
 import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
@@ -94,6 +95,7 @@ public final class Server {
             role.open(run, opened -> node[0] = opened);
             node[0].cutDays(settings.dayCut());
             NightsResource.offer(node[0], tcp::number, http);
+            http.resource(BooksResource.PATH, new BooksResource(node[0], settings.archiveTo()));
             new NodeMeters(http).common(node[0], () -> recoveryNs, role.snapshotMs());
             serve(node[0], role, http, report, startNs);
         } finally {

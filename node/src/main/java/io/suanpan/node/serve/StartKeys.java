@@ -3,8 +3,8 @@ package io.suanpan.node.serve;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.engine.log.Durability;
-import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.config.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class StartKeys {
      * Reads the keys.
      *
      * @param directory data directory of the node
-     * @throws OpeningException if there are none, although there should be
+     * @throws SettingsException if there are none, although there should be
      */
     static Keys read(final NodeSettings settings, final Path directory) throws IOException {
         final KeyFile file = settings.keys(directory);
@@ -42,11 +42,11 @@ final class StartKeys {
         final boolean exists = Files.exists(file.path());
         final String fault = "keys.file: " + file.path() + (exists ? " has no key" : " does not exist");
         if (Files.exists(note)) {
-            throw new OpeningException(fault + ", but this node has had keys. Put the file back, or correct the setting. To let all "
+            throw new SettingsException(fault + ", but this node has had keys. Put the file back, or correct the setting. To let all "
                 + "clients in without a key, delete " + note, null);
         }
         if (settings.namesKeys() && !exists && !file.path().equals(OF_SERVICE)) {
-            throw new OpeningException(fault + ". Correct the setting, or create a key with suanpan keys create. To let all clients in "
+            throw new SettingsException(fault + ". Correct the setting, or create a key with suanpan keys create. To let all clients in "
                 + "without a key, remove the setting", null);
         }
         if (settings.namesKeys()) {

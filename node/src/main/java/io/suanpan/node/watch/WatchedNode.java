@@ -19,6 +19,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     private final DiskWatch disk;
     private final ClockWatch clock;
     private final TableWatch tables;
+    private final BooksWatch books;
     private final ServiceWatch service = new ServiceWatch(LOG::warn, LOG::info);
     /** Null = the node has no schedule. */
     private volatile DayCutWatch dayCut;
@@ -35,6 +36,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         this.data = data;
         this.clock = new ClockWatch(super.status(), LOG::warn);
         this.tables = new TableWatch(ledger.remembersAll(), LOG::warn);
+        this.books = new BooksWatch(host, data);
         this.disk = data == null ? null : new DiskWatch(data, limits);
         if (disk != null) {
             disk.look();
@@ -84,6 +86,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         if (dayCut != null) {
             dayCut.look();
         }
+        books.look(obstacle() == null, System.nanoTime());
         tables.look(reading);
         if (obstacle() == null) { // before that, a member replays commands of earlier rules
             service.onRules(reading.rules());

@@ -1,8 +1,10 @@
 package io.suanpan.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.past.ReadOnlyException;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
@@ -83,6 +85,7 @@ class BackupVerbTest {
         }
         Files.move(home.resolve("without-history/history"), home.resolve("away"));
         try (NodeEngine node = open("without-history")) {
+            node.engine().openBooks();
             assertEquals(ResultCode.RECALL_NEEDED, node.engine().execute(ORDER).code(), "only the history may know this payment");
         }
     }
@@ -125,7 +128,9 @@ class BackupVerbTest {
                 .creditsPosted() - 1;
             assertTrue(paid >= leastPayments, paid + " of " + leastPayments);
             assertEquals(0, node.recovery().cutBytes());
-            assertEquals(ResultCode.EXISTS, node.engine().execute(ORDER).code());
+            assertThrows(ReadOnlyException.class, () -> node.engine().execute(ORDER));
+            assertEquals(ResultCode.EXISTS, node.engine().resend(List.of(ORDER)).get(0).code());
+            node.engine().openBooks();
             assertEquals(List.of(ORDER.id()), node.history().references().find("ORDER-1", 1));
             node.engine().execute(LongStream.rangeClosed(1, BATCH).mapToObj(i -> transfer(i * paid / BATCH)).toList())
                 .forEach(result -> assertEquals(ResultCode.EXISTS, result.code()));

@@ -18,7 +18,8 @@ class DefaultDurabilityTest {
     private Path directory;
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"empty, '', CLUSTER_DISK", "seed, recording.log, CLUSTER_DISK", "released, " + OF_A_MEMBER + ", CLUSTER"})
+    @CsvSource({"empty, '', CLUSTER_DISK", "seed, recording.log, CLUSTER_DISK", "migrated, recording.log migrated, CLUSTER",
+        "released, " + OF_A_MEMBER + ", CLUSTER"})
     void shouldKeepWhatItFoundAtTheFirstStart(final String name, final String files, final ClusterDurability expected) throws IOException {
         create(files);
         assertEquals(expected, DefaultDurability.note(directory));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
@@ -24,6 +25,7 @@ import io.suanpan.engine.stream.Seeds;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.snapshot.SnapshotOutcome.Kind;
+import io.suanpan.text.RecordTexts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -186,8 +188,10 @@ class NodeHistoryTest {
         IoUtil.delete(home.resolve("data/history").toFile(), false);
         open(home, false).close();
         try (NodeEngine node = open(home, false)) {
-            assertEquals(ResultCode.EXISTS, node.engine().execute(order).code());
+            final Result paid = node.engine().execute(order);
+            assertEquals(ResultCode.EXISTS, paid.code());
             assertNull(node.history().references().find("ORDER-1", 1));
+            assertEquals("", RecordTexts.of(new Node(node.engine(), node.durability())).references().apply(paid.timestamp()));
             new HistoryRebuild(settings(home), JournalFiles.of(home.resolve("data")), (documents, sequence, bytes, all) -> {}).run();
             Await.until("the order is found", () -> List.of(order.id()).equals(node.history().references().find("ORDER-1", 1)));
         }
@@ -208,7 +212,7 @@ class NodeHistoryTest {
         Files.move(history, home.resolve("own"));
         Files.move(other.resolve("data/history"), history);
         final String refusal = assertThrows(OpeningException.class, () -> open(home, false)).getMessage();
-        assertTrue(refusal.startsWith("history: it belongs to other books. Its record 10 is from "), refusal);
+        assertTrue(refusal.startsWith("history: it belongs to other books: to ledger "), refusal);
         Files.move(history, other.resolve("data/history"));
         Files.move(home.resolve("own"), history);
         for (final Path place : List.of(home, other)) {

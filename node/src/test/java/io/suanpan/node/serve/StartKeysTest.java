@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Role;
-import io.suanpan.node.compose.OpeningException;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.config.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class StartKeysTest {
     }
 
     private String refusal(final String settings) {
-        return assertThrows(OpeningException.class, () -> needsKeys(settings)).getMessage();
+        return assertThrows(SettingsException.class, () -> needsKeys(settings)).getMessage();
     }
 
     @Test

@@ -8,11 +8,13 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverCounters;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
+import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.DamagedRecordingException;
 import io.suanpan.replication.member.MemberAddress;
@@ -89,6 +91,8 @@ public final class LogBackup implements AutoCloseable {
     private void start() {
         lock = DirectoryLock.take(parts.part(MemberParts.CLUSTER));
         parts.clearMarks();
+        RestoreMark.put(context.directory());
+        new ClusterFiles(context.directory()).checkCopy();
         driver = MediaDriver.launch(parts.driver());
         archive = ArchiveStart.launch(parts::archive);
         aeron = Aeron.connect(parts.driverClock().client(driver.aeronDirectoryName(), ERRORS));

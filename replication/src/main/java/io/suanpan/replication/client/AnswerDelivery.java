@@ -33,10 +33,13 @@ final class AnswerDelivery {
     private final ClusterClientStatus status;
     private final EgressMessage message = new EgressMessage();
     private final RowCollector collector;
+    private final SeenState seen;
     private final UnsafeBuffer frames = new UnsafeBuffer(0, 0);
     private final ResultBatch results;
 
-    AnswerDelivery(final Intake intake, final InFlight inFlight, final ClusterClientStatus status, final RowCollector collector) {
+    AnswerDelivery(final Intake intake, final InFlight inFlight, final ClusterClientStatus status, final RowCollector collector,
+        final SeenState seen) {
+        this.seen = seen;
         this.intake = intake;
         this.inFlight = inFlight;
         this.status = status;
@@ -88,6 +91,7 @@ final class AnswerDelivery {
                 "unknown: the command was sent twice, and the second answer does not show the result of the first", true, null));
             return true;
         }
+        seen.onResults(message.identity(), frames, count);
         status.onAnswered(message.firstSequence() + count - 1, count, nowNs - inFlight.madeNs(correlationId));
         handOver(buffer, message.framesOffset(), inFlight.first(correlationId), count);
         return true;

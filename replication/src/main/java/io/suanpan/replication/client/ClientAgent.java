@@ -34,6 +34,7 @@ final class ClientAgent implements ClusterSession.Events {
     private final Packing packing;
     private final RowCollector collector;
     private final AnswerDelivery answers;
+    private final SeenState seen = new SeenState();
     private final UnsafeBuffer message = new UnsafeBuffer(BufferUtil.allocateDirectAligned(IngressMessage.MAX_BYTES, ALIGNMENT));
     private final FrameWindow frames = new FrameWindow(CommandFrame.BYTES);
 
@@ -61,7 +62,7 @@ final class ClientAgent implements ClusterSession.Events {
         this.inFlight = new InFlight(context.messagesInFlight());
         this.packing = new Packing(intake, inFlight, context.messageCommands(), context.pageRows());
         this.collector = new RowCollector(context.pageRows());
-        this.answers = new AnswerDelivery(intake, inFlight, status, collector);
+        this.answers = new AnswerDelivery(intake, inFlight, status, collector, seen);
     }
 
     /** Stops accepting batches. Accepted ones are answered, as unknown after the timeout. Any thread. */
@@ -160,7 +161,7 @@ final class ClientAgent implements ClusterSession.Events {
             if (status.state == ClientState.CONNECTED) {
                 disks.poll(session, nowNs);
             }
-            return sendMessages() + sendKeepAlive();
+            return (seen.poll(session, nowNs) ? sendMessages() : packing.pack(nowNs) ? 1 : 0) + sendKeepAlive();
         } catch (final RuntimeException e) {
             onClosed(e);
             endSession();
@@ -286,6 +287,7 @@ final class ClientAgent implements ClusterSession.Events {
         status.state = ClientState.CONNECTED;
         inFlight.rewind();
         disks.prolong(nowNs);
+        seen.onLeader(nowNs);
         gapAt = 0;
         keepAliveDueNs = nowNs;
     }
@@ -299,7 +301,7 @@ final class ClientAgent implements ClusterSession.Events {
             final int fullMember = DiskNotice.member(buffer, offset, length);
             if (fullMember != DiskNotice.NONE) {
                 disks.onNotice(fullMember, nowNs);
-            } else if (!answers.onMessage(buffer, offset, length, nowNs)) {
+            } else if (!seen.onMessage(buffer, offset, length) && !answers.onMessage(buffer, offset, length, nowNs)) {
                 sendAgain();
             }
         } catch (final Throwable e) { // also an Error: poll() throws it again, outside of the session

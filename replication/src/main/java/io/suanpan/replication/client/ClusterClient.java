@@ -28,6 +28,9 @@ import org.agrona.concurrent.IdleStrategy;
  * answer within the deadline is answered as unknown. {@code docs/integrate/cluster-client.md} explains what that means for
  * commands without an id.
  *
+ * <p>The client remembers the ledger's identity and its newest answer. It stops if a leader has other books, or has lost that answer:
+ * {@link ClusterClientStatus#fault()} then names the cause.
+ *
  * <p>The client's thread calls the handlers. A handler that throws an exception stops the client, as it stops an
  * engine.
  */

@@ -61,7 +61,7 @@ public final class ClusterClientStatus {
         return lastFailure;
     }
 
-    /** Fault that stopped the client: an exception from a handler, or a defect; null = none. */
+    /** Fault that stopped the client: an exception from a handler, books that are foreign or went back, or a defect; null = none. */
     public Throwable fault() {
         return fault;
     }

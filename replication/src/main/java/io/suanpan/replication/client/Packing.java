@@ -1,5 +1,6 @@
 package io.suanpan.replication.client;
 
+import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
@@ -65,7 +66,7 @@ final class Packing {
 
     private void look(final int count) {
         intake.commands(window, next, count);
-        hasControl = false;
+        hasControl = Act.RESEND.isAt(window.buffer(), window.offset(0)); // closed books take a message only if it begins so
         rows = 0;
         for (int i = 0; i < count; i++) {
             final int operation = CommandFrame.operation(window.buffer(), window.offset(i));

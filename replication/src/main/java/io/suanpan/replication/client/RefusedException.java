@@ -1,5 +1,6 @@
 package io.suanpan.replication.client;
 
+import io.suanpan.engine.ring.Resend;
 import io.suanpan.replication.wire.MessageRefusal;
 import java.util.Locale;
 
@@ -18,6 +19,7 @@ public final class RefusedException extends RuntimeException {
      */
     public RefusedException(final MessageRefusal refusal, final boolean wasResent) {
         super("refused: " + refusal.name().toLowerCase(Locale.ROOT)
+            + (refusal == MessageRefusal.CLOSED ? ", because " + Resend.CLOSED : "")
             + (wasResent ? "; an earlier sending may have been applied" : "; nothing was applied"));
         this.refusal = refusal;
         this.wasResent = wasResent;

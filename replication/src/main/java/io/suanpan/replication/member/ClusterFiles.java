@@ -15,9 +15,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /** Aeron's files in the directory of a member or a standby. The node may be running. */
 public final class ClusterFiles implements Recordings {
+    /** File with the terms and snapshots, in the directory {@link MemberParts#CLUSTER}. */
+    public static final String TERMS = RecordingLog.RECORDING_LOG_FILE_NAME;
+
     private final Path directory;
     private final File clusterDirectory;
 
@@ -93,14 +99,23 @@ public final class ClusterFiles implements Recordings {
      * @throws DamagedRecordingException if the header of a frame is damaged
      */
     public void checkLog() {
+        checkLog(LongStream::max);
+    }
+
+    /** As {@link #checkLog}, for a backup or standby. Their users can begin at any snapshot. */
+    public void checkCopy() {
+        checkLog(LongStream::min);
+    }
+
+    private void checkLog(final Function<LongStream, OptionalLong> start) {
         final Path archive = directory.resolve(MemberParts.ARCHIVE);
         if (!exist() || !Files.isDirectory(archive)) {
             return;
         }
         try (RecordingLog log = new RecordingLog(clusterDirectory, false)) {
-            LogFrames.check(archive, log.findLastTermRecordingId(), log.entries().stream()
+            LogFrames.check(archive, log.findLastTermRecordingId(), start.apply(log.entries().stream()
                 .filter(entry -> SnapshotEnds.isOfService(entry) && !isUnfinished(entry.recordingId))
-                .mapToLong(entry -> entry.logPosition).max().orElse(0));
+                .mapToLong(entry -> entry.logPosition)).orElse(0));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read the log in " + archive, e);
         }

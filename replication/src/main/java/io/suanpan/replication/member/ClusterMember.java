@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.errors.AeronErrors;
@@ -88,7 +89,11 @@ public final class ClusterMember implements AutoCloseable {
         }
         archive = ArchiveStart.launch(parts::archive);
         new ClusterFiles(context.directory()).skipUnfinishedSnapshots();
-        consensusModule = ConsensusModule.launch(parts.consensusModule(door, context.onTermination()));
+        final ConsensusModule.Context consensus = parts.consensusModule(door, context.onTermination());
+        if (RestoreMark.exists(context.directory())) {
+            service.onPosition(new RestoredStart(context.directory(), parts, consensus));
+        }
+        consensusModule = ConsensusModule.launch(consensus);
         counters = MemberCounters.of(consensusModule.context(), archive.context());
         container = ClusteredServiceContainer.launch(parts.container(service, context.onTermination()));
         self = new MemberUpkeep(context, parts, counters, service);

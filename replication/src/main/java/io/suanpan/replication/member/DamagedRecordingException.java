@@ -18,7 +18,9 @@ public final class DamagedRecordingException extends RuntimeException {
     DamagedRecordingException(final long recordingId, final String position, final Path file, final ArchiveException cause) {
         super("recording " + recordingId + " is damaged at position " + position + ", in " + file
             + ". Check the disk of this member. Then empty the member's directory and start it again: the other members send the whole"
-            + " log. If they have purged a part of it, seed the directory from a backup", cause);
+            + " log. If they have purged a part of it, seed the directory from a backup. A standby or backup"
+            + " begins again in an empty directory",
+            cause);
     }
 
     /**

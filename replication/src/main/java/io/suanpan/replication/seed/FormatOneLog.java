@@ -79,26 +79,20 @@ public final class FormatOneLog implements AutoCloseable {
     private void examine(final Path from) {
         final AeronArchive archive = copy.archive();
         log = RecordedLog.find(archive);
-        final long position = log == null ? -1 : log.end(archive);
-        final List<LogEnd.Term> terms = new ArrayList<>();
         try (RecordingLog recordingLog = new RecordingLog(scratch.resolve(MemberParts.CLUSTER).toFile(), false)) {
             for (final RecordingLog.Entry entry : recordingLog.entries()) {
-                if (entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.termBaseLogPosition <= position) {
-                    terms.add(new LogEnd.Term(entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp));
-                } else if (entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == LEDGER_SERVICE) {
+                if (entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == LEDGER_SERVICE) {
                     try (ServiceSnapshot snapshot = ServiceSnapshot.open(archive, entry.recordingId, idle)) {
                         snapshots.add(new Snapshot(entry.recordingId, entry.logPosition, SnapshotHead.read(snapshot.image(), idle)));
                     }
                 }
             }
         }
-        if (terms.isEmpty() || position <= 0) {
+        end = LogEnd.of(scratch, archive);
+        if (end == null) {
             throw new SeedException(from + ": its copy of the cluster's log has no term. Migrate a member instead", null);
         }
         snapshots.sort(Comparator.comparingLong(Snapshot::position));
-        archive.listRecording(log.id(), (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition,
-            stopPosition, initialTermId, segmentBytes, termBytes, mtuBytes, sessionId, streamId, strippedChannel, originalChannel,
-            sourceIdentity) -> end = new LogEnd(List.copyOf(terms), position, initialTermId, termBytes, mtuBytes, segmentBytes));
     }
 
     /** Position at which the log begins; above 0 if older parts were purged. */

@@ -1,5 +1,12 @@
 package io.suanpan.replication.seed;
 
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.exceptions.AeronException;
+import io.suanpan.replication.member.MemberParts;
+import io.suanpan.replication.recording.RecordedLog;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -21,6 +28,41 @@ public record LogEnd(List<Term> terms, long position, int initialTermId, int ter
      * @param timestamp    time at which it begins
      */
     public record Term(long id, long basePosition, long timestamp) {}
+
+    /** Reads the end of the log in a directory that no process uses; null = it has no term. */
+    public static LogEnd of(final Path directory) throws IOException {
+        MemberSeed.deleteMarks(directory);
+        try (OpenedCopy copy = new OpenedCopy(directory)) {
+            return of(directory, copy.archive());
+        } catch (final AeronException e) {
+            throw new SeedException("cannot read the log in " + directory + ": " + e.getMessage(), e);
+        } finally {
+            MemberSeed.deleteMarks(directory);
+        }
+    }
+
+    static LogEnd of(final Path directory, final AeronArchive archive) {
+        final RecordedLog log = RecordedLog.find(archive);
+        final long position = log == null ? -1 : log.end(archive);
+        final List<Term> terms;
+        try (RecordingLog recordingLog = new RecordingLog(directory.resolve(MemberParts.CLUSTER).toFile(), false)) {
+            terms = recordingLog.entries().stream()
+                .filter(entry -> entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.termBaseLogPosition <= position)
+                .map(entry -> new Term(entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp)).toList();
+        }
+        final LogEnd[] end = new LogEnd[1];
+        if (!terms.isEmpty() && position > 0) {
+            archive.listRecording(log.id(), (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition,
+                stopPosition, initialTermId, segmentBytes, termBytes, mtuBytes, sessionId, streamId, strippedChannel, originalChannel,
+                sourceIdentity) -> end[0] = new LogEnd(terms, position, initialTermId, termBytes, mtuBytes, segmentBytes));
+        }
+        return end[0];
+    }
+
+    /** The same log, with its end at a later position. */
+    public LogEnd at(final long later) {
+        return new LogEnd(terms, later, initialTermId, termBytes, mtuBytes, segmentBytes);
+    }
 
     /** Term of the last message. */
     public Term term() {

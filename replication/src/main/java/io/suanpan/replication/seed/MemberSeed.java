@@ -8,6 +8,8 @@ import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.recording.RecordedLog;
@@ -21,7 +23,7 @@ import org.agrona.IoUtil;
 /**
  * Creates the directory of a member from the directory of a backup, a standby or another stopped member: log, snapshots,
  * journal and history. It does not copy votes, so any member can be created. The directory appears under its name
- * completely or not at all.
+ * completely or not at all. It has the {@link RestoreMark}.
  *
  * <p>A journal beside the log is copied too. If there is none, the member's journal begins after the newest snapshot,
  * which names that point. From there on it has the same documents as the journals of all members.
@@ -86,6 +88,10 @@ public final class MemberSeed {
             || !Files.isRegularFile(from.resolve(MemberParts.ARCHIVE).resolve(RecordedLog.CATALOG))) {
             throw new SeedException(from + ": contains no copy of a cluster's log", null);
         }
+        final String foreign = LineageNote.foreignPart(from);
+        if (foreign != null) {
+            throw new SeedException(foreign, null);
+        }
         if (Files.exists(part)) {
             throw new SeedException(part + ": is left from a run that was interrupted; delete it", null);
         }
@@ -116,6 +122,8 @@ public final class MemberSeed {
         }
         final SeedReport report = examine();
         deleteMarks(part);
+        LineageNote.writeAll(part, LineageNote.ofData(from));
+        RestoreMark.put(part);
         for (final String directory : new String[] {MemberParts.CLUSTER, MemberParts.ARCHIVE, "."}) {
             CycleFiles.forceDirectory(part.resolve(directory));
         }

@@ -1,6 +1,8 @@
 package io.suanpan.replication.service;
 
 import io.suanpan.access.Role;
+import io.suanpan.engine.command.Act;
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.FrameCheck;
@@ -14,8 +16,12 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.metrics.ResultCounts;
+import io.suanpan.engine.ring.BooksCheck;
+import io.suanpan.engine.ring.BooksMark;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.PastStatements;
+import io.suanpan.engine.ring.Resend;
+import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import io.suanpan.replication.wire.LogVersion;
@@ -115,6 +121,13 @@ public final class CommandApplier {
             progress.publish(ledger, logPosition);
             return;
         }
+        final BooksMark seen = BooksQuestion.mark(buffer, offset, length);
+        if (seen != null) {
+            progress.publish(ledger, logPosition);
+            caller.onAnswer(BooksQuestion.of(new BooksMark(ledger.lineage().identity(), seen.sequence(), seen.timestamp()),
+                new BooksCheck(progress).judge(seen, 0)), 0, BooksQuestion.BYTES);
+            return;
+        }
         message.wrap(buffer, offset, length);
         final MessageRefusal refusal = receive(caller.principal());
         if (refusal == null && operations == UPGRADE && CommandFrame.idLo(commands, 0) <= ledger.rules().number()) {
@@ -131,18 +144,28 @@ public final class CommandApplier {
     }
 
     /**
-     * Handles the beginning of a term. A cluster begins with the newest rules of its first leader.
+     * Handles the beginning of a term. A cluster begins with the newest rules of its first leader. A restored cluster closes its books
+     * here, because the sessions of clients can outlive a restore.
      *
      * @param basePosition position in the log at which the term begins
+     * @param timestampNs  time of the beginning: nanoseconds since 1970
      * @param logVersion   version that the leader has written there, see {@link LogVersion}
      * @return whether this is the first term
      * @throws io.suanpan.engine.command.UnknownRulesException if this build does not support these rules
      */
-    public boolean onTerm(final long basePosition, final int logVersion) {
+    public boolean onTerm(final long basePosition, final long timestampNs, final int logVersion) {
         final boolean isFirst = basePosition == 0 && ledger.sequence() == 0;
         if (isFirst) {
             ledger.rules(LogVersion.rules(logVersion));
             progress.publish(ledger, 0);
+        }
+        if (LogVersion.isRestored(logVersion) && ledger.rules().has(RuleChange.IDENTITY)) {
+            final CommandBatch act = CommandBatch.onHeap(1);
+            Act.RESTORED.encode(0, act);
+            timestamp = timestampNs;
+            positionAfter = basePosition;
+            applyEntry(commandWindow.wrap(act.buffer(), 1), resultWindow.wrap(results, 1));
+            progress.publish(ledger, basePosition);
         }
         return isFirst;
     }
@@ -164,7 +187,10 @@ public final class CommandApplier {
             return MessageRefusal.MALFORMED;
         }
         final boolean isForged = !Principal.isOperator(principal) && KeyFrames.areIn(commands, 0, message.count());
-        return Principal.allows(principal, operations) && !isForged ? null : MessageRefusal.NOT_AUTHORISED;
+        if (!Principal.allows(principal, operations) || isForged) {
+            return MessageRefusal.NOT_AUTHORISED;
+        }
+        return ledger.lineage().isClosed() && Resend.isNeeded(commands, operations) ? MessageRefusal.CLOSED : null;
     }
 
     /** Whether the active rules know these operations. Members of another build decide alike, because the build does not count. */
@@ -238,8 +264,9 @@ public final class CommandApplier {
             }
             rowAnswers.answer(withRows, message.correlationId(), firstSequence, caller);
         }
-        caller.onAnswer(answer, 0, EgressMessage.putFramesHeader(
-            answer, 0, EgressMessage.RESULTS, message.correlationId(), count, firstSequence));
+        final int length = EgressMessage.putFramesHeader(answer, 0, EgressMessage.RESULTS, message.correlationId(), count, firstSequence);
+        EgressMessage.putIdentity(answer, 0, ledger.lineage().identity());
+        caller.onAnswer(answer, 0, length);
     }
 
     /**

@@ -12,17 +12,19 @@ import io.aeron.logbuffer.Header;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.ring.BooksMark;
 import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.replication.driver.RestingIdleStrategy;
+import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.DiskNotice;
 import io.suanpan.replication.wire.LoggedSettings;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.agrona.DirectBuffer;
@@ -52,6 +54,7 @@ public final class LedgerService implements ClusteredService {
     private final MemberSnapshots snapshots;
     private final MessageSender node = new NodeCaller();
     private final MemberMessage own = new MemberMessage();
+    private LongConsumer onPosition = position -> {};
     private Cluster cluster;
     private Ledger ledger;
     private CommandApplier applier;
@@ -94,6 +97,11 @@ public final class LedgerService implements ClusteredService {
         this.betweenMessages = context.betweenMessages();
         this.sessions = new SessionTable(egressHeader, this.context.answerQueueBytes(), host.reader());
         this.snapshots = new MemberSnapshots(this.context, archive, errorHandler);
+    }
+
+    /** Sets the receiver of each new position in the log. Call it before the start; the service's thread calls the receiver. */
+    public void onPosition(final LongConsumer value) {
+        onPosition = value;
     }
 
     /** Number of snapshots whose state this service has written completely. Any thread. */
@@ -198,8 +206,7 @@ public final class LedgerService implements ClusteredService {
             if (answers != null && isNotice(answers, buffer, offset, length)) {
                 onNotice(buffer, offset, length);
             } else {
-                applier.onMessage(
-                    buffer, offset, length, timeUnit.toNanos(timestamp), header.position(), answers == null ? node : answers.sender());
+                apply(buffer, offset, length, timeUnit.toNanos(timestamp), header.position(), answers == null ? node : answers.sender());
             }
             if (answers != null) {
                 RestingIdleStrategy.wake();
@@ -218,6 +225,20 @@ public final class LedgerService implements ClusteredService {
         } catch (final RuntimeException | Error e) {
             stop("message at log position " + header.position(), e);
             throw e;
+        }
+    }
+
+    /** A cluster that began with older rules gets its settings with the switch. Only the leader counts the questions of clients. */
+    private void apply(final DirectBuffer buffer, final int offset, final int length, final long timestampNs, final long position,
+        final MessageSender sender) {
+        final RulesVersion before = ledger.rules();
+        final BooksMark seen = BooksQuestion.mark(buffer, offset, length);
+        if (seen != null && role == Cluster.Role.LEADER) {
+            host.booksCheck().judge(seen, 0);
+        }
+        applier.onMessage(buffer, offset, length, timestampNs, position, sender);
+        if (before != ledger.rules() && !before.has(RuleChange.VERSION_IN_STATE)) {
+            offer(new LoggedSettings(context.ledger()).message());
         }
     }
 
@@ -303,12 +324,15 @@ public final class LedgerService implements ClusteredService {
         leaderMemberId = leader;
         term = leadershipTermId;
         try {
-            if (applier.onTerm(termBaseLogPosition, appVersion) && ledger.rules().has(RuleChange.VERSION_IN_STATE)) {
+            if (applier.onTerm(termBaseLogPosition, timeUnit.toNanos(timestamp), appVersion)
+                && ledger.rules().has(RuleChange.VERSION_IN_STATE)) {
                 offer(own.upgrade(ledger.rules())); // stops members that know no versions
                 offer(new LoggedSettings(context.ledger()).message());
             }
-        } catch (final UnknownRulesException e) {
-            stop("first term of the cluster", e);
+        } catch (final AgentTerminationException e) {
+            throw e; // the node is being closed
+        } catch (final RuntimeException | Error e) {
+            stop(termBaseLogPosition == 0 ? "first term of the cluster" : "term at log position " + termBaseLogPosition, e);
             throw e;
         }
         scheduleCheckpoint(timestamp);
@@ -329,10 +353,11 @@ public final class LedgerService implements ClusteredService {
     @Override
     public int doBackgroundWork(final long nowNs) {
         final long reached = cluster.logPosition();
-        if (reached != logPosition) {
-            logPosition = reached;
-        }
         try {
+            if (reached != logPosition) {
+                onPosition.accept(reached);
+                logPosition = reached;
+            }
             if (host.fault() == null) {
                 feed.requireHealthy();
             }

@@ -73,7 +73,7 @@ final class LogReader implements FragmentHandler, MessageSender {
                 principals.remove(closed.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
             case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
                 term.wrapAndApplyHeader(buffer, offset, messageHeader);
-                applier.onTerm(term.termBaseLogPosition(), term.appVersion());
+                applier.onTerm(term.termBaseLogPosition(), term.timestamp(), term.appVersion());
             }
             case TimerEventDecoder.TEMPLATE_ID, ClusterActionRequestDecoder.TEMPLATE_ID -> {
                 // The ledger does not use this message.

@@ -20,7 +20,7 @@ import org.agrona.MutableDirectBuffer;
  *      24    8  {@link #RESULTS}, {@link #ROWS}: sequence of the last command of the message that is answered, minus the
  *               number of commands before it: the sequence of the first one, unless old records came between them;
  *               0 otherwise
- *      32    8  zero
+ *      32    8  {@link #RESULTS}: identity of the ledger, if it has one; 0 otherwise
  *      40       {@link #RESULTS}: result frames, one for each command
  *               {@link #ROWS}: rows of page reads, of {@link io.suanpan.engine.command.RowMemory#ROW_BYTES} each
  * </pre>
@@ -64,7 +64,7 @@ public final class EgressMessage {
     private static final int COUNT_OFFSET = 16;
     private static final int CODE_OFFSET = 20;
     private static final int FIRST_SEQUENCE_OFFSET = 24;
-    private static final int RESERVED_OFFSET = 32;
+    private static final int IDENTITY_OFFSET = 32;
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
     private DirectBuffer buffer;
@@ -99,6 +99,11 @@ public final class EgressMessage {
         return kind == RESULTS ? bytes(count) : bytesOfRows(count);
     }
 
+    /** Adds the ledger's identity to a header that is written. */
+    public static void putIdentity(final MutableDirectBuffer target, final int start, final long identity) {
+        target.putLong(start + IDENTITY_OFFSET, identity, ORDER);
+    }
+
     /**
      * Writes a whole refusal.
      *
@@ -124,7 +129,7 @@ public final class EgressMessage {
         target.putInt(start + COUNT_OFFSET, count, ORDER);
         target.putInt(start + CODE_OFFSET, code, ORDER);
         target.putLong(start + FIRST_SEQUENCE_OFFSET, firstSequence, ORDER);
-        target.putLong(start + RESERVED_OFFSET, 0, ORDER);
+        target.putLong(start + IDENTITY_OFFSET, 0, ORDER);
     }
 
     /**
@@ -179,6 +184,11 @@ public final class EgressMessage {
     /** Sequence of the first command in the answered message: from 1; 0 = none. */
     public long firstSequence() {
         return buffer.getLong(offset + FIRST_SEQUENCE_OFFSET, ORDER);
+    }
+
+    /** Identity of the ledger; 0 = the message does not name it. */
+    public long identity() {
+        return buffer.getLong(offset + IDENTITY_OFFSET, ORDER);
     }
 
     /** Byte offset of the result frames or rows in the wrapped buffer. */

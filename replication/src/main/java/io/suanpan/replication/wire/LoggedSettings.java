@@ -14,7 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Message with the settings that decide results. The first leader of a cluster puts its own into the log, before it can have forgotten
- * an id. Each node that applies the log from its beginning compares them with its own. A snapshot has them for all others.
+ * an id; in a cluster that began with older rules, the leader that switches them does. Each node that applies the log there
+ * compares them with its own. A snapshot has them for all others.
  *
  * <pre>
  *  offset size
@@ -54,16 +55,20 @@ public final class LoggedSettings {
     public void require(final DirectBuffer buffer, final int offset, final int length) {
         final byte[] lines = new byte[length - Integer.BYTES];
         buffer.getBytes(offset + Integer.BYTES, lines);
-        final Map<String, String> logged = Parameters.decode(lines);
-        final String differences = Stream.concat(own.keySet().stream(), logged.keySet().stream()).distinct()
-            .filter(name -> !value(own, name).equals(value(logged, name)))
-            .map(name -> NAMES.getOrDefault(name, "ledger." + name.replace('_', '-')) + " is " + value(own, name) + " here, but "
-                + value(logged, name) + " in the cluster")
-            .collect(Collectors.joining("; "));
+        final String differences = differences(Parameters.decode(lines));
         if (!differences.isEmpty()) {
             throw new StateException(differences + ". This node could answer otherwise than the others, so it does not join. Correct its"
                 + " settings, empty its directory, and start it again");
         }
+    }
+
+    /** Names each setting that differs from the parameters of the leader's ledger; empty = none does. */
+    public String differences(final Map<String, String> logged) {
+        return Stream.concat(own.keySet().stream(), logged.keySet().stream()).distinct()
+            .filter(name -> !value(own, name).equals(value(logged, name)))
+            .map(name -> NAMES.getOrDefault(name, "ledger." + name.replace('_', '-')) + " is " + value(own, name) + " here, but "
+                + value(logged, name) + " in the cluster")
+            .collect(Collectors.joining("; "));
     }
 
     private static String value(final Map<String, String> parameters, final String name) {

@@ -10,7 +10,9 @@ public enum MessageRefusal {
     /** This node does not know the version of the message. */
     UNKNOWN_VERSION(2),
     /** The session's role does not allow one of the operations. */
-    NOT_AUTHORISED(3);
+    NOT_AUTHORISED(3),
+    /** The books were restored, and take no changes until an operator opens them. */
+    CLOSED(4);
 
     /** In the order of their numbers. */
     private static final MessageRefusal[] ALL = values();

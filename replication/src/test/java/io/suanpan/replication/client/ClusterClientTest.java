@@ -117,6 +117,18 @@ class ClusterClientTest {
     }
 
     @Test
+    void shouldSendNothingToALeaderWithOtherBooks() {
+        open();
+        cluster.loseAll();
+        cluster.session().elect(1);
+        final Answer waiting = submit(transfers(10, 1));
+        work();
+        assertEquals(List.of(1L), cluster.sentIds());
+        assertEquals(1, waiting.calls());
+        assertTrue(client.status().fault().getMessage().startsWith("the books are foreign"));
+    }
+
+    @Test
     void shouldSendAgainWhatANewLeaderMayNotHave() {
         open();
         final Answer first = submit(transfers(10, 1));

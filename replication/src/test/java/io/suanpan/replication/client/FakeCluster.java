@@ -3,9 +3,11 @@ package io.suanpan.replication.client;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.replication.client.ClusterSession.Offer;
 import io.suanpan.replication.service.CommandApplier;
 import io.suanpan.replication.service.MessageSender;
 import io.suanpan.replication.service.Principal;
+import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import io.suanpan.replication.wire.MessageRefusal;
@@ -27,10 +29,19 @@ final class FakeCluster implements ClusterSession.Opener, MessageSender {
     RuntimeException failure;
     long principal = Principal.ANYONE;
     int keepAlives;
-    private final CommandApplier applier = new CommandApplier(
-        new Ledger(new LedgerContext().accounts(100).transfers(10_000).holds(100)), (frames, sequence, digest, date, position) -> {},
-        new LedgerProgress());
+    private CommandApplier applier = newApplier();
     private long position;
+
+    private static CommandApplier newApplier() {
+        return new CommandApplier(
+            new Ledger(new LedgerContext().accounts(100).transfers(10_000).holds(100)), (frames, sequence, digest, date, position) -> {},
+            new LedgerProgress());
+    }
+
+    /** Continues with an empty ledger. */
+    void loseAll() {
+        applier = newApplier();
+    }
 
     @Override
     public ClusterSession open(final ClusterSession.Events events) {
@@ -132,8 +143,12 @@ final class FakeCluster implements ClusterSession.Opener, MessageSender {
                 final byte[] bytes = new byte[length];
                 buffer.getBytes(offset, bytes);
                 sent.add(bytes);
-                if (answersAtOnce) {
+                final boolean isQuestion = BooksQuestion.mark(buffer, offset, length) != null;
+                if (answersAtOnce || isQuestion) {
                     applyAndAnswer(sent.size() - 1);
+                }
+                if (isQuestion) {
+                    sent.remove(sent.size() - 1);
                 }
             }
             return offer;

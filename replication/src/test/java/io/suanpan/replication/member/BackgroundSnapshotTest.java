@@ -7,6 +7,7 @@ import io.aeron.cluster.RecordingLog;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.member.StagedStream.Stage;
@@ -126,6 +127,7 @@ class BackgroundSnapshotTest {
         final SeedReport report = MemberSeed.seed(copy, directory.resolve("site/member-0"), ClusterRig.journal());
         assertEquals(3, report.sequence());
         assertEquals(4, report.journalStart());
+        RestoreMark.remove(directory.resolve("site/member-0")); // so the member adds no command
         try (ClusterRig rig = new ClusterRig(directory.resolve("site"), 1).startAll()) {
             assertEquals(digest, rig.awaitEqual(4).digest());
         }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -99,6 +100,11 @@ class DamagedLogTest {
                 files.checkLog();
                 log.putInt(0, log.getInt(0) ^ 1 << 20);
             }
+            Files.createDirectory(directory.resolve("backup"));
+            for (final String part : List.of(MemberParts.ARCHIVE, MemberParts.CLUSTER)) {
+                Files.createSymbolicLink(directory.resolve("backup").resolve(part), rig.memberDirectory(0).resolve(part));
+            }
+            assertThrows(DamagedRecordingException.class, () -> rig.backup(""), "a backup or standby with this log");
             assertThrows(DamagedRecordingException.class, () -> rig.start(0));
             assertTrue(rig.faults().remove(0).contains("recording 0 is damaged at position 0"), rig.faults()::toString);
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
@@ -21,6 +22,7 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.EntryView;
@@ -135,13 +137,16 @@ class StandbyTest {
         }
         try (ClusterRig rig = new ClusterRig(directory.resolve("site"), 3).startAll();
             PlainClient client = new PlainClient(rig.addresses())) {
-            assertEquals(last.digest(), rig.awaitEqual(152).digest());
+            rig.awaitEqual(153);
+            final Lineage restored = rig.member(0).host().lineage();
+            assertTrue(restored.isClosed() && restored.keptSequence() == last.sequence(), restored::toString);
+            assertEquals(ResultCode.OK.number(), code(client, Act.OPENED.command()));
             assertEquals(ResultCode.EXISTS.number(), code(client, transfer(150)));
             assertEquals(ResultCode.OK.number(), code(client, transfer(151)));
-            rig.awaitEqual(154);
+            rig.awaitEqual(156);
             assertEquals(List.of(), rig.faults());
         }
-        assertEquals(6, journal("site/member-2", 1).size());
+        assertEquals(8, journal("site/member-2", 1).size());
         assertEquals(journal("site/member-0", 1), journal("site/member-2", 1));
     }
 

@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.seed.MemberSeed;
 import io.suanpan.replication.seed.SeedReport;
@@ -164,7 +165,9 @@ class UpkeepTest {
         final SeedReport report = MemberSeed.seed(directory.resolve("backup"), rig.memberDirectory(lost), ClusterRig.journal());
         assertEquals(snapshotSequence, report.sequence());
         rig.start(lost);
-        rig.awaitEqual(sequence);
+        rig.awaitEqual(rig.addresses().size() == 1 ? sequence + 1 : sequence); // alone, it restores its cluster
+        assertEquals(rig.addresses().size() == 1, rig.member(lost).host().lineage().isClosed());
+        ClusterRig.await("the mark removed", () -> !RestoreMark.exists(rig.memberDirectory(lost)));
         assertEquals(snapshotSequence, rig.member(lost).service().startedFrom());
         assertEquals(List.of(), rig.faults());
     }

@@ -450,16 +450,17 @@ class CommandApplierTest {
 
     @Test
     void shouldTakeItsFirstRulesFromTheFirstTermOnly() {
-        assertTrue(applier.onTerm(0, SemanticVersion.compose(1, 0, 0)));
-        assertFalse(applier.onTerm(96, LogVersion.OWN));
+        assertTrue(applier.onTerm(0, 1, SemanticVersion.compose(1, 0, 0)));
+        assertFalse(applier.onTerm(96, 1, LogVersion.OWN));
         assertEquals(RulesVersion.V2, position.read().rules());
-        assertThrows(UnknownRulesException.class, () -> applier.onTerm(0, SemanticVersion.compose(1, RulesVersion.NEWEST.number() + 1, 0)));
+        assertThrows(UnknownRulesException.class,
+            () -> applier.onTerm(0, 1, SemanticVersion.compose(1, RulesVersion.NEWEST.number() + 1, 0)));
     }
 
     /** The release 0a681893 refuses the same message as malformed, and must agree. */
     @Test
     void shouldSwitchItsRulesOnlyForAMember() {
-        applier.onTerm(0, SemanticVersion.compose(1, 0, 0));
+        applier.onTerm(0, 1, SemanticVersion.compose(1, 0, 0));
         final UnsafeBuffer upgrade = new MemberMessage().upgrade(RulesVersion.NEWEST);
         assertEquals(MessageRefusal.MALFORMED, send(upgrade, 1).refusal());
         assertEquals(RulesVersion.V2, position.read().rules());

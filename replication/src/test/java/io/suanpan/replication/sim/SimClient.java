@@ -132,7 +132,7 @@ final class SimClient {
     private void submit() {
         final SimBatch sent = new SimBatch(this, batches.size(), step());
         if (client.submit(batch, sent) != Submission.ACCEPTED) {
-            throw new IllegalStateException("not accepted");
+            throw new IllegalStateException("not accepted: " + client.status().fault());
         }
         batches.add(sent);
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[batch.count() * CommandFrame.BYTES]);

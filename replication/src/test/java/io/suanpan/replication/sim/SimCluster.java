@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.replication.client.ClusterSession;
+import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +140,8 @@ final class SimCluster implements ClusterSession.Opener {
     }
 
     private Consumer<byte[]> answer(final LogEntry entry) {
-        return bytes -> entry.session().answer(faults.staleReads() ? stale.answer(entry, bytes) : bytes);
+        return bytes -> entry.session()
+            .answer(faults.staleReads() && entry.message().length != BooksQuestion.BYTES ? stale.answer(entry, bytes) : bytes);
     }
 
     /** Lets something arrive at a client. */

@@ -105,8 +105,12 @@ class SimulationTest {
 
     private static void assertNoticed(final Faults defect, final String how) {
         for (long seed = 1; seed <= MOST_SEEDS_TO_A_DEFECT; seed++) {
-            if (new Simulation(seed, defect).run().stream().anyMatch(wrong -> wrong.contains(how))) {
-                return;
+            try {
+                if (new Simulation(seed, defect).run().stream().anyMatch(wrong -> wrong.contains(how))) {
+                    return;
+                }
+            } catch (final IllegalStateException e) { // a client has noticed it before the oracle could
+                assertTrue(defect.answersEarly() && e.getMessage().contains("the books "), e::toString);
             }
         }
         throw new AssertionError("not noticed in " + MOST_SEEDS_TO_A_DEFECT + " seeds: " + how);

@@ -111,6 +111,9 @@ function trouble({ stop, error, obstacle, metrics }) {
       error.status ? error.message : t('Check the network, the process and its log.')];
   }
   if (obstacle) return ['warn', t('The node is not ready'), obstacle];
+  if (metrics?.get('suanpan_books_closed') > 0) {
+    return ['bad', t('The node refuses payments'), t('The books were restored. Payments continue when an operator opens them.')];
+  }
   if (metrics?.get('suanpan_read_only') > 0) {
     return ['bad', t('The node refuses payments'), t('A disk is nearly full. Payments continue when there is room.')];
   }

@@ -229,6 +229,7 @@ export default {
   'No postings.': '没有分录。',
   'No snapshot yet.': '还没有快照。',
   'No, a disk is full': '不能，磁盘已满',
+  'No, the books are closed': '不能，账本已关闭',
   'No, a table is full': '不能，有表已满',
   'No, commands are stuck': '不能，命令已阻塞',
   'No, debits and credits differ': '不平，借贷不相等',
@@ -333,6 +334,7 @@ export default {
   'The node is not ready': '节点未就绪',
   'The node is overloaded': '节点过载',
   'The node is starting': '节点正在启动',
+  'The books were restored. Payments continue when an operator opens them.': '账本已从备份恢复。运维人员开放账本后支付会继续。',
   'The node refuses payments': '节点拒绝支付',
   'The node will write its state to disk. Payments continue.': '节点将把状态写入磁盘，支付不受影响。',
   'The oldest {0} of each code; suanpan accounts lists all.':

@@ -1,6 +1,8 @@
 package io.suanpan.node.cli.cluster;
 
 import io.suanpan.http.HttpContext;
+import io.suanpan.journal.file.LineageNote;
+import io.suanpan.node.backup.SourceBooks;
 import io.suanpan.node.backup.StandbyHistory;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.PortOptions;
@@ -47,6 +49,9 @@ public final class StandbyVerb extends Verb {
         final Protection protection = ports.protection(settings, directory);
         final HttpContext http = ports.http(settings, protection, spec);
         protection.requireSafePorts(http.host(), null);
+        if (LineageNote.ofData(directory).identity() != 0) {
+            new SourceBooks(nodes.uris(), directory).require();
+        }
         final NodeRole role = new StandbyRole(source.backup().directory(directory),
             new StandbyHistory(nodes.uris(), directory.resolve(MemberParts.HISTORY)));
         return new Server(settings, directory, out(), new ShutdownSignal())

@@ -1,0 +1,89 @@
+package io.suanpan.client;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Memory of a client: what it has seen, and whether the connected node has confirmed that. No call is sent before it has. The
+ * {@link Dispatcher} guards it with its lock.
+ */
+final class BooksGuard {
+    /** States from the caller that no node has confirmed yet. */
+    private final List<Seen> expected = new ArrayList<>();
+
+    private long identity;
+    private long sequence;
+    private long timestamp;
+    /** State in the question that is on its way; null = there is none. */
+    private Seen asked;
+    private boolean isConfirmed;
+    /** Whether to ask again after the next results: an empty ledger gets its identity with its first command. */
+    private boolean wantsIdentity;
+
+    /** All that was seen and confirmed. */
+    Seen seen() {
+        return new Seen(identity, sequence, timestamp);
+    }
+
+    void expect(final Seen state) {
+        expected.add(state);
+    }
+
+    /** Whether the client knows of a ledger with an identity. No older node can have that. */
+    boolean knowsIdentity() {
+        return identity != 0 || expected.stream().anyMatch(state -> state.identity != 0);
+    }
+
+    /** Whether calls may be sent on the connection. */
+    boolean allowsCalls() {
+        return isConfirmed && expected.isEmpty();
+    }
+
+    boolean isAsking() {
+        return asked != null;
+    }
+
+    /** Adds the next question to a connection that {@linkplain #allowsCalls allows no calls}. False = one is on its way already. */
+    boolean ask(final Connection to) {
+        if (isAsking()) {
+            return false;
+        }
+        asked = isConfirmed ? expected.get(0) : seen();
+        to.add(asked.question());
+        return true;
+    }
+
+    /** Notes that the node has the state in the question, and a ledger with an identity; 0 = without one. */
+    void onSame(final long ledger) {
+        wantsIdentity = !isConfirmed && ledger == 0;
+        isConfirmed = true;
+        expected.remove(asked);
+        final Seen all = seen().with(asked).with(new Seen(ledger, 0, 0));
+        identity = all.identity;
+        sequence = all.sequence;
+        timestamp = all.timestamp;
+        asked = null;
+    }
+
+    /** Notes an answer. Returns whether it has added a question to the connection. */
+    boolean onResults(final Answer answer, final Connection to) {
+        final int newest = answer.newest();
+        if (newest >= 0 && answer.sequence(newest) > sequence) {
+            sequence = answer.sequence(newest);
+            timestamp = answer.timestamp(newest);
+        }
+        if (!wantsIdentity || asked != null) {
+            return false;
+        }
+        wantsIdentity = false;
+        asked = seen();
+        to.add(asked.question());
+        return true;
+    }
+
+    void onConnectionEnded() {
+        asked = null;
+        isConfirmed = false;
+        wantsIdentity = false;
+    }
+}

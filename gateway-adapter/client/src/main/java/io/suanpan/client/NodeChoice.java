@@ -1,0 +1,72 @@
+package io.suanpan.client;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/** Node that a client uses, and the time of its next connection. Only the thread with the {@link ReadingTurn} changes it. */
+final class NodeChoice {
+    /** Time for a name to be resolved, and for a new connection to be accepted. */
+    static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int LONGEST_PAUSE = 7;
+
+    private final Address[] nodes;
+
+    private int node;
+    private int failures;
+    private long nextConnectNs = System.nanoTime();
+    /** Whether the node has refused an option, and ends its connection for that. */
+    private boolean hasRefusedOption;
+    private volatile boolean isOlder;
+
+    NodeChoice(final Address[] nodes) {
+        this.nodes = nodes;
+    }
+
+    /** A random time that doubles with each refusal, up to a second. */
+    static long pauseNs(final int refusals) {
+        final long most = SHORTEST_PAUSE_NS << Math.min(refusals, LONGEST_PAUSE);
+        return most / 2 + ThreadLocalRandom.current().nextLong(most / 2);
+    }
+
+    /** Address for a new connection; null = not yet. */
+    InetSocketAddress due(final long nowNs) throws IOException {
+        final InetSocketAddress address = nowNs - nextConnectNs < 0 ? null : nodes[node].resolved();
+        if (address == null && nowNs - nextConnectNs > CONNECT_NS) {
+            throw new IOException("the name server does not answer");
+        }
+        return address;
+    }
+
+    /** Whether the node runs a build that knows no options. That counts for one connection. */
+    boolean isOlder() {
+        return isOlder;
+    }
+
+    void onAnswer() {
+        failures = 0;
+    }
+
+    void onRefusedOption() {
+        hasRefusedOption = true;
+    }
+
+    /** Turns to the next node; after a refused option, to the same one again. */
+    void onConnectionEnded() {
+        isOlder = hasRefusedOption;
+        hasRefusedOption = false;
+        if (!isOlder) {
+            node = (node + 1) % nodes.length;
+            failures++;
+        }
+        nextConnectNs = System.nanoTime() + (isOlder || failures <= nodes.length ? 0 : pauseNs(failures - nodes.length));
+    }
+
+    @Override
+    public String toString() {
+        return nodes[node].toString();
+    }
+}

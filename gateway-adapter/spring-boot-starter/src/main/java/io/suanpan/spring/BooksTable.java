@@ -1,0 +1,73 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.SuanpanClient;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Table {@code suanpan_books}, with the newest state of the ledger that any instance has seen. So an application that starts again still
+ * notices books that are foreign, or have gone back. The thread of the outbox.
+ */
+final class BooksTable {
+    private static final Logger LOG = LoggerFactory.getLogger(BooksTable.class);
+    private static final String CREATE = "CREATE TABLE IF NOT EXISTS suanpan_books (id INT NOT NULL PRIMARY KEY, "
+        + "last_sequence BIGINT NOT NULL, seen VARCHAR(64) NOT NULL)";
+    private static final String SELECT = "SELECT seen FROM suanpan_books WHERE id = 1";
+
+    private final SuanpanClient client;
+    private final JdbcTemplate jdbc;
+    private final TransactionTemplate transaction;
+
+    /** Last state that was stored; null = there is no table. */
+    private String stored;
+
+    BooksTable(final SuanpanClient client, final JdbcTemplate jdbc, final TransactionTemplate transaction) {
+        this.client = client;
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+    }
+
+    /** Creates the table if it is missing, and tells the client what it has. A database user may lack the right to create it. */
+    void load() {
+        DataAccessException failure = null;
+        for (final String sql : new String[] {CREATE, "INSERT INTO suanpan_books (id, last_sequence, seen) VALUES (1, 0, '0-0-0')"}) {
+            try {
+                if (read() == null) {
+                    transaction.executeWithoutResult(status -> jdbc.execute(sql));
+                }
+            } catch (final DataAccessException e) { // another instance may have been faster
+                failure = failure == null ? e : failure;
+            }
+        }
+        stored = read();
+        if (stored == null) {
+            LOG.warn("The table suanpan_books cannot be used, so after a restart this application does not notice a ledger that is foreign"
+                + " or has gone back. Run: " + CREATE, failure);
+        } else {
+            client.expect(stored);
+        }
+    }
+
+    private String read() {
+        try {
+            return jdbc.queryForList(SELECT, String.class).stream().findFirst().orElse(null);
+        } catch (final BadSqlGrammarException e) {
+            return null;
+        }
+    }
+
+    /** Stores what the client has seen, unless the table has a newer state. */
+    void store() {
+        final String seen = client.seen();
+        final long sequence = Long.parseLong(seen.split("-", -1)[1]);
+        if (stored != null && sequence > 0 && !seen.equals(stored)) {
+            transaction.executeWithoutResult(status -> jdbc.update(
+                "UPDATE suanpan_books SET last_sequence = ?, seen = ? WHERE id = 1 AND last_sequence <= ?", sequence, seen, sequence));
+            stored = seen;
+        }
+    }
+}

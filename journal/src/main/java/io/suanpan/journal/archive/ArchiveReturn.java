@@ -1,0 +1,112 @@
+package io.suanpan.journal.archive;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.entry.EntryView;
+import io.suanpan.journal.entry.JournalPlace;
+import io.suanpan.journal.entry.JournalPoint;
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.file.JournalWalk;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/**
+ * Return of archived files to the journal of a stopped node. They are the same bytes as before, so the archive fits the journal again.
+ * After an interruption the journal is whole, and has at least the commands that were to be kept.
+ */
+public final class ArchiveReturn {
+    private final Path archive;
+    private final List<ArchivedFile> files;
+
+    /**
+     * Finds the archived files from the one with a command on, and checks them.
+     *
+     * @param sequence  last command that the books have in common with the archive; 0 = none
+     * @param timestamp timestamp of that command
+     * @throws DamagedJournalException if the archive does not continue these books, or is damaged
+     */
+    public ArchiveReturn(final Path archive, final long sequence, final long timestamp) {
+        this.archive = archive;
+        final List<JournalFile> all = ArchivedFile.list(archive).stream().filter(file -> Files.exists(file.manifest()))
+            .map(file -> new JournalFile(file.archive())).toList();
+        final List<JournalFile> needed = all.subList(JournalFile.indexOf(all, sequence + 1), all.size());
+        files = needed.stream().map(file -> ArchivedFile.of(file.path())).toList();
+        if (needed.get(0).firstSequence() > sequence + 1) {
+            throw fault(sequence, "it begins at sequence " + needed.get(0).firstSequence() + ", and these books end at " + sequence
+                + ". Restore a newer backup, or first replay the archive with the commands between them");
+        }
+        if (timestampOf(needed, sequence) != timestamp) {
+            throw fault(sequence, "its command " + sequence + " is not that of these books, so they went different ways before it."
+                + " Restore the backup again, or name the archive of its time");
+        }
+    }
+
+    /** Reads all entries, which checks them and their chain. */
+    private static long timestampOf(final List<JournalFile> files, final long sequence) {
+        long timestamp = files.get(0).timestampBefore();
+        try (JournalWalk walk = new JournalWalk(files)) {
+            while (walk.next()) {
+                final EntryView entry = walk.entry();
+                if (entry.firstSequence() <= sequence && sequence <= entry.lastSequence()) {
+                    final FrameWindow frames = entry.frames();
+                    timestamp = CommandFrame.timestamp(frames.buffer(), frames.offset((int) (sequence - entry.firstSequence())));
+                }
+            }
+            if (walk.fault() != null) {
+                throw new DamagedJournalException(walk.place(), walk.fault());
+            }
+        }
+        return timestamp;
+    }
+
+    private DamagedJournalException fault(final long sequence, final String reason) {
+        return new DamagedJournalException(new JournalPlace(archive, 0, 0, sequence), "the archive does not continue the books: " + reason);
+    }
+
+    /** End of the last file. */
+    public JournalPoint end() {
+        return new ArchiveCheck(null).manifest(files.get(files.size() - 1)).end();
+    }
+
+    /** Puts the files into the directory of a journal. Its own files stay only as far as these continue them. */
+    public void replaceEnd(final Path queue) throws IOException {
+        Files.createDirectories(queue);
+        final boolean keepsEarlier = continues(queue);
+        for (final ArchivedFile file : files) {
+            try (InputStream raw = new ZstdInputStreamNoFinalizer(Files.newInputStream(file.archive()))) {
+                Files.copy(raw, part(queue, file), StandardCopyOption.REPLACE_EXISTING);
+            }
+            CycleFiles.force(part(queue, file));
+        }
+        final String first = files.get(0).name();
+        final List<Path> own = CycleFiles.list(queue);
+        for (int i = own.size() - 1; i >= 0; i--) {
+            if (!keepsEarlier || own.get(i).getFileName().toString().compareTo(first) > 0) {
+                Files.delete(own.get(i));
+                CycleFiles.forceDirectory(queue);
+            }
+        }
+        for (final ArchivedFile file : files) {
+            Files.move(part(queue, file), queue.resolve(file.name()), StandardCopyOption.ATOMIC_MOVE);
+            CycleFiles.forceDirectory(queue);
+        }
+    }
+
+    /** Whether a journal has a file that begins where these begin. The journals of members begin their files at different commands. */
+    public boolean continues(final Path queue) {
+        final long begin = new JournalFile(files.get(0).archive()).firstSequence();
+        return JournalFile.list(queue).stream().filter(file -> file.path().getFileName().toString().compareTo(files.get(0).name()) >= 0)
+            .findFirst().filter(file -> file.firstSequence() == begin).isPresent();
+    }
+
+    private static Path part(final Path queue, final ArchivedFile file) {
+        return queue.resolve(file.name() + ArchiveWriter.PART);
+    }
+}

@@ -1,0 +1,63 @@
+package io.suanpan.node.backup;
+
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.engine.state.StateException;
+import io.suanpan.journal.file.LineageNote;
+import io.suanpan.node.cluster.NodeClient;
+import io.suanpan.node.cluster.NodeJson;
+import io.suanpan.node.restore.BooksResource;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Check that a backup or standby continues the copy in its directory: the cluster has the same identity, and was not restored since. */
+public final class SourceBooks {
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+
+    private final List<URI> nodes;
+    private final Path directory;
+    private final NodeClient client = new NodeClient();
+
+    /** Creates the check of a directory, with the HTTP addresses of the members. */
+    public SourceBooks(final List<URI> nodes, final Path directory) {
+        this.nodes = nodes;
+        this.directory = directory;
+    }
+
+    /**
+     * Asks the members, and compares the newest epoch that one knows with the directory's note.
+     *
+     * @return lineage of the cluster; {@link Lineage#NONE} = it has no identity, or no member answers
+     * @throws StateException if the directory has other books
+     */
+    public Lineage require() {
+        final Lineage cluster = nodes.stream().map(node -> client.get(node, BooksResource.PATH, LIMIT).thenApply(SourceBooks::read)
+            .exceptionally(failure -> Lineage.NONE)).toList().stream().map(CompletableFuture::join)
+            .filter(lineage -> lineage.identity() != 0).max(Comparator.comparingLong(Lineage::epoch)).orElse(Lineage.NONE);
+        final Lineage own = LineageNote.ofData(directory);
+        final String foreign = own.foreignTo(directory.toString(), cluster);
+        if (foreign != null) {
+            throw new StateException(foreign + ". Correct --from and --nodes, or name another directory");
+        }
+        if (own.identity() != 0 && own.epoch() < cluster.epoch()) {
+            throw new StateException(directory + " is from before the restore of " + cluster.describe()
+                + ". Keep it, because it can have payments that the cluster has lost. Name another directory");
+        }
+        return cluster;
+    }
+
+    private static Lineage read(final HttpResponse<String> answer) {
+        final Map<String, String> values = NodeJson.of(answer.uri(), answer).values();
+        return new Lineage(HexFormat.fromHexDigitsToLong(values.getOrDefault("identity", "0")),
+            values.containsKey("epoch") ? Instant.EPOCH.until(Instant.parse(values.get("epoch")), ChronoUnit.NANOS) : 0,
+            Long.parseLong(values.getOrDefault("kept_sequence", "0")), 0, false);
+    }
+}

@@ -1,0 +1,111 @@
+package io.suanpan.node.cli;
+
+import io.suanpan.node.cluster.NodeClient;
+import io.suanpan.node.compose.ArchiveReplay;
+import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.restore.BooksResource;
+import io.suanpan.replication.member.ClusterFiles;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code suanpan restore}: the steps between the restore of a backup and the first new payment. */
+@Command(name = "restore", description = "Shows what restored books lack, replays an archive into them, and opens them for payments.",
+    footer = {"", "Restored books answer reads, and refuse payments until they are opened. See Restore in docs/operate/runbook.md."},
+    subcommands = {RestoreVerb.Status.class, RestoreVerb.Replay.class, RestoreVerb.Open.class, RestoreVerb.Close.class})
+public final class RestoreVerb extends Verb {
+    /** Verb that asks a running node, and prints its answer. */
+    abstract static class OfNode extends Verb {
+        private static final int OK = 200;
+        private static final int NOT_FOUND = 404;
+
+        @Option(names = "--node", paramLabel = "URL", defaultValue = "http://127.0.0.1:8711",
+            description = "The running node, or any member of the cluster (default: ${DEFAULT-VALUE}).")
+        private URI node;
+
+        @Mixin
+        private final WaitOption wait = new WaitOption(60);
+
+        /** Asks for an action; null = for none. */
+        final int ask(final BooksResource.Action action) throws InterruptedException {
+            final HttpResponse<String> response = action == null
+                ? new NodeClient().get(node, BooksResource.PATH, wait.start(spec), node::toString)
+                : new NodeClient().post(node, action.path(), wait.start(spec), node::toString);
+            if (response.statusCode() == NOT_FOUND) {
+                throw VerbException.failed(node + " runs an older build, which never closes its books", null);
+            }
+            out().print(response.body());
+            return response.statusCode() == OK ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+
+    @Command(name = "status",
+        description = "Prints the ledger's identity, its last restore, and what is known to be missing, as one JSON line.")
+    static final class Status extends OfNode {
+        @Override
+        public Integer call() throws InterruptedException {
+            return ask(null);
+        }
+    }
+
+    @Command(name = "open", description = "Lets restored books take payments again. Prints one JSON line.",
+        footer = {"", "Exit code 1 if they stay closed, because the archive in journal.archive-to has commands that they lack."})
+    static final class Open extends OfNode {
+        @Option(names = "--without-archive", description = "Open them even if the archive has more. Its commands stay lost.")
+        private boolean withoutArchive;
+
+        @Override
+        public Integer call() throws InterruptedException {
+            return ask(withoutArchive ? BooksResource.Action.OPEN_WITHOUT_ARCHIVE : BooksResource.Action.OPEN);
+        }
+    }
+
+    @Command(name = "close",
+        description = "Closes books that went back without a backup, as with a machine's snapshot. Prints one JSON line.")
+    static final class Close extends OfNode {
+        @Override
+        public Integer call() throws InterruptedException {
+            return ask(BooksResource.Action.CLOSE);
+        }
+    }
+
+    @Command(name = "replay", description = "Gets the commands after a backup back from the archive of the journal.",
+        footer = {"", "A standalone node must be stopped. In a cluster, run it with the same archive on each member, after suanpan cluster "
+            + "seed and before the first start."})
+    static final class Replay extends Verb {
+        @Option(names = "--data", paramLabel = "DIR", description = "Restored data directory (default: ./data).")
+        private Path data;
+
+        @Option(names = "--archive", paramLabel = "DIR", description = "Archive from before the restore (default: journal.archive-to).")
+        private Path archive;
+
+        @Option(names = "--config", paramLabel = "FILE", description = "Settings file of the node (HOCON), if it has one.")
+        private Path config;
+
+        @Override
+        public Integer call() throws IOException {
+            final NodeSettings settings = NodeSettings.of(config);
+            final Path directory = data == null ? settings.data() : data;
+            final Path from = archive == null ? settings.archiveTo() : archive;
+            if (from == null || !Files.isDirectory(from)) {
+                throw usage("--archive: " + (from == null ? "is missing" : from + " is no directory"));
+            }
+            if (!new ClusterFiles(directory).exist()) {
+                requireJournal(directory);
+            }
+            final ArchiveReplay.Result result;
+            try (ProgressReport progress = progress("replaying")) {
+                result = new ArchiveReplay(settings, directory, from, progress).run();
+            }
+            out().println(result.after() == result.before() ? "the archive has nothing that these books lack"
+                : "replayed sequence " + (result.before() + 1) + " to " + result.after());
+            return ExitCode.OK;
+        }
+    }
+}
