@@ -5,10 +5,10 @@ tests:
   - name: a night that is done each morning is silent
     interval: 5m
     input_series:
-      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="settled"}'
-        values: 1x120 0x166 1x120 0x166
-      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="paid_out"}'
-        values: 1x287 2x287
+      - series: 'suanpan_night_behind_seconds{cluster="main", instance="a", step="settled"}'
+        values: 86400x120 0x166 86400x120 0x166
+      - series: 'suanpan_night_behind_seconds{cluster="main", instance="a", step="paid_out"}'
+        values: 86400x287 172800x287
     alert_rule_test:
       - {eval_time: 9h, alertname: SuanpanNightMissed}
       - {eval_time: 15h, alertname: SuanpanNightMissed}
@@ -18,8 +18,8 @@ tests:
   - name: a night that does not run rings in the afternoon, until it has run
     interval: 5m
     input_series:
-      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="reconciled"}'
-        values: 1x200 0x20
+      - series: 'suanpan_night_behind_seconds{cluster="main", instance="a", step="reconciled"}'
+        values: 86400x200 0x20
     alert_rule_test:
       - {eval_time: 13h, alertname: SuanpanNightMissed}
       - eval_time: 15h
@@ -34,8 +34,8 @@ tests:
   - name: the bank has a weekend
     interval: 5m
     input_series:
-      - series: 'suanpan_night_behind_days{cluster="main", instance="a", step="proved"}'
-        values: 4x287 5x287
+      - series: 'suanpan_night_behind_seconds{cluster="main", instance="a", step="proved"}'
+        values: 345600x287 432000x287
     alert_rule_test:
       - {eval_time: 23h, alertname: SuanpanNightMissed}
       - eval_time: 39h
@@ -67,8 +67,8 @@ tests:
   - name: a difference rings after three days
     interval: 5m
     input_series:
-      - series: 'suanpan_oldest_difference_days{cluster="main", instance="a"}'
-        values: 3x3 4x3
+      - series: 'suanpan_oldest_difference_seconds{cluster="main", instance="a"}'
+        values: 259200x3 345600x3
     alert_rule_test:
       - {eval_time: 15m, alertname: SuanpanDifferenceOld}
       - eval_time: 30m

@@ -168,8 +168,8 @@ groups:
       # Bills come in the morning. The bank has two working days, which can have a weekend between them.
       - alert: SuanpanNightMissed
         expr: |
-          max by (cluster, step) (suanpan_night_behind_days{step=~"reconciled|settled"} > 0
-            or suanpan_night_behind_days > 4)
+          max by (cluster, step) (suanpan_night_behind_seconds{step=~"reconciled|settled"} > 0
+            or suanpan_night_behind_seconds > 4 * 86400)
         for: 14h
         labels: {severity: warning}
         annotations:
@@ -185,7 +185,7 @@ groups:
           runbook: docs/operate/monitor.md#suanpannightstopped
 
       - alert: SuanpanDifferenceOld
-        expr: max by (cluster) (suanpan_oldest_difference_days) > 3
+        expr: max by (cluster) (suanpan_oldest_difference_seconds) / 86400 > 3
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -52,16 +52,16 @@ class NightServeTest {
                 "{'op':'transfer','id':11,'debit_account_id':10020001,'credit_account_id':10010001,'amount':30000,'ledger':156,'code':20}",
                 "{'op':'day_cut','book_date':'2026-11-25'}");
             night(node, 75);
-            assertEquals(1, node.metric("suanpan_night_behind_days{step=\"settled\"}"));
+            assertEquals(86_400, node.metric("suanpan_night_behind_seconds{step=\"settled\"}"));
             Files.copy(DOCS.resolve("examples/reconcile/wechat.csv"), home.resolve("bills/wechat-2026-11-24.csv"));
             final String out = night(node, 0).out();
             assertShown(out.substring(out.lastIndexOf("book date  ")));
             assertEquals(List.of(0.0, 2.0),
-                List.of(node.metric("suanpan_night_behind_days{step=\"settled\"}"), node.metric("suanpan_open_differences")));
+                List.of(node.metric("suanpan_night_behind_seconds{step=\"settled\"}"), node.metric("suanpan_open_differences")));
             assertTrue(Files.readString(home.resolve("nights/open-wechat.csv")).contains("\t=ORDER-4"));
             assertCorrectionsAreThoseOfReconcile(node);
             send(node, "{'op':'day_cut','book_date':'2026-11-26'}", "{'op':'day_cut','book_date':'2026-11-27'}");
-            assertEquals(2, node.metric("suanpan_night_behind_days{step=\"reconciled\"}"));
+            assertEquals(2 * 86_400, node.metric("suanpan_night_behind_seconds{step=\"reconciled\"}"));
             Files.writeString(home.resolve("bank/camt-2026-11-24.xml"), statement());
             assertTrue(night(node, 75, "--format", "json").out().contains("\"proved\":\"done\""));
             assertShown(Files.readString(home.resolve("nights/2026-11-24/proof-156.txt")));

@@ -10,21 +10,23 @@ import java.util.function.Supplier;
 
 /** Metrics of the nights. They count in book dates, so they also rise when nobody runs a night any more. All are 0 before the first. */
 final class NightMeters {
+    private static final double DAY_S = 86_400;
     private static final List<Step> STEPS = List.of(Step.RECONCILED, Step.SETTLED, Step.PAID_OUT, Step.PROVED);
 
     private NightMeters() {}
 
     static List<Meter> of(final Supplier<List<Night>> nights, final IntSupplier bookDate) {
         return List.of(
-            Meter.gauges("suanpan_night_behind_days", "Age of the oldest closed book date that lacks a step; 0 = none does.",
-                samples -> STEPS.forEach(step -> samples.add(behind(nights.get(), step, bookDate.getAsInt()), step.text())), "step"),
+            Meter.gauges("suanpan_night_behind_seconds", "Age of the oldest closed book date that lacks a step; 0 = none does.",
+                samples -> STEPS.forEach(step -> samples.add(DAY_S * behind(nights.get(), step, bookDate.getAsInt()), step.text())),
+                "step"),
             Meter.gauges("suanpan_night_stopped", "Book dates at which a step needs a person.",
                 samples -> STEPS.forEach(step -> samples.add((double) stopped(nights.get(), step), step.text())), "step"),
             Meter.gauge("suanpan_open_differences", "Differences to the channels' bills that are not cleared.",
                 () -> (double) nights.get().stream().mapToLong(night -> night.note(Step.DIFFERENCES).count()).sum()),
-            Meter.gauge("suanpan_oldest_difference_days", "Age of the oldest open difference; 0 = there is none.",
+            Meter.gauge("suanpan_oldest_difference_seconds", "Age of the oldest open difference; 0 = there is none.",
                 () -> nights.get().stream().filter(night -> night.note(Step.DIFFERENCES).count() > 0).findFirst()
-                    .map(night -> bookDate.getAsInt() - night.bookDate()).orElse(0)));
+                    .map(night -> DAY_S * (bookDate.getAsInt() - night.bookDate())).orElse(0.0)));
     }
 
     /** A step that the newest night does not have in its plan is not expected of later dates either. */
