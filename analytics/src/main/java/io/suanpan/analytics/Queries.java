@@ -4,7 +4,6 @@ import io.suanpan.analytics.output.ResultFormat;
 import io.suanpan.analytics.tables.Duck;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.regex.Pattern;
@@ -49,15 +48,10 @@ final class Queries {
     }
 
     void run(final String sql) throws SQLException, IOException {
-        try (Statement statement = duck.statement()) {
-            running = statement;
-            if (fillsTable(statement, sql)) {
-                streamTable(statement);
-            } else if (statement.execute(sql)) {
-                write(statement, ResultFormat.UNCOUNTED);
-            }
-        } finally {
-            running = null;
+        if (fillsTable(sql)) {
+            streamTable();
+        } else {
+            execute(sql, ResultFormat.UNCOUNTED);
         }
     }
 
@@ -74,9 +68,9 @@ final class Queries {
     }
 
     /** Returns false for a statement that is no query, or is wrong. Run alone, it then gets its own message. */
-    private boolean fillsTable(final Statement statement, final String sql) throws SQLException {
+    private boolean fillsTable(final String sql) throws SQLException, IOException {
         try {
-            statement.execute("create or replace table " + RESULT + " as " + sql);
+            execute("create or replace table " + RESULT + " as " + sql, ResultFormat.UNCOUNTED);
             return true;
         } catch (final SQLException e) {
             if (!isWrong(e)) {
@@ -86,21 +80,25 @@ final class Queries {
         }
     }
 
-    private void streamTable(final Statement statement) throws SQLException, IOException {
+    private void streamTable() throws SQLException, IOException {
         final long count = duck.list("select count(*) from " + RESULT, row -> row.getLong(1)).get(0);
         duck.run("set jdbc_stream_results = true");
         try {
-            statement.execute("select * from " + RESULT);
-            write(statement, count);
+            execute("select * from " + RESULT, count);
         } finally {
             duck.run("set jdbc_stream_results = false; drop table " + RESULT);
         }
     }
 
-    private void write(final Statement statement, final long count) throws SQLException, IOException {
-        try (ResultSet rows = statement.getResultSet()) {
-            results++;
-            format.write(rows, count, out);
+    private void execute(final String sql, final long count) throws SQLException, IOException {
+        try (Statement statement = duck.statement()) {
+            running = statement;
+            if (statement.execute(sql)) {
+                results++;
+                format.write(statement.getResultSet(), count, out);
+            }
+        } finally {
+            running = null;
         }
     }
 }

@@ -54,14 +54,14 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     public final void cutDays(final DayCutSchedule schedule) {
         if (schedule != null) {
             LOG.info("The day is cut at {}", schedule);
-            dayCut = new DayCutWatch(this, schedule, this::mayCut, LOG::warn);
+            dayCut = new DayCutWatch(this, schedule, this::sendsOwnCommands, LOG::warn);
             if (isStandalone()) {
                 dayCut.lookAndWait();
             }
         }
     }
 
-    private boolean mayCut() {
+    private boolean sendsOwnCommands() {
         return leads() && obstacle() == null && !host().lineage().isClosed();
     }
 
@@ -91,7 +91,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         tables.look(reading);
         if (obstacle() == null) { // before that, a member replays commands of earlier rules
             service.onRules(reading.rules());
-            if (leads() && fullDisk() == null) {
+            if (sendsOwnCommands() && fullDisk() == null) {
                 expiries.look(reading.sequence());
             }
         }
