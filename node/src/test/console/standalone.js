@@ -14,11 +14,12 @@ const ATTACK = '<img src=x onerror=alert(1)>&q=#{0}%';
 const SETTINGS = 'ledger { accounts = 200000, transfers = 16384, holds = 1000 }\nhttp.port = ';
 const BOTH = ['desktop-light', 'phone-dark'];
 const data = `${home}/node`;
-let node, reader, stopLoad, sequenceBeforeActs;
+let node, reader, confined, stopLoad, sequenceBeforeActs;
 
 async function startEmpty(page) {
   const key = await suanpan('keys', 'create', 'alice', '--role', 'operate', '--data', data);
   reader = await suanpan('keys', 'create', 'bob', '--role', 'read', '--data', data);
+  confined = await suanpan('keys', 'create', 'eve', '--role', 'read', '--accounts', WALLET, '--data', data);
   node = await serve('node', SETTINGS + 0, key);
   await page.goto(`${node.url}/console`);
   await signIn('wrong');
@@ -196,11 +197,25 @@ async function holdRoles(page) {
   await signIn(reader);
   await see('needs a key with the role audit', panel('Hot accounts'));
   await page.goto(`${node.url}/console#account?id=${WALLET}`);
-  await see(/console:alicealice #1/, panel('Statement'));
+  await see('alice #1console:alice', panel('Statement'));
   await see('alice #1', fact('Opened with the key'));
   assert.deepEqual(await page.locator('main button').allTextContents(), ['Refresh', 'Show']);
   assert.equal(await total(/^suanpan_refused_total.*role_too_low/), 0);
   await assert.rejects(send({ ...node, key: reader }, { op: 'freeze', account_id: 1, side: 'both' }), /role_too_low/);
+  await click('Overview', 'link');
+}
+
+async function stayWithinBounds(page) {
+  await click('Sign out');
+  await signIn(confined);
+  await see('needs a key with the role audit', panel('Hot accounts'));
+  await see(`accounts=${WALLET}`, page.locator('footer'));
+  await search('ORDER-1');
+  await see(/Hold 120.00 CNY Captured.*Key alice #1.*Refund 10.00 CNY Done/);
+  await search(String(MERCHANT));
+  await see('Nothing found');
+  await click('Sign out');
+  await signIn(reader);
   await click('Overview', 'link');
 }
 
@@ -212,8 +227,9 @@ async function stopAndReturn(page) {
   await photograph('stopped');
   await node.ended;
   const journal = await suanpan('journal', 'dump', '--data', data, '--from', sequenceBeforeActs);
-  assert.deepEqual([...journal.matchAll(/"op":"(?:act","act":")?(\w+)".*"key":1}/g)].map(match => match[1]),
-    ['set_limit', 'day_cut', 'night', 'freeze', 'set_velocity', 'unfreeze', 'release', 'snapshot']);
+  assert.deepEqual([...journal.matchAll(/"op":"(?:act","act":")?(\w+)".*"key":1[,}]/g)].map(match => match[1]),
+    ['set_limit', 'day_cut', 'night', 'freeze', 'set_name', 'set_name', 'set_velocity', 'unfreeze', 'release', 'release',
+      'snapshot']);
   node = await serve('node', SETTINGS + new URL(node.url).port, node.key);
   await page.locator('.banner').waitFor({ state: 'detached' });
   await suanpan('keys', 'revoke', 'bob', '--data', data);
@@ -221,4 +237,4 @@ async function stopAndReturn(page) {
 }
 
 run(startEmpty, pay, askFiveQuestionsAtTheFirstScreen, agreeWithMetrics, askWhatAnOrderDidAndWhyItWasDeclined,
-  readTheBooks, watchTheNights, actOnAnAccount, listTheActs, showBadNews, holdRoles, stopAndReturn);
+  readTheBooks, watchTheNights, actOnAnAccount, listTheActs, showBadNews, holdRoles, stayWithinBounds, stopAndReturn);

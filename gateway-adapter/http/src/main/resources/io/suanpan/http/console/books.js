@@ -58,8 +58,8 @@ export function holds(node, accountId) {
     !page.holds.length ? empty(t('No open holds.')) : table(t('Open holds'), page.holds, [
       [t('Age'), hold => duration(ageS(node, hold.timestamp))],
       [t('Expires in'), hold => hold.timeout_s ? duration(hold.timeout_s - ageS(node, hold.timestamp)) : t('no limit')],
-      [t('Order or id'), paymentLink],
       page.holds.some(hold => hold.key) && [t('Key'), keyName],
+      [t('Order or id'), paymentLink],
       [t('Amount'), hold => money(hold.remaining, hold.ledger), 'number'],
       [t('From'), hold => accountLink(hold.debit_account_id), 'number'],
       [t('To'), hold => accountLink(hold.credit_account_id)],
