@@ -40,11 +40,11 @@ final class Yardsticks {
         }
         progress.onProgress("measuring the machine", 0, "");
         if (settings.durability() == Durability.DISK) {
-            final double seconds = settings.yardsticks() ? FORCE_SECONDS : briefly;
+            final double seconds = settings.yardsticks() ? shortened(FORCE_SECONDS) : briefly;
             add("force", ForceRate.measure(settings.directory(), seconds));
             add("force_busy", ForceRate.measureBusy(settings.directory(), seconds));
         }
-        add("hiccup", Hiccups.measure(settings.yardsticks() ? HICCUP_SECONDS : briefly));
+        add("hiccup", Hiccups.measure(settings.yardsticks() ? shortened(HICCUP_SECONDS) : briefly));
     }
 
     /** Adds the figures to a report. */
@@ -76,12 +76,21 @@ final class Yardsticks {
             final Load load = new Load(alone, pipeline, driver -> settings.scenario().workload(settings, ~settings.seed(), driver), tally);
             load.start();
             for (int second = 0; second < PIPELINE_WARMUP_SECONDS; second++) {
-                TimeUnit.SECONDS.sleep(1);
+                sleep(1);
                 tally.log().forget(); // its first call makes the compiler begin again
             }
-            TimeUnit.SECONDS.sleep(PIPELINE_SECONDS);
+            sleep(PIPELINE_SECONDS);
             load.stop();
         }
         return tally.latencies();
+    }
+
+    private void sleep(final double seconds) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(Math.round(1e3 * shortened(seconds)));
+    }
+
+    /** A run of less than a second only tries the options, so its yardsticks are shorter too. */
+    private double shortened(final double seconds) {
+        return seconds * Math.min(1, settings.seconds());
     }
 }
