@@ -28,10 +28,9 @@ final class ClassArchive {
     private static final int JDK = 17;
     private static final String ROCKS_LIBRARY = "librocksdbjni-linux64.so";
 
-    private final boolean isOn;
     private final String classPath;
     private Path directory;
-    private int children;
+    private boolean isListing;
     private volatile List<String> options;
 
     /**
@@ -42,26 +41,27 @@ final class ClassArchive {
      */
     ClassArchive(final String classPath, final boolean isWanted) {
         this.classPath = classPath;
-        this.isOn = isWanted && Runtime.version().feature() == JDK;
+        this.isListing = isWanted && Runtime.version().feature() == JDK;
         this.options = List.of("-cp", classPath);
     }
 
-    /** Counts a child, and returns its options, which end with the class path. */
+    /** Returns the options of a child, which end with the class path. */
     synchronized List<String> nextOptions() {
-        if (!isOn) {
+        if (!isListing) {
             return options;
         }
-        if (children == MADE_AFTER) {
-            final Path place = directory.resolve("archive");
-            final Thread maker = new Thread(() -> makeOrWarn(place), "class-archive");
-            maker.setDaemon(true);
-            maker.start();
+        // Counts lists, not calls: a child may start others with its options, or run another build without them.
+        if (directory().toFile().list().length < MADE_AFTER) {
+            final List<String> next = new ArrayList<>(options);
+            next.add(0, "-XX:DumpLoadedClassList=" + directory.resolve("%p.list"));
+            return next;
         }
-        final List<String> next = new ArrayList<>(options);
-        if (children++ < MADE_AFTER) {
-            next.add(0, "-XX:DumpLoadedClassList=" + directory().resolve("%p.list"));
-        }
-        return next;
+        isListing = false;
+        final Path place = directory.resolve("archive");
+        final Thread maker = new Thread(() -> makeOrWarn(place), "class-archive");
+        maker.setDaemon(true);
+        maker.start();
+        return options;
     }
 
     private Path directory() {
