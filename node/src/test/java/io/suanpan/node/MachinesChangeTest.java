@@ -1,7 +1,7 @@
 package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
@@ -153,7 +153,7 @@ class MachinesChangeTest {
         change(three, command);
         machines.restart(2);
         Await.until("the old machine stays out", () -> machines.log(2).contains("If it was replaced, switch it off"));
-        assertFalse(machines.log(2).contains("listening at"), () -> machines.log(2));
+        assertNull(machines.get(2, "/v1/cluster"), () -> machines.log(2));
         machines.stop(2, false);
         assertEquals(0, machines.exitCode(2));
     }
@@ -184,7 +184,8 @@ class MachinesChangeTest {
 
     /** Runs a command until it succeeds. Each member that restarts makes two steps: in its restart, and after it. */
     private void change(final List<Integer> list, final String... command) {
-        final int lastStep = step + 2 * (list.size() == 5 ? 3 : command[0].equals("replace") ? 2 : 1);
+        final List<Integer> staying = list.subList(0, list.size() - (command[0].equals("replace") ? 1 : 2));
+        final int lastStep = step + 2 * staying.size();
         final StringWriter said = new StringWriter();
         final PrintWriter out = new PrintWriter(new FilterWriter(said) {
             private int read;
@@ -201,7 +202,8 @@ class MachinesChangeTest {
             }
         });
         NightShift.until(command[0] + " is complete",
-            () -> new SuanpanCommand(Terminal.NONE, out, new PrintWriter(said)).run(words(command)) == 0);
+            () -> staying.stream().allMatch(machine -> machines.get(machine, "/v1/cluster/roster") != null)
+                && new SuanpanCommand(Terminal.NONE, out, new PrintWriter(said)).run(words(command)) == 0);
         assertTrue(said.toString().contains("payments PAUSE"), said::toString);
         assertTrue(said.toString().contains("all " + list.size() + " members vote"), said::toString);
         load.awaitPayments();

@@ -59,6 +59,14 @@ public final class ClusterChange {
         boolean pauses() {
             return leads() || IntStream.range(0, rows.size()).filter(id -> id != member && hasJoined(id)).count() <= rows.size() / 2;
         }
+
+        String pause() {
+            if (rows.size() == 1) {
+                return "payments PAUSE until it and member 1 have started, and one of them leads";
+            }
+            return !pauses() ? "payments continue"
+                : "payments PAUSE for its start and an election, because " + (leads() ? "it leads" : "the others are no majority");
+        }
     }
 
     /** Creates a change of the members at some HTTP addresses, which prints its steps. */
@@ -92,8 +100,7 @@ public final class ClusterChange {
                 }
             }
         }
-        steps.forEach(view -> out.printf("member %d will restart: %s%n", view.member(), !view.pauses() ? "payments continue"
-            : "payments PAUSE for its start and an election, because " + (view.leads() ? "it leads" : "the others are no majority")));
+        steps.forEach(view -> out.printf("member %d will restart: %s%n", view.member(), view.pause()));
         out.flush();
         return null;
     }
@@ -107,6 +114,7 @@ public final class ClusterChange {
         if (!last.column("http_address").isEmpty()) {
             out.println("cluster.http-addresses = " + setting(last.column("http_address")));
         }
+        out.flush();
     }
 
     private static String setting(final List<String> values) {
@@ -152,7 +160,7 @@ public final class ClusterChange {
             return now != null && now.members().equals(target) && now.hasJoined(now.member()) ? now : null;
         });
         out.printf("member %d is back after %d ms%s%n", view.member(), deadline.elapsedMs() - startMs,
-            view.pauses() ? "; payments have paused for about that long" : "");
+            view.pauses() ? "; payments have paused for up to that long" : "");
         out.flush();
     }
 
