@@ -6,10 +6,19 @@ import { accountLink, empty, heading, href, marked, needsAudit, note, panel, tab
 import { NONE, count, t, time } from './text.js';
 
 const SHOWN = 200;
+
+/** @typedef {Record<string, string>} NodeEvent */
+/** @typedef {(event: NodeEvent) => any} Cell */
+
+/** @type {(text: string) => Cell} */
 const ofAccount = text => event => [text, ' ', accountLink(event.account_id)];
+/** @type {Cell} */
 const keyOf = event => event.key_name ?? t('Key {0}', event.key);
 
-/** Text of each kind of event, by group. A kind that is not here is shown as the API has it, among the acts. */
+/**
+ * Text of each kind of event, by group. A kind that is not here is shown as the API has it, among the acts.
+ * @type {Record<string, [string, Record<string, Cell>]>}
+ */
 const GROUPS = {
   elections: [t('Elections'), {
     elected: event => t('Member {0} leads, in term {1}', event.leader, event.term),
@@ -51,21 +60,29 @@ const GROUPS = {
   }],
 };
 
+/** @type {(event: NodeEvent) => string} */
 const groupOf = ({ kind }) => Object.keys(GROUPS).find(name => kind in GROUPS[name][1]) ?? 'acts';
+/** @type {Cell} */
 const textOf = event => GROUPS[groupOf(event)][1][event.kind]?.(event) ?? event.kind;
 
+/** @type {(node: any, route: {group?: string}) => any[]} */
 export function events(node, { group }) {
   if (!node.mayAudit) return [heading(t('Events')), needsAudit()];
   const links = [['', t('All')], ...Object.entries(GROUPS).map(([name, [title]]) => [name, title])]
     .map(([name, title]) => name === (group ?? '') ? h('strong', title)
       : h('a', { href: href({ page: 'events', group: name }) }, title));
   return [heading(t('Events')), panel(t('Newest first'), links,
-    when(use('/v1/events', 2 * LIVE_MS), all => list(all.events.filter(event => !group || groupOf(event) === group))),
+    when(use('/v1/events', 2 * LIVE_MS), (/** @type {{events: NodeEvent[]}} */ all) =>
+      list(all.events.filter(event => !group || groupOf(event) === group))),
     note(t('This node keeps the newest events of each kind. The journal has every command.')))];
 }
 
-const list = shown => !shown.length ? empty(t('No such event.')) : table(t('Events'), shown.slice(0, SHOWN), [
+/** @type {[string, Cell, string?][]} */
+const COLUMNS = [
   [t('Time'), event => time(event.timestamp).slice(0, 19)],
   [t('Event'), textOf],
   [t('By'), event => event.key && !event.kind.startsWith('key_') ? keyOf(event) : NONE],
-  [t('Sequence'), event => count(event.sequence), 'number']]);
+  [t('Sequence'), event => count(event.sequence), 'number']];
+
+/** @type {(shown: NodeEvent[]) => any} */
+const list = shown => !shown.length ? empty(t('No such event.')) : table(t('Events'), shown.slice(0, SHOWN), COLUMNS);
