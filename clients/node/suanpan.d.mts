@@ -275,13 +275,13 @@ export class Client {
     constructor(addresses: string | string[], options?: {key?: string; deadlineMs?: number; seen?: string});
 
     /** Identity of the ledger and the newest answer, as a short text. Store it for the client of your next start. */
-    readonly seen: string;
+    get seen(): string;
 
     /**
      * Why the client has stopped for good: the books are foreign, or have gone back. All calls then end at once with this text:
      * commands as unknown, and reads with an Error. null = it has not stopped.
      */
-    readonly stopReason: string | null;
+    get stopReason(): string | null;
 
     /** Moves an amount from the debit account to the credit account. */
     transfer(members: Transfer): Promise<Outcome>;

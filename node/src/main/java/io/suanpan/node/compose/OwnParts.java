@@ -4,6 +4,7 @@ import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.history.DiskHistory;
+import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.entry.DamagedJournalException;
@@ -54,9 +55,9 @@ final class OwnParts {
         final String foreign = history.lineage().foreignTo("history: it", LineageNote.ofData(data));
         if (foreign != null) {
             history.close();
-            throw new StateException(
-                foreign + ", which has written the journal. With it, retries would be paid again. Put this ledger's own"
-                    + " directories back. If its history is lost, move this one away, and run suanpan history rebuild");
+            throw new StateException(foreign + ", which " + data.resolve(JournalContext.QUEUE_DIRECTORY).resolve(LineageNote.NAME)
+                + " names. With it, retries would be paid again. Put this ledger's own history and journal back. If its history is lost,"
+                + " move this one away, and run suanpan history rebuild");
         }
         return history;
     }

@@ -24,6 +24,7 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.damage.DataDirectory;
 import io.suanpan.snapshot.SnapshotOutcome.Kind;
 import io.suanpan.text.RecordTexts;
 import java.io.BufferedReader;
@@ -40,6 +41,8 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node with a history: it knows payments that have left its memory, after restarts, kills and snapshots. */
 class NodeHistoryTest {
@@ -197,10 +200,17 @@ class NodeHistoryTest {
         }
     }
 
-    /** The other ledger has paid more, so its history is long enough. */
-    @Test
-    void shouldRefuseTheHistoryOfOtherBooks() throws Exception {
+    /** The other ledger has paid more, so its history is long enough. A copy has the same identity, but went another way. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseTheHistoryOfOtherBooks(final boolean isCopy) throws Exception {
         final Path other = Files.createDirectory(home.resolve("other"));
+        if (isCopy) {
+            try (NodeEngine node = open(home, false)) {
+                openAccounts(node.engine());
+            }
+            DataDirectory.copy(home.resolve("data"), other.resolve("data"));
+        }
         for (final Path place : List.of(home, other)) {
             try (NodeEngine node = open(place, false)) {
                 openAccounts(node.engine());
@@ -212,7 +222,8 @@ class NodeHistoryTest {
         Files.move(history, home.resolve("own"));
         Files.move(other.resolve("data/history"), history);
         final String refusal = assertThrows(OpeningException.class, () -> open(home, false)).getMessage();
-        assertTrue(refusal.startsWith("history: it belongs to other books: to ledger "), refusal);
+        assertTrue(refusal.startsWith("history: it belongs to other books" + (isCopy ? ". Its record 10 is from " : ": to ledger ")),
+            refusal);
         Files.move(history, other.resolve("data/history"));
         Files.move(home.resolve("own"), history);
         for (final Path place : List.of(home, other)) {

@@ -117,7 +117,7 @@ class DamageMatrixTest {
 
     private static String suffix(final Path file) {
         final String name = file.getFileName().toString();
-        return name.substring(name.lastIndexOf('.'));
+        return name.substring(Math.max(0, name.lastIndexOf('.')));
     }
 
     private static List<Path> alike(final Path file, final List<Path> files) {

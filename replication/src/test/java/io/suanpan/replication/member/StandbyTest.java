@@ -2,6 +2,7 @@ package io.suanpan.replication.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -226,6 +228,21 @@ class StandbyTest {
             ClusterRig.await("a fault", () -> !faults.isEmpty());
             assertFalse(standby.isOpen());
             assertTrue(faults.get(0).contains("ledger.transfers is 1 here, but 100000 in the cluster"), faults.get(0));
+        }
+    }
+
+    @Test
+    void shouldNameASettingThatDiffersAtTheSwitchOfTheRules() {
+        try (ClusterRig rig = new ClusterRig(directory, 1).logVersion(SemanticVersion.compose(1, 0, 0)).withCheckpoints().startAll();
+            PlainClient client = new PlainClient(rig.addresses()); Standby standby = standby(rig, "standby", 50_000)) {
+            client.ask(List.of(open(1)));
+            ClusterRig.await("the account", () -> standby.host().progress().read().sequence() >= 1);
+            assertEquals(List.of(), faults);
+            rig.member(0).service().upgrade(RulesVersion.V3);
+            client.ask(List.of(open(2)));
+            ClusterRig.await("a fault", () -> !faults.isEmpty());
+            assertTrue(faults.get(0).contains("ledger.transfers is 50000 here, but 100000 in the cluster"), faults.get(0));
+            assertNotEquals(0, rig.member(0).host().lineage().identity());
         }
     }
 }
