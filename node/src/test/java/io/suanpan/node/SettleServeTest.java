@@ -12,6 +12,7 @@ import io.suanpan.node.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,30 @@ class SettleServeTest {
             assertSays(1, "no such payout", "--answers", answer("20241124-20010003,paid"));
             assertSays(0, "1 paid, 1 given back", "--answers", answer("20241124-20010001,paid\n20241124-20010002,failed"));
             assertSays(0, "2024-11-24  paid out", "--status");
+            settleAfterARestore(node);
         }
+    }
+
+    /** The bank has the file of Monday, of which neither the ledger nor the directory knows. */
+    private void settleAfterARestore(final ServingNode node) throws IOException {
+        node.post("[{'op':'transfer','id':1,'debit_account_id':10010001,'credit_account_id':20010001,'amount':5000,'ledger':156,'code':1},"
+            + "{'op':'day_cut','book_date':'2024-11-26'},"
+            + "{'op':'transfer','id':2,'debit_account_id':10010001,'credit_account_id':20010001,'amount':3000,'ledger':156,'code':1},"
+            + "{'op':'day_cut','book_date':'2024-11-27'}]");
+        for (final String action : List.of("close", "open")) {
+            assertEquals(200, node.send(node.request("/v1/books?action=" + action).POST(BodyPublishers.noBody())).statusCode());
+        }
+        assertSays(1, "--after-restore", "--book-date", "2024-11-25");
+        assertSays(1, "is not closed", "--after-restore", "2024-11-27");
+        assertSays(0, "paid out", "--after-restore", "none");
+        assertSays(0, "paid out", "--after-restore", "2024-11-25");
+        assertSays(1, "Settle the lost dates first", "--book-date", "2024-11-26");
+        assertSays(0, "No bank file was written", "--book-date", "2024-11-25");
+        assertSays(1, "would pay twice", "--book-date", "2024-11-25", "--rewrite", "bank-file");
+        assertFalse(Files.exists(home.resolve("payouts/payouts-2024-11-25.csv")));
+        assertSays(0, "1 paid", "--answers", answer("20241125-20010001,paid"));
+        assertSays(0, "30.00 CNY to 1 merchant", "--book-date", "2024-11-26");
+        assertTrue(Files.exists(home.resolve("payouts/payouts-2024-11-26.csv")));
     }
 
     private static void trade(final SuanpanClient client) {

@@ -21,9 +21,11 @@ import java.util.TreeMap;
 final class Differences {
     private final Channel channel;
     private final Path list;
-    /** Amounts that no person has accepted, by the date of the items' newest rows. */
+    /** Amounts that no person has accepted, by the date on which the items began: a later row does not free that date. */
     private final NavigableMap<LocalDate, BigInteger> differing = new TreeMap<>();
     private final NavigableMap<LocalDate, BigInteger> carried = new TreeMap<>();
+    /** Dates of the newest rows of these items. A person must accept those. */
+    private final NavigableMap<LocalDate, LocalDate> changed = new TreeMap<>();
 
     private Differences(final Channel channel, final Path list) {
         this.channel = channel;
@@ -51,8 +53,9 @@ final class Differences {
                     corrections.add(item);
                 }
                 if (item.changed().isAfter(accepted)) {
-                    (isCarried ? found.carried : found.differing).merge(item.changed(), BigInteger.valueOf(item.owed()).abs(),
+                    (isCarried ? found.carried : found.differing).merge(item.since(), BigInteger.valueOf(item.owed()).abs(),
                         BigInteger::add);
+                    found.changed.merge(item.since(), item.changed(), (one, other) -> one.isAfter(other) ? one : other);
                 }
             }
             sheet.finish();
@@ -83,6 +86,7 @@ final class Differences {
         final BigInteger sum = amounts.headMap(date, true).values().stream().reduce(BigInteger.ZERO, BigInteger::add);
         return sum.compareTo(BigInteger.valueOf(most)) <= 0 ? null
             : "the " + what + " of " + channel.name() + " add up to " + channel.money().text(sum) + ", and " + setting + " is "
-                + channel.money().text(BigInteger.valueOf(most)) + ". Clear those in " + list + ", or add --accept " + date;
+                + channel.money().text(BigInteger.valueOf(most)) + ". Clear those in " + list + ", or add --accept "
+                + changed.headMap(date, true).values().stream().filter(date::isBefore).max(LocalDate::compareTo).orElse(date);
     }
 }

@@ -58,7 +58,7 @@ final class Payouts {
     /** Books an answer of the bank, unless an earlier night has booked all of it. */
     void answer(final Path file) throws IOException {
         final Path mark = directory.file("answers").resolve(plan.controlAccount() + "-" + OrderNumber.hash(file.getFileName().toString()));
-        final String stamp = ChannelNights.stamp(file);
+        final String stamp = ChannelNights.stamp(file) + '@' + client.epochNs(); // a restore can have lost the bookings
         if (Files.exists(mark) && Files.readString(mark).equals(stamp)) {
             return;
         }

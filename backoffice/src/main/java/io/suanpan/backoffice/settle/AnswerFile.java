@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +30,8 @@ final class AnswerFile implements Closeable {
     private static final Set<String> PENDING = Set.of("ACCC", "ACCP", "ACFC", "ACIS", "ACPD", "ACSC", "ACSP", "ACTC", "ACWC", "ACWP",
         "BLCK",
         "PART", "PATC", "PDNG", "PRES", "RCVC", "RCVD");
+    /** Part of the name of each column that can say why a payout was rejected. */
+    private static final Pattern REASON = Pattern.compile("reason|error|message|code|原因", Pattern.CASE_INSENSITIVE);
 
     private final Plan plan;
     private final Problems problems;
@@ -87,14 +91,18 @@ final class AnswerFile implements Closeable {
         final int status = table.column("status");
         final int amount = table.column("amount");
         final int currency = table.column("currency");
-        final int reason = table.column("reason");
+        final int[] reasons = IntStream.range(0, table.header().size())
+            .filter(column -> REASON.matcher(table.header().get(column)).find()).toArray();
         while (table.next()) {
             final Cells cells = table.cells();
-            if (currency >= 0 && !cells.text(currency).isBlank() && !cells.text(currency).equalsIgnoreCase(plan.currency())) {
-                throw cells.bad(currency, "must be the plan's currency, " + plan.currency());
+            final boolean isForeign = currency >= 0 && !cells.text(currency).isBlank()
+                && !cells.text(currency).equalsIgnoreCase(plan.currency());
+            Status fate = cells.meaning(status, WORDS);
+            for (final int reason : reasons) {
+                fate = fate.because(cells.text(reason));
             }
-            add(cells.requiredNumber(id), cells.meaning(status, WORDS).because(reason < 0 ? "" : cells.text(reason)),
-                amount < 0 || cells.text(amount).isBlank() ? -1 : amount(cells, amount), -1, cells.line());
+            add(cells.requiredNumber(id), fate,
+                isForeign ? Verdict.FOREIGN : amount < 0 || cells.text(amount).isBlank() ? -1 : amount(cells, amount), -1, cells.line());
         }
     }
 
@@ -153,7 +161,9 @@ final class AnswerFile implements Closeable {
             switch (element.name()) {
                 case "OrgnlMsgId", "OrgnlPmtInfId" -> scope.id = element.text();
                 case "OrgnlNbOfTxs" -> scope.count = element.count();
-                case "OrgnlCtrlSum" -> scope.amount = element.amount(plan.decimals());
+                case "OrgnlCtrlSum" -> scope.amount = isOfOtherPlan(scope) ? Verdict.FOREIGN : element.amount(plan.decimals());
+                case "NbOfTxsPerSts" -> scope.exceptions += status(element.required("DtldSts")) == scope.status ? 0
+                    : Math.min(Integer.MAX_VALUE, element.required("DtldNbOfTxs").count());
                 case "GrpSts", "PmtInfSts" -> scope.status = status(element);
                 case "StsRsnInf" -> scope.isDuplicate |= isDuplicate(element);
                 case "TxInfAndSts" -> readPayout(element, scope);
@@ -164,26 +174,38 @@ final class AnswerFile implements Closeable {
 
     private void readPayout(final XmlElement payout, final Scope scope) throws IOException {
         final XmlElement amount = payout.child("OrgnlTxRef/Amt/InstdAmt");
-        if (amount != null && !plan.currency().equals(amount.attribute("Ccy"))) {
-            throw amount.bad("Ccy must be the plan's currency, " + plan.currency());
-        }
         final Status status = payout.child("TxSts") == null ? scope.status : status(payout.child("TxSts"));
         final boolean isDuplicate = scope.isDuplicate || payout.children("StsRsnInf").stream().anyMatch(AnswerFile::isDuplicate);
         scope.listsPending |= status == Status.PENDING;
-        add(payout.required("OrgnlEndToEndId").text(), status == Status.REJECTED && isDuplicate ? Status.DUPLICATE : status,
-            amount == null ? -1 : amount.amount(plan.decimals()), -1, payout.line());
+        scope.listedExceptions += status == scope.status ? 0 : 1;
+        add(payout.required("OrgnlEndToEndId").text(),
+            status == Status.REJECTED && (isDuplicate || scope.isInOtherMessage()) ? Status.DUPLICATE : status,
+            amount == null ? -1 : plan.currency().equals(amount.attribute("Ccy")) ? amount.amount(plan.decimals()) : Verdict.FOREIGN, -1,
+            payout.line());
     }
 
     /** A final status of a whole file counts for the payouts that the report does not list. */
     private void addScope(final Scope scope) throws IOException {
         final Status status = scope.listsPending ? Status.PENDING : scope.status;
         final PayoutNumber number = PayoutNumber.parse(scope.id);
-        if (number != null && number.isFile()) {
-            add(scope.id, status == Status.REJECTED && scope.isDuplicate ? Status.DUPLICATE : status, scope.amount, scope.count,
+        final Scope group = scope.group == null ? scope : scope.group;
+        final long exceptions = Math.max(scope.exceptions, group.status == status ? group.exceptions : 0);
+        if (status != Status.PENDING && exceptions > scope.listedExceptions) {
+            problems.add("line " + scope.line, "the status of the whole file is not booked: NbOfTxsPerSts counts " + exceptions
+                + " payouts with another status, and the report lists " + scope.listedExceptions + ". Ask the bank for all of them");
+        } else if (number != null && number.isFile()) {
+            add(scope.id, status == Status.REJECTED && (scope.isDuplicate || scope.isInOtherMessage()) ? Status.DUPLICATE : status,
+                scope.amount, scope.count,
                 scope.line);
         } else if (status != Status.PENDING) {
             problems.add("line " + scope.line, BadInputException.quote(scope.id) + " is not the number of a bank file of a settlement");
         }
+    }
+
+    /** The sums of such a file can have other decimals. */
+    private boolean isOfOtherPlan(final Scope scope) {
+        final PayoutNumber number = scope.id == null ? null : PayoutNumber.parse(scope.id);
+        return number != null && number.isFile() && number.account() != plan.controlAccount();
     }
 
     private Status status(final XmlElement code) {
@@ -217,6 +239,9 @@ final class AnswerFile implements Closeable {
 
     /** Original message, or a block of it, which inherits what it does not say itself. */
     private static final class Scope {
+        /** Null = this is the message. */
+        final Scope group;
+
         String id;
         Status status = Status.PENDING;
         boolean isDuplicate;
@@ -225,14 +250,23 @@ final class AnswerFile implements Closeable {
         long line;
         boolean hasBlocks;
         boolean listsPending;
+        /** Payouts with another status than this one's: as the bank counts them, and as it lists them. */
+        long exceptions;
+        long listedExceptions;
 
         Scope(final Scope group) {
+            this.group = group;
             if (group != null) {
                 status = group.status;
                 isDuplicate = group.isDuplicate;
                 amount = group.amount;
                 count = group.count;
             }
+        }
+
+        /** Whether this is our block under a message id that is not ours, so that it can be a second copy. */
+        boolean isInOtherMessage() {
+            return group != null && id != null && PayoutNumber.parse(id) != null && !id.equalsIgnoreCase(group.id);
         }
     }
 }

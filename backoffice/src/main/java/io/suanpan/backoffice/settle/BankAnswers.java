@@ -104,13 +104,17 @@ public final class BankAnswers {
         } else if (run == null || run.state() == Run.State.BEGUN) {
             problem(verdict, "no such bank file was written");
         } else if ((verdict.count() >= 0 && verdict.count() != run.payouts())
-            || (verdict.amount() >= 0 && verdict.amount() != run.total())) {
+            || (verdict.amount() != -1 && verdict.amount() != run.total())) {
             problem(verdict, "the bank has another count or sum than the file, which has " + run.payouts() + " payouts of "
                 + plan.money(run.total()));
         } else if (isFinal(verdict)) {
+            final Runs.Answers holds = runs.answers(run);
             if (problems.count() > 0) {
                 problem(verdict, "the status of the whole file is not booked, because of the problems before");
-            } else if (verdict.status() == Status.REJECTED && runs.answers(run).paid() > 0) {
+            } else if (holds.all() != run.payouts()) {
+                problem(verdict, "the status of the whole file is not booked: the ledger has " + holds.all()
+                    + " holds of that run, and the file only " + run.payouts() + ". Answer its payouts one by one, in CSV");
+            } else if (verdict.status() == Status.REJECTED && holds.paid() > 0) {
                 problem(verdict, "is rejected, but the bank has paid payouts of it. Nothing is given back: ask the bank about the others");
             } else {
                 bookAll(run, verdict);
@@ -183,8 +187,9 @@ public final class BankAnswers {
             count(Effect.OF_OTHER_PLANS);
         } else if (run != null && run.state() == Run.State.BEGUN) {
             problem(verdict, "its settlement is not finished, so no bank file has it");
-        } else if (verdict.amount() >= 0 && verdict.amount() != hold.amount()) {
-            problem(verdict, "the bank has " + plan.money(verdict.amount()) + ", but the payout is " + plan.money(hold.amount()));
+        } else if (verdict.amount() != -1 && verdict.amount() != hold.amount()) {
+            problem(verdict, "the bank has " + (verdict.amount() == Verdict.FOREIGN ? "another currency" : plan.money(verdict.amount()))
+                + ", but the payout is " + plan.money(hold.amount()));
         } else {
             return true;
         }
@@ -193,7 +198,8 @@ public final class BankAnswers {
 
     private boolean isFinal(final Verdict verdict) throws IOException {
         if (verdict.status() == Status.DUPLICATE) {
-            problem(verdict, "is rejected as a duplicate. Nothing is given back, because the bank may have paid the first copy");
+            problem(verdict, "is rejected as a duplicate, or under another message id. Nothing is given back, because the bank may have "
+                + "paid the first copy");
         } else if (verdict.status() == Status.PENDING && !verdict.number().isFile()) {
             count(Effect.PENDING);
         }

@@ -38,6 +38,11 @@ public final class Books {
         return new Books(client.local(sequence));
     }
 
+    /** Time of the last restore, once the node has answered anything; 0 = there was none. */
+    long epochNs() {
+        return client.epochNs();
+    }
+
     /** Reads, and tries again while the node has no room for the rows. */
     public <T> T read(final Request<T> request) {
         for (int tries = 1;; tries++) {

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /**
  * Output directory of a plan. A process writes its files into a hidden directory, and puts that directory's number into the mark that ends
  * the run. Only files with this number are ever moved to their names, and a file can be moved only once. So a bank file appears once,
- * however often runs are killed, repeated or started together, and also if somebody takes it away. Main thread.
+ * however often runs are killed, repeated or started together, and also if somebody takes it away. Another mark then keeps it from
+ * appearing again out of a copy of the hidden directory. Main thread.
  */
 final class Outbox {
     static final String PAYOUTS = "payouts-";
@@ -29,10 +30,17 @@ final class Outbox {
     private static final Pattern DATED = Pattern.compile("(?:payouts|statements)-([0-9]{4}-[0-9]{2}-[0-9]{2})(?:\\..*)?");
     private static final Pattern HIDDEN = Pattern.compile("\\.([0-9]{4}-[0-9]{2}-[0-9]{2})\\.(-?[0-9]+)");
 
+    private final Plan plan;
     private final Path directory;
 
-    Outbox(final Path directory) {
-        this.directory = directory;
+    Outbox(final Plan plan) {
+        this.plan = plan;
+        this.directory = plan.output();
+    }
+
+    /** Whether a file is a bank file, or a part of one. */
+    static boolean isBankFile(final Path file) {
+        return file.getFileName().toString().startsWith(PAYOUTS);
     }
 
     /** Newest book date that has a file here, as text; empty = there is none. */
@@ -61,7 +69,11 @@ final class Outbox {
                 .orElse(null) : null;
             if (run != null && run.state() != Run.State.BEGUN) {
                 if (name.group(2).equals(Integer.toString(run.nonce()))) {
-                    moved.addAll(move(stage));
+                    final List<Path> files = move(stage, !runs.isDelivered(run));
+                    if (files.stream().anyMatch(Outbox::isBankFile)) {
+                        runs.markDelivered(plan, run);
+                    }
+                    moved.addAll(files);
                 } else {
                     discard(stage);
                 }
@@ -71,9 +83,12 @@ final class Outbox {
     }
 
     /** Gives the files of a hidden directory their names. They replace files with the same names. */
-    List<Path> move(final Path stage) throws IOException {
+    List<Path> move(final Path stage, final boolean withBankFile) throws IOException {
         final List<Path> moved = new ArrayList<>();
         for (final Path file : list(stage)) {
+            if ((isBankFile(file) && !withBankFile) || file.toString().endsWith(".part")) { // a copy can have been made in mid-run
+                continue;
+            }
             final Path target = directory.resolve(file.getFileName());
             try {
                 if (Files.isDirectory(file) && Files.exists(target)) {

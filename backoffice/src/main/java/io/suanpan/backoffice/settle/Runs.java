@@ -6,11 +6,14 @@ import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +24,9 @@ public final class Runs {
     private final Books books;
     private final long control;
     private final NavigableMap<LocalDate, Run> runs = new TreeMap<>();
+    private final Set<LocalDate> delivered = new HashSet<>();
+    /** Newest mark of {@link Step#RESTORED}; null = there is none. */
+    private StatementRow restored;
 
     Runs(final Books books, final long control) {
         this.books = books;
@@ -60,6 +66,21 @@ public final class Runs {
         return value(runs.lastEntry());
     }
 
+    /** Whether the ledger was restored, and can lack runs about which no person has told it. */
+    boolean mayLackRuns() {
+        return books.epochNs() > Math.max(restored == null ? 0 : restored.timestampNs(), runs.isEmpty() ? 0 : last().begunNs());
+    }
+
+    /** Newest book date whose bank file the bank got before a restore; 1970 = none. */
+    LocalDate sentBeforeRestore() {
+        return LocalDate.ofEpochDay(restored == null ? 0 : restored.userData32());
+    }
+
+    /** Whether the bank file of a run is known to have appeared. */
+    boolean isDelivered(final Run run) {
+        return delivered.contains(run.bookDate()) || run.paidOutNs() != 0 || !run.bookDate().isAfter(sentBeforeRestore());
+    }
+
     /** Tries to begin the run that follows the last one. Returns the runs as they are afterwards. */
     Runs begin(final Plan plan, final LocalDate date, final long fingerprint) {
         final UUID id = books.attempt(Step.BEGIN, runs.isEmpty() ? LocalDate.EPOCH : runs.lastKey(), control, 0).id();
@@ -79,6 +100,18 @@ public final class Runs {
 
     Runs paidOut(final Plan plan, final Run run) {
         return mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(Step.PAID_OUT, run.bookDate(), control, 0).id()));
+    }
+
+    void markDelivered(final Plan plan, final Run run) {
+        mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(Step.DELIVERED, run.bookDate(), control, 0).id()));
+    }
+
+    /** Notes {@link #sentBeforeRestore}. A later note replaces it. */
+    Runs markRestored(final Plan plan, final LocalDate sent) {
+        final LocalDate day = LocalDate.ofEpochDay(TimeUnit.NANOSECONDS.toDays(books.epochNs()));
+        final int first = restored != null && Step.date(restored.id()).equals(day) ? Step.attempt(restored.id()) + 1 : 0;
+        return mark(plan, plan.bankAccount(),
+            Command.transfer().id(books.attempt(Step.RESTORED, day, control, first).id()).userData32((int) sent.toEpochDay()));
     }
 
     /** Passes on the holds of a run's payouts, with their present status. */
@@ -136,6 +169,10 @@ public final class Runs {
             runs.computeIfPresent(Step.date(row.id()), (date, run) -> new Run(run.begin(), row, 0));
         } else if (step == Step.PAID_OUT) {
             runs.computeIfPresent(Step.date(row.id()), (date, run) -> new Run(run.begin(), run.turn(), row.timestampNs()));
+        } else if (step == Step.DELIVERED) {
+            delivered.add(Step.date(row.id()));
+        } else if (step == Step.RESTORED) {
+            restored = row;
         }
     }
 
@@ -149,5 +186,9 @@ public final class Runs {
      * @param open       payouts without one
      * @param openAmount their sum
      */
-    public record Answers(long open, long openAmount, long paid, long givenBack) {}
+    public record Answers(long open, long openAmount, long paid, long givenBack) {
+        long all() {
+            return open + paid + givenBack;
+        }
+    }
 }

@@ -100,6 +100,9 @@ public final class SettleReport {
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
             out.println("The bank file is written only once. If it was lost before the bank got it, use --rewrite bank-file.");
         }
+        if (outcome == Outcome.SETTLED && payouts() > 0 && files.stream().noneMatch(Outbox::isBankFile)) {
+            out.println("No bank file was written: this date has had one.");
+        }
         if (problems() > 0) {
             out.printf(Locale.ROOT, "problems: %,d. The money of these merchants stays on their accounts.%n", problems());
             firstProblems().forEach(problem -> out.println("  " + problem));

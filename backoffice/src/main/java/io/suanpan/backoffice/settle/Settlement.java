@@ -6,10 +6,11 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,7 +36,7 @@ public final class Settlement {
         this.books = new Books(client);
         this.plan = plan;
         this.progress = progress;
-        this.outbox = new Outbox(plan.output());
+        this.outbox = new Outbox(plan);
     }
 
     /** Lets an interrupted run go on, although the plan has changed since. Merchants that it has settled keep their amounts. */
@@ -53,7 +54,7 @@ public final class Settlement {
      */
     public SettleReport run(final LocalDate date) throws IOException {
         final String newestFile = outbox.newestDate();
-        Runs runs = runs();
+        Runs runs = knownRuns();
         final List<Path> late = outbox.publish(runs);
         if (isSettled(runs, date)) {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
@@ -101,17 +102,23 @@ public final class Settlement {
     }
 
     /**
-     * Writes files of a settled date again. Sends no command.
+     * Writes files of a settled date again. Moves no money.
      *
      * @param withBankFile whether the bank file is one of them. It must have the bytes of the first, and the bank must not have answered
      */
     public SettleReport rewrite(final LocalDate date, final boolean withBankFile) throws IOException {
-        final Runs runs = runs();
+        final Runs runs = knownRuns();
         final Run run = runs.of(date);
         if (run == null || run.state() == Run.State.BEGUN) {
             throw new SettleException(date + " has no finished settlement of its own, so it has no files. See settle --status");
         }
-        outbox.publish(runs);
+        final List<Path> files = new ArrayList<>(outbox.publish(runs));
+        if (withBankFile && files.stream().anyMatch(file -> file.getFileName().toString().startsWith(Outbox.PAYOUTS + date))) {
+            return SettleReport.ofEarlier(plan, date, run, files); // it was not lost: a killed run had left it behind
+        }
+        if (withBankFile && !date.isAfter(runs.sentBeforeRestore())) {
+            throw new SettleException("--after-restore has said that the bank has the file of " + date + ". A second one would pay twice");
+        }
         if (withBankFile && runs.answers(run).open() < run.payouts()) {
             throw new SettleException(
                 "the bank has answered payouts of " + date + ", so it has the file. A second one would pay them twice");
@@ -125,13 +132,40 @@ public final class Settlement {
                     "the bank file of " + date + " would differ from the first. Use the plan and the merchants of that "
                         + "night. If the bank never got the file, you can instead answer its payouts as rejected");
             }
-            if (!withBankFile) {
-                Files.deleteIfExists(stage.resolve(Outbox.PAYOUTS + date + plan.bank().format().extension()));
+            if (withBankFile) {
+                runs.markDelivered(plan, run); // the lost directory may come back
             }
-            return SettleReport.ofRewrite(plan, run, sweep, outbox.move(stage));
+            files.addAll(outbox.move(stage, withBankFile));
+            return SettleReport.ofRewrite(plan, run, sweep, files);
         } finally {
             outbox.discard(stage);
         }
+    }
+
+    /**
+     * Lets a restored ledger settle again. Dates whose bank files the bank already has are then settled without one.
+     *
+     * @param sent newest book date whose bank file the bank has got; null = it has got none
+     */
+    public void afterRestore(final LocalDate sent) {
+        final Runs runs = runs();
+        if (sent != null && !books.isClosed(plan.controlAccount(), sent)) {
+            throw new SettleException("book date " + sent + " is not closed. Send the lost payments and day-cuts again first");
+        }
+        final LocalDate date = sent == null ? LocalDate.EPOCH : sent;
+        if (!runs.markRestored(plan, date).sentBeforeRestore().equals(date)) {
+            throw new SettleException("another process has just named another date. Find out which is right, and run it again");
+        }
+    }
+
+    private Runs knownRuns() {
+        final Runs runs = runs();
+        if (runs.mayLackRuns()) {
+            throw new SettleException("the ledger was restored at " + Instant.EPOCH.plusNanos(books.epochNs())
+                + ", so it may not know settlements that the bank has paid. Ask the bank for the newest file that it has got, and run "
+                + "settle --after-restore with that book date, or with none. See \"After a restore\" in docs/operate/settle.md");
+        }
+        return runs;
     }
 
     private Runs runs() {
@@ -146,6 +180,11 @@ public final class Settlement {
     private Account requireReady(final Runs runs, final LocalDate date, final String newestFile) {
         requireTurn(runs, date);
         final Run settled = runs.before(date);
+        final LocalDate sent = runs.sentBeforeRestore();
+        if (date.isAfter(sent) && sent.isAfter(settled == null ? LocalDate.EPOCH : settled.bookDate())) {
+            throw new SettleException("the bank got the file of " + sent + " before the restore, and " + date
+                + " would pay that money again. Settle the lost dates first, oldest first");
+        }
         if (newestFile.compareTo(settled == null ? "" : settled.bookDate().toString()) > 0) {
             throw new SettleException(
                 plan.output() + " has files of " + newestFile + ", but the ledger has not settled that date with this "

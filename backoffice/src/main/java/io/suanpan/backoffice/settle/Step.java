@@ -34,7 +34,11 @@ enum Step {
     /** Mark: a run changes its plan, or ends. The attempts count these marks, so only one of two processes can make the next. */
     TURN,
     /** Mark: the bank has answered all payouts of a run. */
-    PAID_OUT;
+    PAID_OUT,
+    /** Mark: the bank file of a run has appeared, so no copy of it may. */
+    DELIVERED,
+    /** Mark: a person has said after a restore which bank files the bank has. The id has the day of the restore. */
+    RESTORED;
 
     static final int ATTEMPTS = 128;
 

@@ -7,11 +7,14 @@ import java.util.regex.Pattern;
 /**
  * Statement of the bank about one payout, or about all payouts of a file.
  *
- * @param amount in the smallest unit; -1 = the bank names none
+ * @param amount in the smallest unit; -1 = the bank names none, or else {@link #FOREIGN}
  * @param count  number of payouts in the file; -1 = the bank names none
  * @param line   line of the answer's file
  */
 record Verdict(PayoutNumber number, Status status, long amount, long count, long line) {
+    /** Amount in another currency than the plan's. It is right for a payout of another plan. */
+    static final long FOREIGN = -2;
+
     private static final Pattern DUPLICATE = Pattern.compile("\\b(AM05|DU0[1-5])\\b|dupl|doppel|重复", Pattern.CASE_INSENSITIVE);
 
     /** Fate of a payout. */

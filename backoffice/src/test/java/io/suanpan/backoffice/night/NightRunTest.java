@@ -196,6 +196,20 @@ class NightRunTest {
     }
 
     @Test
+    void shouldStayStoppedWhenTheNextBillSaysThatThePaymentHasFailed() throws IOException {
+        shop.plan(SETTLES);
+        shop.pay(1, 5_000);
+        shop.end();
+        night(Outcome.STOPPED, "carry-up-to");
+        shop.end("1,5000,no");
+        assertEquals("stopped waiting", states(night(Outcome.STOPPED, "--accept " + day(1)), Step.SETTLED));
+        assertEquals(Outcome.STOPPED, shop.night(run -> run.accepting(day(0))).outcome());
+        assertEquals(0, shop.held());
+        shop.night(run -> run.accepting(day(1)));
+        assertEquals(5_000, shop.held());
+    }
+
+    @Test
     void shouldCompareAgainWhenABillOrASettingIsMended() throws IOException {
         shop.plan(SETTLES);
         shop.pay(1, 5_000);

@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,13 @@ class BankAnswersTest extends OnLedger {
         assertEquals(300, books.held());
     }
 
+    @ParameterizedTest
+    @CsvSource({"reason_code, AM05", "Error Message, duplicate", "失败原因, 重复交易"})
+    void shouldFindADuplicateInAnyColumnOfReasons(final String column, final String reason) throws IOException {
+        assertEquals(1, books.answer("payout_id,status," + column + "\n" + books.number(date, 1) + ",failed," + reason).problems());
+        assertEquals(300, books.held());
+    }
+
     /** Each report is the status of the file, with its reason, and that of payout 1. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -121,6 +129,53 @@ class BankAnswersTest extends OnLedger {
     @Test
     void shouldCompareTheCountOfAReport() throws IOException {
         assertEquals(1, books.answer(report("RJCT", 3, null)).problems());
+        assertEquals(300, books.held());
+    }
+
+    @Test
+    void shouldNotBookAWholeFileAgainstTheReportsOwnCounts() throws IOException {
+        final String count = "<NbOfTxsPerSts><DtldNbOfTxs>1</DtldNbOfTxs><DtldSts>%s</DtldSts></NbOfTxsPerSts></OrgnlGrpInfAndSts>";
+        assertEquals(1, books.answer(report("RJCT", 2, null).replace("</OrgnlGrpInfAndSts>", count.formatted("ACSC"))).problems());
+        assertEquals(1, books.answer(report("ACSC", 2, null).replace("</OrgnlGrpInfAndSts>", count.formatted("RJCT"))).problems());
+        assertEquals(300, books.held());
+        assertEquals(0, books.answer(report("ACSC", 2, "RJCT").replace("</OrgnlGrpInfAndSts>", count.formatted("RJCT"))).problems());
+        assertEquals(List.of(200L, 0L), List.of(books.paid(), books.held()));
+    }
+
+    @Test
+    void shouldNotGiveBackAFileThatIsRejectedUnderAnotherMessageId() throws IOException {
+        final String copy = report("RJCT", 2, "RJCT").replaceFirst("<OrgnlMsgId>", "<OrgnlMsgId>AGAIN-");
+        assertEquals(1, books.answer(copy.replaceAll("(?s)<TxInfAndSts>.*</TxInfAndSts>", "")).problems());
+        assertEquals(300, books.held());
+        assertEquals(2, books.answer(copy).problems());
+        assertEquals(300, books.held());
+    }
+
+    @Test
+    void shouldNotChargeForAPayoutThatWasCancelledBeforeTheFile() throws IOException {
+        books.answer(report("ACSC", 2, null));
+        books.merchants(1);
+        List.of(1, 2, 3).forEach(merchant -> books.pay(merchant, 150));
+        date = books.cut();
+        assertThrows(CancellationException.class, () -> new Settlement(books.client, books.plan(), (done, all) -> {
+            throw new CancellationException();
+        }).run(date));
+        books.send(Acquirer.identified(Command.release(Step.PAYOUT.id(date, books.account(3)))));
+        assertEquals(2, books.settlement().run(date).payouts());
+        assertEquals(1, books.answer(report("ACSC", 2, null)).problems());
+        assertEquals(150, books.free(books.account(3)));
+    }
+
+    /** A night gives each answer to each of its plans. */
+    @Test
+    void shouldPassOverAnswersInTheCurrencyOfAnotherPlan() throws IOException {
+        final String table = "payout_id,status,amount,currency\n" + books.number(date, 1) + ",rejected,1.50,";
+        assertEquals(1, books.answer(table + "EUR\n").problems());
+        assertEquals(2, books.answer(report("RJCT", 2, "RJCT").replace("CNY", "EUR")).problems());
+        books.send(Command.openAccount(books.control + 1).ledger(392).code(1));
+        books.plan(Acquirer.DAILY + ", ledger = 392, control-account = " + (books.control + 1));
+        assertEquals(0, books.answer(table + "CNY\n").problems());
+        assertEquals(0, books.answer(report("RJCT", 2, "RJCT").replace(">3<", ">3.50<")).problems());
         assertEquals(300, books.held());
     }
 

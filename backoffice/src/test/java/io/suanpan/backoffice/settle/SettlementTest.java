@@ -1,7 +1,9 @@
 package io.suanpan.backoffice.settle;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.Account;
@@ -10,6 +12,7 @@ import io.suanpan.client.Reason;
 import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -140,6 +143,44 @@ class SettlementTest extends OnLedger {
         books.answer(date, 1, "paid");
         assertRefused("has answered", () -> books.settlement().rewrite(date, true));
         assertEquals(205, books.held());
+    }
+
+    @Test
+    void shouldNotWriteTheBankFileAgainFromACopyOfTheDirectory() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        final LocalDate date = books.cut();
+        final Path hidden = settleWithoutFiles(books, date);
+        final byte[] copy = Files.readAllBytes(hidden);
+        assertEquals(SettleReport.Outcome.ALREADY_SETTLED, books.settlement().rewrite(date, true).outcome(), "it was not lost");
+        Files.delete(books.file("payouts", date));
+
+        Files.createDirectory(hidden.getParent());
+        Files.write(hidden, copy);
+        Files.createFile(hidden.resolveSibling("statements-" + date + ".csv.part"));
+        assertEquals(List.of(), books.settlement().run(date).files());
+        assertEquals(List.of("statements-" + date + ".csv"), books.outputs());
+    }
+
+    @Test
+    void shouldNotWriteTheBankFileAgainWhenALostDirectoryComesBack() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        final LocalDate date = books.cut();
+        settleWithoutFiles(books, date);
+        books.plan(Acquirer.DAILY + ", output = elsewhere");
+        assertEquals(2, books.settlement().rewrite(date, true).files().size());
+        books.plan(Acquirer.DAILY);
+        assertEquals(List.of(books.file("statements", date)), books.settlement().run(date).files());
+    }
+
+    /** Ends a run as if it was killed behind its last mark. Returns its hidden bank file. */
+    private static Path settleWithoutFiles(final Acquirer books, final LocalDate date) throws IOException {
+        final Path obstacle = Files.createDirectory(books.home.resolve("obstacle"));
+        assertThrows(IOException.class, () -> new Settlement(books.client, books.plan(),
+            (done, all) -> assertDoesNotThrow(() -> Files.move(obstacle, books.file("payouts", date)))).run(date));
+        Files.delete(books.file("payouts", date));
+        return books.home.resolve("out").resolve(books.outputs().get(0)).resolve(books.file("payouts", date).getFileName());
     }
 
     @Test

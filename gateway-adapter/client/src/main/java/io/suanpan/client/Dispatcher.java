@@ -34,6 +34,7 @@ final class Dispatcher implements Runnable {
     private volatile long sequence;
     /** Why no call is sent any more; null = the books are those that the client knows. */
     private volatile String stopReason;
+    private volatile long epochNs;
 
     // Guarded by the map.
     private final Map<Long, Call<?>> open = new LinkedHashMap<>();
@@ -151,6 +152,10 @@ final class Dispatcher implements Runnable {
         return stopReason;
     }
 
+    long epochNs() {
+        return epochNs;
+    }
+
     void close() {
         isClosed = true;
         turn.requireReader();
@@ -243,7 +248,9 @@ final class Dispatcher implements Runnable {
         final boolean isOlder = answer.status() == Answer.BAD_INPUT;
         synchronized (open) {
             if (answer.status() == Answer.SAME_BOOKS) {
-                books.onSame(Seen.identity(text));
+                final String[] words = text.split(" ", -1);
+                books.onSame(Seen.identity(words[0]));
+                epochNs = Math.max(epochNs, words.length > 1 ? Long.parseLong(words[1]) : 0);
                 return;
             }
             if (answer.status() == Answer.OTHER_BOOKS) {

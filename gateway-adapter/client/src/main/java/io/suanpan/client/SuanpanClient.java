@@ -152,6 +152,16 @@ public final class SuanpanClient implements AutoCloseable {
         return dispatcher.stopReason();
     }
 
+    /**
+     * Time of the ledger's last restore, in nanoseconds since 1970. A node names it for each new connection, so it is known after the
+     * first answer.
+     *
+     * @return 0 = there was none
+     */
+    public long epochNs() {
+        return dispatcher.epochNs();
+    }
+
     /** Closes the client. Open calls end as unknown, so wait for them first. */
     @Override
     public void close() {

@@ -78,9 +78,10 @@ final class Requests {
     /** Answers whether the books have a state that the client has seen. */
     private void compare(final BooksMark seen, final Reply reply) {
         final var unused = SeenBooks.compare(service.node, seen).thenAccept(verdict -> {
-            final long identity = service.node.host().lineage().identity();
+            final Lineage books = service.node.host().lineage();
             reply.refuse(verdict.stops() ? Wire.OTHER_BOOKS : verdict == BooksVerdict.SAME ? Wire.SAME_BOOKS : Wire.NOT_LEADER,
-                verdict == BooksVerdict.SAME ? Lineage.text(identity) : verdict.explain(seen, identity));
+                verdict == BooksVerdict.SAME ? books.identityText() + (books.epoch() == 0 ? "" : " " + books.epoch())
+                    : verdict.explain(seen, books.identity()));
         });
     }
 

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.settle.BankAnswers;
 import io.suanpan.backoffice.settle.Plan;
 import io.suanpan.backoffice.settle.Run;
 import io.suanpan.backoffice.settle.Runs;
+import io.suanpan.backoffice.settle.SettleProgress;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.client.SuanpanClient;
@@ -59,10 +60,14 @@ public final class SettleVerb extends Verb {
         description = "With --book-date: write lost files again. Never give the bank a file that it already has.")
     private String rewrite;
 
+    @Option(names = "--after-restore", order = Verb.RARE, paramLabel = "D|none",
+        description = "Let a restored ledger settle again. D is the newest book date whose file the bank has got.")
+    private String sent;
+
     @Override
     public Integer call() throws IOException {
-        if (Stream.of(bookDate != null, answers != null, showsStatus).filter(given -> given).count() != 1) {
-            throw usage("name one of --book-date, --answers and --status");
+        if (Stream.of(bookDate != null, answers != null, showsStatus, sent != null).filter(given -> given).count() != 1) {
+            throw usage("name one of --book-date, --answers, --status and --after-restore");
         }
         if (Stream.of(isDry, takesChangedPlan, rewrite != null).filter(given -> given).count() > (bookDate == null ? 0 : 1)) {
             throw usage("--dry-run, --changed-plan and --rewrite need --book-date, and cannot be combined");
@@ -70,26 +75,30 @@ public final class SettleVerb extends Verb {
         if (rewrite != null && !rewrite.matches("statements|bank-file")) {
             throw usage("--rewrite: must be statements or bank-file, is " + rewrite);
         }
-        final LocalDate date = bookDate == null ? null : date();
+        final LocalDate date = bookDate == null ? null : date("--book-date", bookDate);
+        final LocalDate sentDate = sent == null || sent.equals("none") ? null : date("--after-restore", sent);
         final Plan plan = Plan.read(planFile);
         try (SuanpanClient client = node.connect()) {
-            if (showsStatus) {
+            if (sent != null) {
+                new Settlement(client, plan, SettleProgress.NONE).afterRestore(sentDate);
+            }
+            if (showsStatus || sent != null) {
                 return status(Runs.read(client, plan.controlAccount()));
             }
             return date == null ? answer(client, plan) : settle(client, plan, date);
         }
     }
 
-    private LocalDate date() {
+    private LocalDate date(final String option, final String text) {
         try {
-            final LocalDate date = LocalDate.parse(bookDate);
-            if (date.isAfter(LocalDate.EPOCH) && bookDate.length() == LocalDate.EPOCH.toString().length()) {
+            final LocalDate date = LocalDate.parse(text);
+            if (date.isAfter(LocalDate.EPOCH) && text.length() == LocalDate.EPOCH.toString().length()) {
                 return date;
             }
         } catch (final DateTimeParseException e) {
             // the message below says what is expected
         }
-        throw usage("--book-date: must be a date such as 2026-11-24, is " + bookDate);
+        throw usage(option + ": must be a date such as 2026-11-24, is " + text);
     }
 
     private int settle(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
