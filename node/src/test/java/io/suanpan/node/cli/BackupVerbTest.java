@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.past.ReadOnlyException;
+import io.suanpan.engine.ReadOnlyException;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
