@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.ledger.books.HoldTable;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.rules.CaptureRules;
 import java.util.BitSet;
@@ -50,7 +51,7 @@ public final class HoldWalk {
 
     /** Sequence of the command that has placed the hold. */
     public long sequence() {
-        return records.words[at + RecordTable.SEQUENCE];
+        return RecordKeys.sequence(records, at);
     }
 
     /** Amount that is still held, in minor units. */

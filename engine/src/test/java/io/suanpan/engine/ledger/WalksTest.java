@@ -9,7 +9,10 @@ import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.ledger.books.RecordKeys;
+import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.model.Stamped;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,15 @@ class WalksTest {
         assertEquals(List.of(20L, 10L, 30L), List.of(walk.remaining(), walk.captured(), walk.ceiling()));
         assertEquals(List.of(1, 2), List.of(walk.debitOrdinal(), walk.creditOrdinal()));
         assertFalse(walk.next());
+    }
+
+    @Test
+    void shouldKeepTheKeyOutOfTheSequenceOfAHold() {
+        final RecordTable records = ledger.books.records;
+        RecordKeys.sign(records, records.at(ledger.books.recordBooks.find(11, 0)), 4, 7 | KeyFrames.OPERATOR);
+        final HoldWalk walk = new HoldWalk(ledger);
+        assertTrue(walk.next());
+        assertEquals(4, walk.sequence());
     }
 
     @Test
