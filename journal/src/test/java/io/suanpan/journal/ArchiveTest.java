@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.archive.ArchiveOutcome;
 import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.LineageNote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +70,20 @@ class ArchiveTest {
         assertEquals(replay.fault(), fast.fault());
         assertEquals(replay.place(), fast.place());
         return fast;
+    }
+
+    @Test
+    void shouldContinueTheFirstRunAfterARestoreThatWasInterrupted() throws IOException {
+        LineageNote.write(Files.createDirectory(archive), new Lineage(7, 0, 0, 0, false));
+        LineageNote.write(queue(), new Lineage(7, 1_000, 1, 0, false));
+        assertThrows(IllegalStateException.class, new JournalArchiver(new ArchiveSettings(queue(), archive, Long.MAX_VALUE, Long.MAX_VALUE,
+            null, bytes -> {}, step -> {
+                if (ArchiveEnd.of(archive).sequence() > 1) {
+                    throw new IllegalStateException("killed");
+                }
+            }))::run);
+        new JournalArchiver(archiving(archive, Long.MAX_VALUE, null)).run();
+        assertEquals(1, CycleFiles.list(queue()).size());
     }
 
     @Test

@@ -62,6 +62,11 @@ public final class JournalArchiver {
                 clear();
                 final Lineage lineage = LineageNote.read(settings.queueDirectory());
                 requireSameBooks(lineage);
+                // Otherwise the files of an interrupted run would look like those that a restore has lost.
+                final Lineage noted = LineageNote.read(settings.target());
+                if (noted.identity() != 0 && noted.epoch() < lineage.epoch()) {
+                    LineageNote.write(settings.target(), lineage);
+                }
                 final List<Path> files = CycleFiles.list(settings.queueDirectory());
                 for (int i = 0; i < files.size() - 1 && archive(files.get(i), files.get(i + 1)); i++) {
                     // oldest first, up to the first file that stays
