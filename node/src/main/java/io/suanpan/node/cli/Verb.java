@@ -66,7 +66,7 @@ public abstract class Verb implements Callable<Integer> {
         try (ProgressReport progress = progress("recovering")) {
             final NodeSettings settings = NodeSettings.of(config);
             final Durability durability = settings.durability() == Durability.MEMORY ? Durability.DISK : settings.durability();
-            return new EngineOpening(settings).keptIn(data, durability).takingSnapshots().progress(progress).open();
+            return new EngineOpening(settings).keptIn(data, durability).takingSnapshots().keepingRestoreMark().progress(progress).open();
         }
     }
 

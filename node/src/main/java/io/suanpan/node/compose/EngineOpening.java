@@ -64,6 +64,7 @@ public final class EngineOpening {
     private SortedMap<String, String> tables = new TreeMap<>();
     private boolean fromGenesis;
     private boolean takesSnapshots;
+    private boolean keepsRestoreMark;
     private Consumer<SnapshotPhase> snapshotPhases = phase -> {};
     private final HistoryDamage damage = new HistoryDamage();
 
@@ -129,6 +130,12 @@ public final class EngineOpening {
     /** Lets the engine take snapshots, according to the settings. */
     public EngineOpening takingSnapshots() {
         takesSnapshots = true;
+        return this;
+    }
+
+    /** For a task that takes no payments: a backup, a standby or a seed keeps its mark, so that its next start closes the books. */
+    public EngineOpening keepingRestoreMark() {
+        keepsRestoreMark = true;
         return this;
     }
 
@@ -254,7 +261,7 @@ public final class EngineOpening {
     /** The act comes before all other commands. The mark goes only when the journal has the act on disk. */
     private void closeIfRestored(final NodeEngine engine) {
         try {
-            if (OwnParts.isRestored(data, ownArchive(), engine.host())) {
+            if (!(keepsRestoreMark && RestoreMark.exists(data)) && OwnParts.isRestored(data, ownArchive(), engine.host())) {
                 if (engine.engine().status().ledger().rules().has(RuleChange.IDENTITY)) {
                     engine.engine().execute(Act.RESTORED.command());
                     CycleFiles.list(data.resolve(JournalContext.QUEUE_DIRECTORY)).forEach(CycleFiles::force);

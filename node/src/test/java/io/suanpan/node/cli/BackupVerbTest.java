@@ -12,6 +12,7 @@ import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.journal.file.StoreHeader;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.compose.EngineOpening;
@@ -87,6 +88,20 @@ class BackupVerbTest {
         try (NodeEngine node = open("without-history")) {
             node.engine().openBooks();
             assertEquals(ResultCode.RECALL_NEEDED, node.engine().execute(ORDER).code(), "only the history may know this payment");
+        }
+    }
+
+    /** Otherwise a seed would lose its mark, and its journal would have a command that the cluster's log lacks. */
+    @Test
+    void shouldAddNoCommandToABackupForASnapshot() throws Exception {
+        begin().close();
+        assertEquals(ExitCode.OK, backup("backup"), said::toString);
+        assertEquals(ExitCode.OK, new SuanpanCommand(Terminal.ofProcess(), new PrintWriter(said), new PrintWriter(said))
+            .run("snapshot", "--config", config.toString(), "--data", home.resolve("backup").toString()), said::toString);
+        assertTrue(RestoreMark.exists(home.resolve("backup")));
+        try (NodeEngine original = open("data"); NodeEngine restored = open("backup")) {
+            assertTrue(restored.engine().isAwaitingOpening());
+            assertEquals(original.engine().status().sequence(), restored.host().lineage().keptSequence());
         }
     }
 
