@@ -106,7 +106,7 @@ class DiskNearlyFullTest {
         final String wait = Long.toString(Await.DEADLINE_S);
         final Program.Ended script = new Program(home).input(("{'op':'lookup_account','id':1}\n" + payment(9)).replace('\'', '"'))
             .run("exec", "--cluster", cluster.addresses(), "--wait", wait);
-        assertTrue(script.err().contains("line 2: refused; the cluster is read-only"), script::toString);
+        assertTrue(script.err().contains("line 2: refused, because the cluster is read-only"), script::toString);
         assertEquals("1", FlatJson.of(script.out()).get("debits_posted"));
         final Program.Ended backup = new Program(home).run("cluster", "backup", "--once", "--from", cluster.addresses(), "--at",
             cluster.address(3), "--nodes", cluster.urls(), "--to", home.resolve("backup").toString(), "--wait", wait);
