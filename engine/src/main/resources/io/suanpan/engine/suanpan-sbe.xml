@@ -226,7 +226,7 @@
         <field name="amount" id="8" type="int64" offset="40"/>
         <field name="debitAccountId" id="9" type="int64" offset="48"/>
         <field name="creditAccountId" id="10" type="int64" offset="56"/>
-        <field name="referenceLo" id="11" type="uint64" offset="64"/>
+        <field name="referenceLo" id="11" type="uint64" offset="64" description="Of a hold with a reason: number of the key that sent the command"/>
         <field name="referenceHi" id="12" type="uint64" offset="72"/>
         <field name="userData128Lo" id="13" type="uint64" offset="80"/>
         <field name="userData128Hi" id="14" type="uint64" offset="88"/>
@@ -238,10 +238,10 @@
         <field name="flags" id="20" type="uint16" offset="118"/>
         <field name="kind" id="21" type="uint8" offset="120" description="Operation that made the record"/>
         <field name="status" id="22" type="uint8" offset="121" description="HoldStatus; 0 where the record is no hold"/>
-        <field name="overcaptureBps" id="23" type="uint16" offset="122"/>
+        <field name="overcaptureBps" id="23" type="uint16" offset="122" description="Of another record than a hold, with a reason: number of the key that sent the command"/>
         <field name="bookDate" id="24" type="int32" offset="124" description="Epoch day; 0 before the first day-cut"/>
         <field name="recordTimestamp" id="25" type="int64" offset="128"/>
-        <field name="remaining" id="26" type="int64" offset="136" description="What a live hold still holds; what was refunded of a posting. With a reason: number of the key that sent the command"/>
+        <field name="remaining" id="26" type="int64" offset="136" description="What a live hold still holds; what was refunded of a posting"/>
         <field name="recordSequence" id="27" type="int64" offset="144"/>
         <field name="available" id="29" type="int64" offset="152" description="With a reason: as in DeclineResult; -2^63: the amount was not the reason. Without one: number of the key that sent the command"/>
         <field name="ruleLimit" id="30" type="int64" offset="160" description="With legs, its lower half is the number of their first row"/>

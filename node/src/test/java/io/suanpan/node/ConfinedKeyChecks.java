@@ -233,6 +233,35 @@ abstract class ConfinedKeyChecks {
 
     @Test
     @Order(4)
+    void shouldLetAConfinedKeyActOnWhatWasSentAgainForIt() {
+        for (final String resend : List.of("true", "own")) {
+            final String id = resend.equals("true") ? "91" : "92";
+            final String answer = ports.get(ports.size() - 1).http(texts.get("alice"), "/v1/commands?resend=" + resend,
+                ShortCommands.json("hold id=" + id + "0 from=101 to=102 amount=1")).body();
+            assertTrue(answer.contains("\"result\":\"ok\""), answer);
+            assertEquals(resend.equals("true") ? "ok" : "out_of_bounds", send("shop", "release id=" + id + "1 hold_id=" + id + "0"));
+            assertEquals(403, ports.get(0).http(texts.get("free"), "/v1/commands?resend=" + resend, "[]").statusCode());
+        }
+    }
+
+    @Test
+    @Order(4)
+    void shouldShowTheKeyOfADeclineInNoOtherField() {
+        send("shop", "hold id=931 from=101 to=177 amount=1");
+        send("shop", "transfer id=932 from=101 to=177 amount=1");
+        try (SuanpanClient client = ports.get(0).client(texts.get("shop"))) {
+            for (final int id : List.of(931, 932)) {
+                final Transfer read = client.execute(Transfer.read(new UUID(0, id)));
+                assertEquals(List.of(Reason.DECLINED, 3, 0L, new UUID(0, 0)),
+                    List.of(read.result(), read.key(), read.refunded(), read.otherId()));
+                final String json = ports.get(0).http(texts.get("shop"), "/v1/transfers/" + id, null).body();
+                assertTrue(json.contains("\"key\":3") && !json.matches("(?s).*(overcapture_bps|refunded).*"), json);
+            }
+        }
+    }
+
+    @Test
+    @Order(4)
     void shouldNeedRoomForTheBounds() {
         final String[] reads = new String[CommandBatch.MAX_COMMANDS];
         Arrays.fill(reads, "{\"op\":\"lookup_account\",\"id\":101}");

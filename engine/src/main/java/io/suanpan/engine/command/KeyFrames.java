@@ -80,6 +80,13 @@ public final class KeyFrames {
         }
     }
 
+    /** Lets the commands of an operator's batch count as those of a client, so that confined keys can act on them. They keep their key. */
+    public static void signForClients(final CommandBatch batch) {
+        for (int offset = 0; offset < batch.count() << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
+            sign(batch.buffer(), offset, author(batch.buffer(), offset) & KEY);
+        }
+    }
+
     /** The first word of a frame as its client has sent it. */
     static long withoutKey(final long header) {
         return hasKey((int) (header >>> Integer.SIZE)) ? (header & 0xFFFF_FFFFL) | (long) PLAIN << Integer.SIZE : header;

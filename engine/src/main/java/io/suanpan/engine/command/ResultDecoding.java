@@ -127,10 +127,11 @@ final class ResultDecoding {
         return new TransferRecord(new Id128(decoder.idHi(), decoder.idLo()), kind,
             kind == Operation.HOLD ? HoldStatus.ofNumber(decoder.status()) : null,
             kind == Operation.REVERSE ? Reversed.ofNumber(decoder.status()) : null,
-            decoder.debitAccountId(), decoder.creditAccountId(), decoder.amount(), decoder.reason() == 0 ? decoder.remaining() : 0,
-            new Id128(decoder.referenceHi(), decoder.referenceLo()),
+            decoder.debitAccountId(), decoder.creditAccountId(), decoder.amount(), decoder.remaining(),
+            kind == Operation.HOLD && decoder.reason() != 0 ? Id128.ZERO : new Id128(decoder.referenceHi(), decoder.referenceLo()),
             new Id128(decoder.userData128Hi(), decoder.userData128Lo()), decoder.userData64(),
-            (int) decoder.userData32(), kind == Operation.HOLD ? (int) decoder.timeoutS() : 0, decoder.overcaptureBps(),
+            (int) decoder.userData32(), kind == Operation.HOLD ? (int) decoder.timeoutS() : 0,
+            kind == Operation.HOLD ? decoder.overcaptureBps() : 0,
             (int) decoder.ledger(), decoder.code(), decoder.flags(), decoder.bookDate(), decoder.recordTimestamp(),
             decoder.recordSequence(), ResultFrame.key(decoder));
     }

@@ -89,9 +89,13 @@ public final class ResultFrame {
         return buffer.getLong(offset + ID_HI, ORDER);
     }
 
-    /** Number of the key that has made a record; 0 = none. It stands in a field that a record of this kind does not need. */
+    /**
+     * Number of the key that has made a record; 0 = none. It stands in a field that a record of this kind does not need, and that no
+     * released client takes for an amount.
+     */
     public static int key(final TransferResultDecoder record) {
-        return (int) (record.reason() == 0 ? record.available() : record.remaining());
+        return record.reason() == 0 ? (int) record.available()
+            : record.kind() == Operation.HOLD.number() ? (int) record.referenceLo() : record.overcaptureBps();
     }
 
     /** Marks of a result, such as {@link #DRY_RUN}. */

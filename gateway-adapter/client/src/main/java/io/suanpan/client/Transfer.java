@@ -106,7 +106,7 @@ public class Transfer {
 
     /** Id of the hold, of the original command or of the attempt before; all zeros if there is none. */
     public UUID otherId() {
-        return Layout.id(frame, 72);
+        return isHold() && reason() != Reason.OK ? new UUID(0, 0) : Layout.id(frame, 72);
     }
 
     /** Your own number. */
@@ -156,12 +156,12 @@ public class Transfer {
 
     /** Sum of the refunds. It has this meaning only for a transfer or capture. */
     public long refunded() {
-        return reason() == Reason.OK ? frame.getLong(144) : 0;
+        return frame.getLong(144);
     }
 
     /** Number of the key that has sent the command, as {@code suanpan keys list} shows it; 0 = none. */
     public int key() {
-        return frame.getChar(reason() == Reason.OK ? 160 : 144);
+        return frame.getChar(reason() == Reason.OK ? 160 : isHold() ? 72 : 130);
     }
 
     /** State of a hold: {@code held}, {@code captured}, {@code released} or {@code expired}; empty for other records. */

@@ -7,6 +7,7 @@ import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.KeyFrames;
 import io.suanpan.engine.ring.Resend;
 import io.suanpan.text.CommandParser;
 import io.suanpan.text.TextFault;
@@ -21,6 +22,7 @@ final class Commands {
     /** Size up to which the event loop parses a body itself: about 100 commands, 50 µs. */
     private static final int SHORT_BYTES = 16_384;
     private static final String RESEND = "resend=true";
+    private static final String RESEND_OWN = "resend=own";
     private static final byte[] EMPTY_ARRAY = {'[', ']', '\n'};
 
     private final KeyCheck keys;
@@ -61,7 +63,7 @@ final class Commands {
 
     /** Whether a request says that its commands were lost in a restore. */
     static boolean isResent(final Exchange exchange) {
-        return RESEND.equals(exchange.query());
+        return RESEND.equals(exchange.query()) || RESEND_OWN.equals(exchange.query());
     }
 
     private void run(final Exchange exchange, final BodyReader body, final Entrance entrance) {
@@ -150,6 +152,9 @@ final class Commands {
                 exchange.problem(Problem.badInput(new TextFault(-1, "", Resend.SIZE_RULE)));
             } else if (exchange.takeRows(bench.batch.mostRows())) {
                 keys.journalRelease(exchange.key(), bench.batch);
+                if (RESEND.equals(exchange.query())) {
+                    KeyFrames.signForClients(bench.batch);
+                }
                 answering.send(bench.batch,
                     new PendingReply(exchange, line, kind, answering == local && local != ordered, node, keys, metrics));
             }

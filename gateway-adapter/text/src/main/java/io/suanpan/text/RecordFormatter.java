@@ -68,7 +68,7 @@ final class RecordFormatter {
         if (kind == Operation.HOLD) {
             out.name("timeout_s").plain(transfer.timeoutS());
         }
-        if (transfer.overcaptureBps() != 0) {
+        if (kind == Operation.HOLD && transfer.overcaptureBps() != 0) {
             out.name("overcapture_bps").plain(transfer.overcaptureBps());
         }
         texts.writeTerms(transfer.ledger(), Subject.TRANSFER_CODE, transfer.code(), out);
@@ -136,7 +136,7 @@ final class RecordFormatter {
     }
 
     private static void writeRefunded(final TransferResultDecoder posting, final JsonBytes out) {
-        if (posting.reason() == 0 && posting.remaining() != 0) {
+        if (posting.remaining() != 0) {
             out.name("refunded").unsigned(posting.remaining());
         }
     }

@@ -283,9 +283,13 @@ public final class CommandApplier {
         }
     }
 
-    /** Writes the session's key into the commands that open accounts or move money, unless a member's port has named its client. */
+    /**
+     * Writes the session's key into the commands that open accounts or move money, unless a member's port has named its client. Commands
+     * that are sent again count as those of clients.
+     */
     private void sign(final int count, final long principal) {
-        final int author = Principal.key(principal) | (Principal.isOperator(principal) ? KeyFrames.OPERATOR : 0);
+        final boolean isOfOperator = Principal.isOperator(principal) && !Act.RESEND.isAt(commands, 0);
+        final int author = Principal.key(principal) | (isOfOperator ? KeyFrames.OPERATOR : 0);
         for (int offset = 0; offset < count << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
             if (KeyFrames.author(commands, offset) == 0) {
                 KeyFrames.sign(commands, offset, author);

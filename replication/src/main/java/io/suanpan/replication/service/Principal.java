@@ -2,6 +2,7 @@ package io.suanpan.replication.service;
 
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.journal.FormatOneJournal;
 import java.nio.ByteBuffer;
 
@@ -29,7 +30,8 @@ public final class Principal {
     }
 
     /**
-     * Reads a principal from the log.
+     * Reads a principal from the log. A session outlives the leader that has opened it, so it gets the operations of its role that an
+     * older build did not know. All members still decide alike, because the rules of that build refuse these operations.
      *
      * @throws IllegalStateException if it has another format. A member that guessed would refuse what others have applied
      */
@@ -38,7 +40,8 @@ public final class Principal {
             throw new IllegalStateException("the cluster's log has a session that another version of Suanpan has opened. If it has"
                 + " format 1: " + FormatOneJournal.advice("OLD"));
         }
-        return ByteBuffer.wrap(encoded).getLong();
+        final long logged = ByteBuffer.wrap(encoded).getLong();
+        return logged | Integer.toUnsignedLong(Role.of((int) logged).operations() & ~RulesVersion.V2.operations());
     }
 
     /** Whether a principal may use operations: one bit for each, 1 shifted by its number. */
@@ -46,7 +49,7 @@ public final class Principal {
         return (operations & ~(int) principal) == 0;
     }
 
-    /** Whether a principal has the role {@code operate}, as members do. An older build has given it fewer operations. */
+    /** Whether a principal has the role {@code operate}, as members do. */
     static boolean isOperator(final long principal) {
         return allows(principal, 1 << Operation.FREEZE.number());
     }

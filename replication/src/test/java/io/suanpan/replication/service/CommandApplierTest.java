@@ -2,11 +2,13 @@ package io.suanpan.replication.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -43,6 +45,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandApplierTest {
@@ -272,6 +275,28 @@ class CommandApplierTest {
         final long ofAnOlderLeader = Principal.of(1, Role.OPERATE) & ~(1L << Operation.SET_RULE.number());
         send(message, 2, new Hearing(ofAnOlderLeader));
         assertEquals(7, read(Operation.LOOKUP_ACCOUNT, 1).account().key());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 65537", "true, 1"})
+    void shouldCountWhatASessionSendsAgainAsTheCommandsOfClients(final boolean isResent, final int author) {
+        final List<Integer> authors = new ArrayList<>();
+        final CommandApplier journaling = new CommandApplier(applier.ledger(),
+            (frames, before, digest, date, position) -> authors.add(KeyFrames.author(frames.buffer(), frames.offset(1))),
+            new LedgerProgress());
+        final UnsafeBuffer message = Messages.of(1, isResent ? Act.RESEND.command() : open(1), open(2));
+        journaling.onMessage(message, 0, message.capacity(), 1, 4_096, new Hearing(Principal.of(1, Role.OPERATE)));
+        assertEquals(List.of(author), authors);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Role.class)
+    void shouldGiveTheSessionOfAnOlderLeaderAllOperationsOfItsRole(final Role role) {
+        final long whole = Principal.of(3, role);
+        final long logged = whole & ~Integer.toUnsignedLong(~RulesVersion.V2.operations());
+        assertNotEquals(whole, logged);
+        assertEquals(whole, Principal.decode(Principal.encode(logged)));
+        assertEquals(whole, Principal.decode(Principal.encode(whole)));
     }
 
     @Test

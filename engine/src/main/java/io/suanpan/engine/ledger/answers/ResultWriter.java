@@ -179,14 +179,18 @@ public final class ResultWriter {
             return;
         }
         ruling.load(records, record);
-        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg).available(ruling.available)
-            .remaining(RecordKeys.key(records, at));
+        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg).available(ruling.available);
         if (ruling.isByAmount()) {
             transfer.amount(ruling.amount).ruleLimit(ruling.limit);
         }
         if (records.kind(at) <= HOLD) {
             transfer.debitAccountId(words[at + RecordTable.ASKED_DEBIT]).creditAccountId(words[at + RecordTable.ASKED_CREDIT])
                 .referenceLo(0).referenceHi(0);
+        }
+        if (records.kind(at) == HOLD) { // see ResultFrame.key
+            transfer.referenceLo(RecordKeys.key(records, at));
+        } else {
+            transfer.overcaptureBps(RecordKeys.key(records, at));
         }
     }
 
