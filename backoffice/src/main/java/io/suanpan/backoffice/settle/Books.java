@@ -50,7 +50,8 @@ public final class Books {
                 return client.execute(request);
             } catch (final UnansweredException e) {
                 if (tries == MOST_TRIES || !e.getMessage().contains(Reason.PAGES_EXHAUSTED.text())) {
-                    throw new SettleException("the node does not answer a read: " + e.getMessage() + REPEAT, null, e);
+                    throw new SettleException("the node does not answer a read: " + e.getMessage() + cure(e.getMessage()) + REPEAT, null,
+                        e);
                 }
                 LockSupport.parkNanos(PAUSE_NS);
             }
@@ -139,8 +140,14 @@ public final class Books {
     }
 
     static SettleException declined(final String what, final Outcome outcome) {
-        return new SettleException(what + " was declined as " + outcome.text()
-            + (outcome.reason() == Reason.HOLDS_EXHAUSTED ? ": each payout needs a hold, see suanpan grow" : "") + REPEAT);
+        return new SettleException(what + " was declined as " + outcome.text() + cure(outcome.text()) + REPEAT);
+    }
+
+    private static String cure(final String answer) {
+        if (answer.contains(Reason.OUT_OF_BOUNDS.text())) {
+            return ": SUANPAN_KEY must be a key without other bounds than --ledgers";
+        }
+        return answer.contains(Reason.HOLDS_EXHAUSTED.text()) ? ": each payout needs a hold, see suanpan grow" : "";
     }
 
     /** Id of a step, and its record; null = it was not done yet. */

@@ -255,8 +255,7 @@ public final class Settlement {
         try {
             sweep.run(merchants, stage, progress);
             outbox.force(stage);
-            final Runs.Answers held = runs.answers(runs.of(date));
-            isWhole = held.open() == sweep.totals.payouts() && held.openAmount() == sweep.totals.total();
+            isWhole = sweep.isWhole();
         } catch (final IOException e) {
             if (!isSettled(runs(), date)) { // otherwise the process that has ended the run has deleted this directory
                 throw e;

@@ -27,13 +27,17 @@ final class Sweep {
     private final Books books;
     private final Plan plan;
     private final Schedule schedule;
+    private final Runs runs;
     private final Run run;
     private final Portion.Pass pass;
+    /** Holds of the run after a pass that books. They are read while the bank file is written. */
+    private CompletableFuture<Runs.Answers> held;
 
     Sweep(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Portion.Pass pass) {
         this.books = books;
         this.plan = plan;
         this.schedule = new Schedule(plan, runs, date);
+        this.runs = runs;
         this.run = runs.of(date);
         this.pass = pass;
     }
@@ -50,11 +54,23 @@ final class Sweep {
             BankFile payouts = directory == null ? null : new BankFile(plan, run)) {
             problems = found;
             settle(merchants, statements, payouts, progress);
+            if (isReported) {
+                held = CompletableFuture.supplyAsync(() -> runs.answers(run), task -> new Thread(task, "suanpan-settle").start());
+            }
             found.finish();
             if (directory != null) {
                 statements.finish();
                 write(payouts, directory.resolve(Outbox.PAYOUTS + schedule.date + plan.bank().format().extension()));
             }
+        }
+    }
+
+    /** Whether the files of a pass that books have all payouts that the ledger holds. */
+    boolean isWhole() {
+        try {
+            return held.join().open() == totals.payouts() && held.join().openAmount() == totals.total();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 

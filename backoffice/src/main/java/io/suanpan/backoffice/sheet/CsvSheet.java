@@ -1,16 +1,12 @@
 package io.suanpan.backoffice.sheet;
 
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.LineDelimiter;
-import de.siegmar.fastcsv.writer.QuoteStrategy;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -19,82 +15,105 @@ import java.util.regex.Pattern;
  */
 final class CsvSheet implements Sheet {
     private static final int BUFFER_BYTES = 1 << 13;
+    private static final int RADIX = 10;
     private static final Pattern FORMULA = Pattern.compile("[\\h\\v]*+[-+=@\\uFF0D\\uFF0B\\uFF1D\\uFF20]");
     /** Most digits of a whole number that every spreadsheet shows as it is. */
     private static final int SHOWN_DIGITS = 11;
     /** Digits, without other words than those of exponents, dates, times and currencies; or a truth value, or an error. */
     private static final Pattern CONVERTED = Pattern.compile("(?is)(?=\\P{Nd}*+\\p{Nd})(?:\\P{L}++|(?:[etzr]|[ap]m?|[年月日时分秒元]|[上下]午"
         + "|usd|eur|cny|gbp|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6})(?!\\p{L}))*+|\\s*+(?:true|false|#.*)\\s*");
-    private static final List<String> ZEROS = List.of("0", "0.0", "0.00", "0.000");
-    /** Spreadsheets also split at these characters, unless they stand between quotes. */
-    private static final QuoteStrategy OTHER_SEPARATORS = new QuoteStrategy() {
-        @Override
-        public boolean quoteValue(final int line, final int column, final String value) {
-            return value.indexOf('\t') >= 0 || value.indexOf(';') >= 0;
-        }
-    };
+    /** Least number with more than {@link #MOST_DIGITS} digits. */
+    private static final long TOO_LONG = 1_000_000_000_000_000L;
 
-    private final CsvWriter csv;
+    private final OutputStream out;
     private final boolean marked;
-    private final List<String> row = new ArrayList<>();
+    private final Matcher formula = FORMULA.matcher("");
+    private final Matcher converted = CONVERTED.matcher("");
+    /** Cells so far, each with a comma behind it. A CSV library needs a string for each amount, which slows a settlement. */
+    private final StringBuilder row = new StringBuilder();
 
     CsvSheet(final OutputStream out, final List<String> columns, final boolean marked) throws IOException {
         this.marked = marked;
-        final OutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
-        final CsvWriter.CsvWriterBuilder builder = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF);
+        this.out = new BufferedOutputStream(out, BUFFER_BYTES);
         if (marked) {
-            buffered.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
-            builder.quoteStrategy(OTHER_SEPARATORS);
+            this.out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
         }
-        csv = builder.build(buffered, StandardCharsets.UTF_8);
         columns.forEach(this::text);
         endRow();
     }
 
     @Override
     public Sheet text(final String value) {
-        if (value == null || !marked) {
-            row.add(value);
-        } else if (isDigitsAndHyphens(value)) { // most cells are numbers or dates, and need no pattern
-            final boolean isWhole = value.indexOf('-') < 0 && value.length() <= SHOWN_DIGITS
-                && (value.charAt(0) != '0' || value.length() == 1);
-            row.add(isWhole ? value : value + '\t');
-        } else if (FORMULA.matcher(value).lookingAt()) {
-            row.add('\t' + value + '\t');
-        } else {
-            row.add(CONVERTED.matcher(value).matches() ? value + '\t' : value);
+        if (value == null || value.isEmpty() || !marked) {
+            return cell(value == null ? "" : value);
         }
-        return this;
+        if (isDigitsAndHyphens(value)) { // most cells are numbers or dates, and need no pattern
+            if (value.indexOf('-') < 0 && value.length() <= SHOWN_DIGITS && (value.charAt(0) != '0' || value.length() == 1)) {
+                row.append(value).append(',');
+            } else {
+                row.append('"').append(value).append("\t\",");
+            }
+            return this;
+        }
+        if (formula.reset(value).lookingAt()) {
+            return cell('\t' + value + '\t');
+        }
+        return cell(converted.reset(value).matches() ? value + '\t' : value);
     }
 
     @Override
     public Sheet number(final BigDecimal value) {
-        row.add(marked && value.precision() > MOST_DIGITS ? value.toPlainString() + '\t' : value.toPlainString());
-        return this;
+        return cell(marked && value.precision() > MOST_DIGITS ? value.toPlainString() + '\t' : value.toPlainString());
     }
 
     @Override
     public Sheet amount(final long minor, final int decimals) {
-        if (minor != 0 || decimals >= ZEROS.size()) {
+        if (minor <= -TOO_LONG || minor >= TOO_LONG || decimals < 0) {
             return Sheet.super.amount(minor, decimals);
         }
-        row.add(ZEROS.get(decimals));
+        if (minor < 0) {
+            row.append('-');
+        }
+        long unit = 1;
+        for (int i = 0; i < decimals; i++) {
+            unit = Math.multiplyExact(unit, RADIX);
+        }
+        final long size = Math.abs(minor);
+        row.append(size / unit);
+        if (decimals > 0) {
+            final int point = row.length();
+            row.append(unit + size % unit).setCharAt(point, '.'); // the leading 1 keeps the zeros behind it
+        }
+        row.append(',');
         return this;
     }
 
     @Override
     public void endRow() throws IOException {
-        try {
-            csv.writeRecord(row);
-        } catch (final UncheckedIOException e) {
-            throw e.getCause();
-        }
-        row.clear();
+        row.setLength(Math.max(0, row.length() - 1));
+        out.write(row.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
+        row.setLength(0);
     }
 
     @Override
     public void finish() throws IOException {
-        csv.flush();
+        out.flush();
+    }
+
+    /** Spreadsheets also split at tabs and semicolons, and some readers take a row that begins with # for a comment. */
+    private Sheet cell(final String value) {
+        boolean isQuoted = row.length() == 0 && value.startsWith("#");
+        for (int i = 0; i < value.length() && !isQuoted; i++) {
+            final char c = value.charAt(i);
+            isQuoted = c == ',' || c == '"' || c == '\r' || c == '\n' || (marked && (c == '\t' || c == ';'));
+        }
+        if (isQuoted) {
+            row.append('"').append(value.replace("\"", "\"\"")).append('"');
+        } else {
+            row.append(value);
+        }
+        row.append(',');
+        return this;
     }
 
     private static boolean isDigitsAndHyphens(final String value) {

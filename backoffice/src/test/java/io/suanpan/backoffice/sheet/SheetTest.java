@@ -2,9 +2,14 @@ package io.suanpan.backoffice.sheet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import de.siegmar.fastcsv.writer.CsvWriter;
 import io.suanpan.engine.stream.Seeds;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +44,25 @@ class SheetTest {
         final List<String> texts = Stream.generate(() -> random.ints(1 + random.nextInt(6), 0, parts.size()).mapToObj(parts::get)
             .collect(Collectors.joining())).limit(2_500).toList();
         assertEquals(texts, SheetCells.xlsx(write(SheetFormat.XLSX, texts), 1).stream().skip(1).map(row -> row.get(0)).toList());
+    }
+
+    @Test
+    void shouldWriteTheSameCsvAsALibrary() throws IOException {
+        final SplittableRandom random = new SplittableRandom(Seeds.next(SheetTest.class));
+        final List<String> parts = List.of(",", "0", " ", "\t", "\n", "\r", "\"", "#", ";", "订", "😀");
+        final ByteArrayOutputStream ours = new ByteArrayOutputStream();
+        final StringWriter theirs = new StringWriter();
+        final Sheet sheet = SheetFormat.PLAIN.open(ours, "table", List.of("a", "b", "c"));
+        try (CsvWriter library = CsvWriter.builder().build(theirs).writeRecord("a", "b", "c")) {
+            for (int i = 0; i < 2_000; i++) {
+                final String text = random.ints(random.nextInt(4), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+                final long amount = i == 0 ? Long.MIN_VALUE : random.nextLong() >> random.nextInt(Long.SIZE);
+                sheet.text(text).amount(amount, i % 5).text(text).endRow();
+                library.writeRecord(text, BigDecimal.valueOf(amount, i % 5).toPlainString(), text);
+            }
+        }
+        sheet.finish();
+        assertEquals(theirs.toString(), ours.toString(StandardCharsets.UTF_8));
     }
 
     @Test
