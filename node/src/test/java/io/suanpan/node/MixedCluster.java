@@ -118,7 +118,11 @@ final class MixedCluster implements AutoCloseable {
 
     /** Repeats commands until they are answered. JSON may have single quotes. */
     Map<String, String> post(final String commands) {
-        return answer(request(leader(), "/v1/commands").header("Content-Type", "application/json")
+        return post(leader(), commands);
+    }
+
+    Map<String, String> post(final int id, final String commands) {
+        return answer(request(id, "/v1/commands").header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(commands.replace('\'', '"'))));
     }
 

@@ -81,6 +81,8 @@ class RollingUpgradeTest {
 
         NightShift.until("the rules are switched", () -> upgrade((cluster.leader() + 1) % MEMBERS.size()).exitCode() == 0);
         assertEquals("exists_with_different_flags", cluster.post(OldRules.ID_TWICE).get("1.result"));
+        assertEquals("ok", cluster.post(first, "{'op':'set_name','transfer_code':2,'name':'Fees'}").get("result"),
+            "a new operation in a session that the old leader has opened");
         awaitPayments();
         requireOldBuildToStop(first);
         requireEachOrderOnce();
