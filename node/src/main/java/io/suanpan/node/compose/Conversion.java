@@ -1,6 +1,5 @@
 package io.suanpan.node.compose;
 
-import io.suanpan.engine.Node;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
@@ -104,7 +103,7 @@ public final class Conversion {
             requireWholeHistory(engine.history());
             clear();
             final CompletableFuture<Written> written = new CompletableFuture<>();
-            new Node(engine.engine(), Durability.DISK).host().onLedger(ledger -> {
+            engine.host().onLedger(ledger -> {
                 try {
                     written.complete(write(ledger, engine));
                 } catch (final IOException | RuntimeException | Error e) {

@@ -101,7 +101,8 @@ final class Admission {
         final Roster own = self.roster();
         for (final Map.Entry<Integer, Standing> other : new TreeMap<>(others).entrySet()) {
             if (other.getValue().hasOtherBooksThan(self)) {
-                return "member " + other.getKey() + " has the books of another ledger. Seed this member from a backup of its cluster";
+                return "member " + other.getKey() + " has the books of another ledger, or a restore lies between them. Seed this"
+                    + " member from a new backup of its cluster";
             }
             if (!other.getValue().hasList(own.members())) {
                 return "member " + other.getKey() + " has another list: " + Roster.text(other.getValue().roster().members())

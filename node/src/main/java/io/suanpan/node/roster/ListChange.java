@@ -108,7 +108,7 @@ record ListChange(Standing self, List<MemberAddress> target, Map<MemberAddress, 
             return name + " votes already" + seed;
         }
         if (other.hasOtherBooksThan(self) || (self.hasJoined() && (other.term() > self.term() || other.position() > self.position()))) {
-            return name + " has the books of another cluster" + seed;
+            return name + " has the books of another cluster, or from before a restore" + seed;
         }
         if (other.position() < Stream.concat(Stream.of(self), answers.values().stream()).mapToLong(Standing::logStart).max().orElse(0)) {
             return name + " lacks a part of the log that the members have purged" + seed;

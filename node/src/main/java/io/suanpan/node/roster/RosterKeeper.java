@@ -291,9 +291,10 @@ public final class RosterKeeper implements AutoCloseable {
         return new Standing(roster, place, term, position, running.upkeep().logStart(), books());
     }
 
+    /** A copy from before a restore has the same identity, but can have commands that the cluster has lost. */
     private String books() {
         final Lineage lineage = LineageNote.ofData(data);
-        return lineage.identity() == 0 ? "" : lineage.identityText();
+        return lineage.identity() == 0 ? "" : lineage.identityText() + '/' + lineage.epoch();
     }
 
     /** Last answers of the others, by their ids. Any thread. */

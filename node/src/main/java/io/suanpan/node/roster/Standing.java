@@ -11,7 +11,7 @@ import java.util.List;
  * @param term     newest term in its log; -1 = none
  * @param position end of the agreed log that it has. Of a member that waits: the position of its newest snapshot; 0 = none
  * @param logStart position at which the log of a voter begins
- * @param books    identity of its ledger; empty = unknown
+ * @param books    identity and epoch of its ledger; empty = unknown
  */
 record Standing(Roster roster, Place place, long term, long position, long logStart, String books) {
     /** Place of a member in its cluster. */
