@@ -33,7 +33,7 @@ public final class FormatOneRestore {
         ledger.rules(RulesVersion.V1);
         ledger.tables().list().forEach(table -> tables.put(table.name(), table));
         final StateScalars empty = new StateScalars();
-        new LedgerState(ledger.books, ledger.checkpoints(), ledger.timeline()).note(empty);
+        ledger.state.note(empty);
         empty.all().forEach((name, value) -> scalars.put(name, name.startsWith("postings.") ? value : stored.getOrDefault(name, value)));
         converted = new FormatOneTables(ledger.books, scalars.get("records.inserted"));
     }

@@ -19,6 +19,7 @@ import io.suanpan.engine.state.StateCapture;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.engine.state.StateScalars;
 import io.suanpan.engine.state.StateTables;
+import io.suanpan.engine.state.TimeSamples;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,13 +34,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Ledger {
     final Books books;
     final boolean remembersAll;
+    final LedgerState state;
     final Judge judge;
     HistoryFeed history;
     private final Lookahead lookahead;
     private final RowMemory rows;
     private final Chains chains;
     private final Checkpoints checkpoints;
-    private final LedgerState state;
 
     private long sequence;
     private long timestamp;
@@ -299,9 +300,9 @@ public final class Ledger {
         return judge.timeline.lineage();
     }
 
-    /** Samples of the ledger's past. */
-    public Timeline timeline() {
-        return judge.timeline;
+    /** Samples of which sequence had which timestamp. Any thread can ask them. */
+    public TimeSamples timeSamples() {
+        return judge.timeline.samples;
     }
 
     /** Sizes of the tables. They can grow, see {@link io.suanpan.engine.command.Operation#GROW}. */

@@ -1,6 +1,6 @@
 package io.suanpan.engine.ring;
 
-import io.suanpan.engine.ledger.Timeline;
+import io.suanpan.engine.state.TimeSamples;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -44,8 +44,8 @@ public final class BooksCheck {
         if (Math.max(sequence, newest) < seen.sequence()) {
             return sequence == 0 && newest == 0 ? BooksVerdict.FOREIGN : BooksVerdict.GONE_BACK;
         }
-        if (sequence > 0 && (Timeline.contradict(sequence, now[LedgerProgress.TIMESTAMP], seen.sequence(), seen.timestamp())
-            || progress.timeline().contradicts(seen.sequence(), seen.timestamp()))) {
+        if (sequence > 0 && (TimeSamples.contradict(sequence, now[LedgerProgress.TIMESTAMP], seen.sequence(), seen.timestamp())
+            || progress.timeSamples().contradicts(seen.sequence(), seen.timestamp()))) {
             return BooksVerdict.GONE_BACK;
         }
         return sequence < seen.sequence() ? BooksVerdict.BEHIND : BooksVerdict.SAME;

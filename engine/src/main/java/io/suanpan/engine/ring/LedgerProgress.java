@@ -9,8 +9,8 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.ledger.LedgerNames;
-import io.suanpan.engine.ledger.Timeline;
 import io.suanpan.engine.state.Lineage;
+import io.suanpan.engine.state.TimeSamples;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class LedgerProgress {
     private volatile List<Night> nights = List.of();
     private volatile RulesVersion rules = RulesVersion.NEWEST;
     private volatile Lineage lineage = Lineage.NONE;
-    private volatile Timeline timeline;
+    private volatile TimeSamples timeSamples;
     @SuppressWarnings("unused") // through VERSION
     private long version;
 
@@ -140,8 +140,8 @@ public final class LedgerProgress {
      */
     @SuppressWarnings("ReferenceEquality") // every change makes a new lineage, or a new list of nights
     public void publish(final Ledger ledger, final long logPosition) {
-        if (lineage != ledger.lineage() || timeline != ledger.timeline()) {
-            timeline = ledger.timeline();
+        if (lineage != ledger.lineage() || timeSamples != ledger.timeSamples()) {
+            timeSamples = ledger.timeSamples();
             lineage = ledger.lineage();
         }
         if (rules != ledger.rules()) { // first, so that no reader sees a later sequence with earlier rules
@@ -225,9 +225,9 @@ public final class LedgerProgress {
         return lineage;
     }
 
-    /** Timeline of the ledger; null before the first publication. Any thread. */
-    Timeline timeline() {
-        return timeline;
+    /** Samples of the ledger; null before the first publication. Any thread. */
+    TimeSamples timeSamples() {
+        return timeSamples;
     }
 
     /** Names of ledgers and codes, as they were a moment ago. Any thread. */

@@ -55,7 +55,7 @@ class TimelineTest {
 
     private static Ledger copy(final Ledger ledger) {
         final StateScalars scalars = new StateScalars();
-        new LedgerState(ledger.books, ledger.checkpoints(), ledger.timeline()).note(scalars);
+        ledger.state.note(scalars);
         final Ledger copy = empty();
         copy.size(scalars);
         for (final StateTable table : ledger.tables().list()) {
@@ -142,6 +142,6 @@ class TimelineTest {
         }
         final Ledger restarted = copy(resumed);
         assertEquals(BooksVerdict.GONE_BACK, judge(restarted, lost, 0));
-        kept.forEach(seen -> assertFalse(restarted.timeline().contradicts(seen.sequence(), seen.timestamp()), seen::text));
+        kept.forEach(seen -> assertFalse(restarted.timeSamples().contradicts(seen.sequence(), seen.timestamp()), seen::text));
     }
 }

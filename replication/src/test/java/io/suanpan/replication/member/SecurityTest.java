@@ -63,7 +63,7 @@ class SecurityTest {
                 assertTrue(session.sendAdminRequestToTakeASnapshot(1));
                 ClusterRig.await("a refusal", () -> {
                     session.pollEgress();
-                    return rig.member(0).refused() == 4;
+                    return rig.member(0).refused() == 5;
                 });
                 file.revoke("till");
                 keys.look();

@@ -7,6 +7,7 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.state.HeapLimit;
 import io.suanpan.engine.state.StateCapture;
 import io.suanpan.engine.state.StateException;
+import io.suanpan.engine.state.StateTable;
 
 /**
  * State of the ledger. Only this class, {@link RecordBooks}, {@link HoldBooks} and {@link VelocityBooks} change it. Each method makes one
@@ -152,6 +153,11 @@ public final class Books {
 
     public void capture(final StateCapture capture) {
         undo.capture(capture);
+    }
+
+    /** Gives a running capture the old words of a table that no chain undoes. */
+    public void keep(final StateTable table, final int at, final int count) {
+        undo.keep(table, at, count);
     }
 
     /** Sets the sum of the hashes of all records. */

@@ -11,7 +11,6 @@ import io.suanpan.engine.state.StateTables;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 public final class NightBooks {
     private static final String ROWS = "nights.rows";
     private static final int DIGEST_KIND = 21;
+    private static final long NS_PER_S = 1_000_000_000;
     private static final int ROW = 8;
     private static final int STATE_SHIFT = 28;
     private static final int TIME_SHIFT = 31;
@@ -64,7 +64,7 @@ public final class NightBooks {
             Arrays.fill(words, at, at + ROW, 0);
             words[at] = note.bookDate();
         }
-        words[word] = value | TimeUnit.NANOSECONDS.toSeconds(timestamp) << TIME_SHIFT;
+        words[word] = value | (timestamp / NS_PER_S) << TIME_SHIFT;
         digest.enter(hash(at));
         nights = null;
     }
