@@ -236,7 +236,7 @@ async function stopAndReturn(page) {
   assert.deepEqual(await page.locator('.question .verdict').allTextContents(), ['Unknown', 'Unknown', 'Unknown']);
   await photograph('stopped');
   await node.ended;
-  const journal = await suanpan('journal', 'dump', '--data', data, '--from', sequenceBeforeActs);
+  const journal = await suanpan('journal', 'dump', '--data', data, '--from', sequenceBeforeActs + 1);
   assert.deepEqual([...journal.matchAll(/"op":"(?:act","act":")?(\w+)".*"key":1[,}]/g)].map(match => match[1]),
     ['set_limit', 'day_cut', 'night', 'freeze', 'set_name', 'set_name', 'set_velocity', 'unfreeze', 'release', 'release',
       'snapshot']);
