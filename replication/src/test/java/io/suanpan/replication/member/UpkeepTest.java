@@ -167,7 +167,10 @@ class UpkeepTest {
         rig.start(lost);
         rig.awaitEqual(rig.addresses().size() == 1 ? sequence + 1 : sequence); // alone, it restores its cluster
         assertEquals(rig.addresses().size() == 1, rig.member(lost).host().lineage().isClosed());
-        ClusterRig.await("the mark removed", () -> !RestoreMark.exists(rig.memberDirectory(lost)));
+        try (PlainClient client = new PlainClient(rig.addresses())) {
+            client.connect(); // the log of an idle cluster ends where the backup does
+            ClusterRig.await("the mark removed", () -> !RestoreMark.exists(rig.memberDirectory(lost)));
+        }
         assertEquals(snapshotSequence, rig.member(lost).service().startedFrom());
         assertEquals(List.of(), rig.faults());
     }
