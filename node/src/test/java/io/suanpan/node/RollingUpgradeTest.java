@@ -161,7 +161,7 @@ class RollingUpgradeTest {
         cluster.start(STANDBY, old);
         assertTrue(cluster.awaitFault(STANDBY).contains(STOPS), cluster.log(STANDBY));
         cluster.start(STANDBY, Build.THIS);
-        for (final String cause : List.of("has the format of another build", "this build has no table timeline")) {
+        for (final String cause : List.of("has the format of another build", "this build has no table names.0")) {
             cluster.stop(member);
             cluster.start(member, old);
             final String output = cluster.awaitFault(member);

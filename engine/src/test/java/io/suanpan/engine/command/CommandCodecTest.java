@@ -152,6 +152,9 @@ class CommandCodecTest {
             if (Operation.isOfOperators(command.operation().number())) { // the node writes the key, as it writes the stamp
                 again.putShort(CommandFrame.KEY, frame.getShort(CommandFrame.KEY));
             }
+            if (KeyFrames.author(frame, 0) != 0) { // and so the key in the second half of the header
+                again.putInt(Integer.BYTES, frame.getInt(Integer.BYTES));
+            }
             assertArrayEquals(frame.byteArray(), again.byteArray(), command::toString);
         }
         return fault;
