@@ -35,7 +35,7 @@ public final class FolderWriter {
     private Stage stage;
     private boolean isStarted;
     private boolean isOver;
-    /** Sequence of the state that was saved last. */
+    /** Sequence of the state that was loaded or saved last. */
     private long saved;
 
     /**
@@ -70,6 +70,7 @@ public final class FolderWriter {
     /** Writes the files. Returns the book dates that they have. */
     public List<Day> write(final Duck duck, final JournalProgress progress) throws SQLException, IOException {
         replay = start.load(files);
+        saved = replay.ledger().sequence();
         isStarted = start.isBeginning();
         try (Stage waiting = new Stage(duck, target, partRows);
             JournalReader reader = JournalReader.open(files, replay.ledger().sequence() + 1, Long.MAX_VALUE)) {
