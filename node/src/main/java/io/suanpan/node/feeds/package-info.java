@@ -1,5 +1,5 @@
 /**
- * What a node knows of the feeds beside it: their notes in its directory, and the metrics from them. Any thread, any process. Uses
+ * Notes that feeds write into the directory of a node, and the metrics from them. Any thread, any process. Uses
  * the journal and the HTTP server's metrics.
  */
 @Internal
