@@ -686,7 +686,7 @@
                             <licenseMerge>CC0-1.0|Public Domain|Public domain|public domain|Public Domain, per Creative Commons CC0</licenseMerge>
                             <licenseMerge>EPL-2.0|Eclipse Public License v2.0</licenseMerge>
                             <licenseMerge>GPL-2.0-with-classpath-exception|GNU General Public License (GPL), version 2, with the Classpath exception</licenseMerge>
-                            <licenseMerge>LGPL|LGPL-2.1-only|LGPL, version 2.1|GNU Lesser General Public License version 3|GNU Lesser General Public License, version 3</licenseMerge>
+                            <licenseMerge>LGPL|LGPL-2.1-only|LGPL-2.1-or-later|LGPL, version 2.1|GNU Lesser General Public License version 3|GNU Lesser General Public License, version 3</licenseMerge>
                             <licenseMerge>MIT|MIT License|The MIT License</licenseMerge>
                         </licenseMerges>
                         <!-- A name that is not here fails the build, AGPL and plain GPL with it. -->

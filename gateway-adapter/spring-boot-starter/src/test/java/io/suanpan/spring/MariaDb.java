@@ -1,0 +1,95 @@
+package io.suanpan.spring;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Assumptions;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * MariaDB server from Debian's package, on loopback. The first use starts it, and it serves all tests of the JVM, each with a database of
+ * its own. Without the package, the test that asks for it is skipped. Thread-safe.
+ */
+final class MariaDb {
+    private static final Path PROGRAM = Path.of("/usr/sbin/mariadbd");
+    private static final long START_S = 300;
+    /** The shell ends the server when its input closes, so the server does not outlive a JVM that is killed. */
+    private static final String WATCH = "\"$@\" < /dev/null & read -r _; kill -9 $!; wait";
+
+    private static int port;
+    private static int databases;
+
+    private MariaDb() {}
+
+    /** Creates an empty database with the character set utf8mb4, and returns its URL. Add options to it with {@code &}. */
+    static String database() {
+        return database("CHARACTER SET utf8mb4");
+    }
+
+    /** Creates an empty database with options of {@code CREATE DATABASE}, and returns its URL. */
+    static synchronized String database(final String options) {
+        try {
+            if (port == 0) {
+                port = start();
+            }
+            final String name = "test" + ++databases;
+            try (Connection connection = DriverManager.getConnection(url(port, "")); Statement statement = connection.createStatement()) {
+                statement.execute("CREATE DATABASE " + name + " " + options);
+            }
+            return url(port, name);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (final SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static String url(final int serverPort, final String database) {
+        return "jdbc:mariadb://127.0.0.1:" + serverPort + "/" + database + "?user=root";
+    }
+
+    /** Without grant tables the server needs no installation, which would take longer than most tests. */
+    private static int start() throws IOException {
+        Assumptions.assumeTrue(Files.isExecutable(PROGRAM), "needs the package mariadb-server");
+        final Path home = Files.createTempDirectory("mariadb");
+        final Path log = home.resolve("server.log");
+        final int free;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            free = socket.getLocalPort();
+        }
+        final Process server = new ProcessBuilder("sh", "-c", WATCH, "sh", PROGRAM.toString(), "--no-defaults",
+            "--user=" + System.getProperty("user.name"), "--datadir=" + Files.createDirectory(home.resolve("data")),
+            "--socket=" + home.resolve("socket"), "--tmpdir=" + home, "--secure-file-priv=" + home, "--bind-address=127.0.0.1",
+            "--port=" + free, "--skip-grant-tables", "--skip-name-resolve", "--innodb-log-file-size=16M", "--innodb-buffer-pool-size=64M",
+            "--innodb-flush-log-at-trx-commit=0", "--innodb-stats-persistent=0", "--innodb-doublewrite=0")
+            .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, home)));
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_S);
+        for (String said = ""; !said.contains("ready for connections"); said = Files.readString(log)) {
+            assertFalse(said.contains("Aborting") || System.nanoTime() > deadlineNs, said);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+        return free;
+    }
+
+    private static void stop(final Process server, final Path home) {
+        try {
+            server.getOutputStream().close();
+            server.onExit().join();
+            FileSystemUtils.deleteRecursively(home);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
