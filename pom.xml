@@ -5,7 +5,7 @@
 
     <groupId>io.suanpan</groupId>
     <artifactId>suanpan-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <packaging>pom</packaging>
 
     <name>Suanpan</name>
@@ -703,6 +703,31 @@
                 </plugin>
             </plugins>
         </pluginManagement>
+        <plugins>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>install-as-snapshot</id>
+                        <phase>install</phase>
+                        <goals>
+                            <goal>exec</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${maven.install.skip}</skip>
+                            <executable>sh</executable>
+                            <arguments>
+                                <argument>${house}/config/install-as-snapshot</argument>
+                                <argument>${settings.localRepository}</argument>
+                                <argument>${project.artifactId}</argument>
+                                <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                            </arguments>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
     </build>
 
     <profiles>
@@ -830,9 +855,26 @@
                 <test.jit>${test.campaign-jit}</test.jit>
             </properties>
         </profile>
+        <!-- mvn install -Dalone -pl MODULE -am: a library for gateways without its tests, and so without the node that they need. -->
+        <profile>
+            <id>alone</id>
+            <activation>
+                <property>
+                    <name>alone</name>
+                </property>
+            </activation>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+            </properties>
+        </profile>
         <!-- mvn package -Prelease: also jars of sources and Javadoc. The module distribution adds the SBOM and the image. -->
         <profile>
             <id>release</id>
+            <activation>
+                <property>
+                    <name>alone</name>
+                </property>
+            </activation>
             <build>
                 <plugins>
                     <plugin>

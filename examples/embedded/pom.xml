@@ -23,7 +23,7 @@
         <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-node</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>0.1.0</version>
         </dependency>
     </dependencies>
 

@@ -6,26 +6,12 @@
     <parent>
         <groupId>io.suanpan</groupId>
         <artifactId>suanpan-gateway-adapter</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.1.0</version>
     </parent>
 
     <artifactId>suanpan-client</artifactId>
     <name>Suanpan :: gateway-adapter :: client</name>
     <description>The Java client of the binary TCP server, for Java 8 and later, without dependencies.</description>
-
-    <dependencies>
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-engine</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-engine</artifactId>
-            <type>test-jar</type>
-            <scope>test</scope>
-        </dependency>
-    </dependencies>
 
     <build>
         <plugins>
@@ -40,4 +26,29 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- All dependencies of the tests stand here, so that -Dalone builds the module without them. -->
+        <profile>
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>!alone</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-engine</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-engine</artifactId>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.suanpan</groupId>
         <artifactId>suanpan-gateway-adapter</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.1.0</version>
     </parent>
 
     <artifactId>suanpan-spring-boot-starter</artifactId>
@@ -83,57 +83,6 @@
             <version>3.0.2</version>
             <scope>provided</scope>
         </dependency>
-
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-testkit</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-node</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>ch.qos.logback</groupId>
-            <artifactId>logback-classic</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.h2database</groupId>
-            <artifactId>h2</artifactId>
-            <version>2.3.232</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.postgresql</groupId>
-            <artifactId>postgresql</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.mariadb.jdbc</groupId>
-            <artifactId>mariadb-java-client</artifactId>
-            <version>3.5.11</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.zaxxer</groupId>
-            <artifactId>HikariCP</artifactId>
-            <version>6.3.3</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-engine</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-engine</artifactId>
-            <type>test-jar</type>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -169,4 +118,68 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- All dependencies of the tests stand here, so that -Dalone builds the module without them. -->
+        <profile>
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>!alone</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-testkit</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-node</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>ch.qos.logback</groupId>
+                    <artifactId>logback-classic</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>com.h2database</groupId>
+                    <artifactId>h2</artifactId>
+                    <version>2.3.232</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.postgresql</groupId>
+                    <artifactId>postgresql</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.mariadb.jdbc</groupId>
+                    <artifactId>mariadb-java-client</artifactId>
+                    <version>3.5.11</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>com.zaxxer</groupId>
+                    <artifactId>HikariCP</artifactId>
+                    <version>6.3.3</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-engine</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-engine</artifactId>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

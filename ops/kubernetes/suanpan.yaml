@@ -105,7 +105,7 @@ spec:
                 matchLabels: {app: suanpan}
       containers:
         - name: suanpan
-          image: registry.example/suanpan:0.1.0-SNAPSHOT
+          image: registry.example/suanpan:0.1.0
           args: [serve, --config, /etc/suanpan/suanpan.conf]
           env:
             - name: MEMBER_ID
