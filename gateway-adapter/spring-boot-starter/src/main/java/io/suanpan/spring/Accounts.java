@@ -6,12 +6,27 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Request;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Subject;
 import io.suanpan.client.UnansweredException;
+import java.util.Arrays;
+import java.util.Currency;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens and reads the accounts of wallets. Thread-safe. */
 final class Accounts {
+    private static final int MAX_LABELLED = 100_000;
+    private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
+
     private final SuanpanClient client;
+    /** Accounts whose owner this process has looked at. */
+    private final Set<Long> labelled = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     Accounts(final SuanpanClient client) {
         this.client = client;
@@ -40,6 +55,29 @@ final class Accounts {
                 }
             }
         }
+        label(owners, ids, found);
+    }
+
+    /** Wallet of an account, by its owner in the ledger; empty if it has none. */
+    Optional<Wallet> wallet(final long accountId, final Currency currency) {
+        final Account account = read(Account.readAll(accountId)).get(0);
+        final String owner = account == null ? null : owner(accountId);
+        return Optional.ofNullable(owner).map(text -> new Wallet(text, account.code(), currency, account.userData128()));
+    }
+
+    /** Returns the wallet that has an account, with the name of a wallet that should have it. */
+    Wallet withAccount(final Wallet named, final long accountId) {
+        return named.accountId() == accountId || named.frozenAccountId() == accountId ? named
+            : new Wallet(named.owner(), named.kind(), named.currency(), read(Account.readAll(accountId)).get(0).userData128());
+    }
+
+    /** Owner of an account; null = it has none, or the rules of the ledger know no owners. */
+    String owner(final long accountId) {
+        try {
+            return read(Subject.account(accountId).readOwner());
+        } catch (final IllegalArgumentException e) {
+            return null;
+        }
     }
 
     WalletBalance balance(final Wallet wallet) {
@@ -59,5 +97,31 @@ final class Accounts {
         } catch (final UnansweredException e) {
             throw new OutcomeUnknownException(e.getMessage(), e);
         }
+    }
+
+    /** Gives an owner to the accounts that have none. No money depends on it, so a wallet also works without. */
+    private void label(final Wallet[] owners, final long[] ids, final List<Account> found) {
+        if (labelled.size() > MAX_LABELLED) {
+            labelled.clear();
+        }
+        final Batch batch = new Batch();
+        boolean hasAny = false;
+        for (int i = 0; i < ids.length; i++) {
+            if (found.get(i) == null || (!labelled.contains(ids[i]) && owner(ids[i]) == null)) {
+                batch.add(Subject.account(ids[i]).setOwner(owners[i].label()));
+                hasAny = true;
+            }
+        }
+        String fault;
+        try {
+            fault = !hasAny ? null : client.execute(batch).stream().filter(set -> set.status() != Outcome.Status.SUCCEEDED)
+                .map(Outcome::text).findFirst().orElse(null);
+        } catch (final IllegalArgumentException e) {
+            fault = e.getMessage();
+        }
+        if (fault != null && !hasWarned.getAndSet(true)) {
+            LOG.warn("The ledger does not store the owners of wallets, so exports and statements lack them: {}", fault);
+        }
+        Arrays.stream(ids).forEach(labelled::add);
     }
 }

@@ -18,6 +18,7 @@ final class BooksTable {
         + "last_sequence BIGINT NOT NULL, seen VARCHAR(64) NOT NULL)";
     private static final String SELECT = "SELECT seen FROM suanpan_books WHERE id = 1";
 
+    private final String name;
     private final SuanpanClient client;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
@@ -25,7 +26,8 @@ final class BooksTable {
     /** Last state that was stored; null = there is no table. */
     private String stored;
 
-    BooksTable(final SuanpanClient client, final JdbcTemplate jdbc, final TransactionTemplate transaction) {
+    BooksTable(final SuanpanClient client, final JdbcTemplate jdbc, final TransactionTemplate transaction, final String suffix) {
+        this.name = "suanpan_books" + suffix;
         this.client = client;
         this.jdbc = jdbc;
         this.transaction = transaction;
@@ -34,10 +36,11 @@ final class BooksTable {
     /** Creates the table if it is missing, and tells the client what it has. A database user may lack the right to create it. */
     void load() {
         DataAccessException failure = null;
-        for (final String sql : new String[] {CREATE, "INSERT INTO suanpan_books (id, last_sequence, seen) VALUES (1, 0, '0-0-0')"}) {
+        for (final String sql : new String[] {Tables.withOptions(jdbc, CREATE),
+            "INSERT INTO suanpan_books (id, last_sequence, seen) VALUES (1, 0, '0-0-0')"}) {
             try {
                 if (read() == null) {
-                    transaction.executeWithoutResult(status -> jdbc.execute(sql));
+                    transaction.executeWithoutResult(status -> jdbc.execute(named(sql)));
                 }
             } catch (final DataAccessException e) { // another instance may have been faster
                 failure = failure == null ? e : failure;
@@ -46,15 +49,19 @@ final class BooksTable {
         stored = read();
         if (stored == null) {
             LOG.warn("The table suanpan_books cannot be used, so after a restart this application does not notice a ledger that is foreign"
-                + " or has gone back. Run: " + CREATE, failure);
+                + " or has gone back. Run: {}", named(CREATE), failure);
         } else {
             client.expect(stored);
         }
     }
 
+    private String named(final String sql) {
+        return sql.replace("suanpan_books", name);
+    }
+
     private String read() {
         try {
-            return jdbc.queryForList(SELECT, String.class).stream().findFirst().orElse(null);
+            return jdbc.queryForList(named(SELECT), String.class).stream().findFirst().orElse(null);
         } catch (final BadSqlGrammarException e) {
             return null;
         }
@@ -66,7 +73,7 @@ final class BooksTable {
         final long sequence = Long.parseLong(seen.split("-", -1)[1]);
         if (stored != null && sequence > 0 && !seen.equals(stored)) {
             transaction.executeWithoutResult(status -> jdbc.update(
-                "UPDATE suanpan_books SET last_sequence = ?, seen = ? WHERE id = 1 AND last_sequence <= ?", sequence, seen, sequence));
+                "UPDATE " + name + " SET last_sequence = ?, seen = ? WHERE id = 1 AND last_sequence <= ?", sequence, seen, sequence));
             stored = seen;
         }
     }

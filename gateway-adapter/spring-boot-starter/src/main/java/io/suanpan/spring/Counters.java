@@ -13,6 +13,8 @@ final class Counters {
     volatile long outboxRows;
     /** Rows in the outbox that the ledger has declined. Only the thread of the outbox writes it. */
     volatile long stuckRows;
+    /** Whether no payment depends on the ledger, so that its faults leave the application healthy. */
+    volatile boolean isShadow;
 
     Receipt count(final Supplier<Receipt> call) {
         final long startNs = System.nanoTime();

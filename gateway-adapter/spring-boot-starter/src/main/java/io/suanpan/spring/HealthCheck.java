@@ -1,8 +1,6 @@
 package io.suanpan.spring;
 
-import io.suanpan.client.Account;
 import io.suanpan.client.SuanpanClient;
-import io.suanpan.client.UnansweredException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,12 +14,11 @@ final class HealthCheck {
 
     /** Asks the ledger. Stuck rows do not change the status: stopping the application would not help them. */
     HealthCheck(final SuanpanClient client, final Counters counters) {
-        try {
-            client.within(TIMEOUT).execute(Account.read(1));
-        } catch (final UnansweredException e) {
-            details.put("error", e.getMessage());
+        final String fault = LedgerCheck.fault(client.within(TIMEOUT));
+        if (fault != null) {
+            details.put("error", fault + LedgerCheck.cure(fault).map(cure -> ". " + cure).orElse(""));
         }
-        status = details.isEmpty() ? "UP" : "DOWN";
+        status = fault == null || counters.isShadow ? "UP" : "DOWN";
         details.put("outboxRows", counters.outboxRows);
         details.put("stuckRows", counters.stuckRows);
     }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Wallet operations on a ledger: posts a call at once, or gives it to the outbox inside a transaction. Thread-safe. */
-final class LedgerWallets implements WalletOperations {
+class LedgerWallets implements WalletOperations {
     private static final int MAX_KIND = 0xFFFF;
 
     private final Accounts accounts;
@@ -38,12 +38,17 @@ final class LedgerWallets implements WalletOperations {
         return currency;
     }
 
-    @Override
-    public Wallet open(final String owner, final int kind, final String currency) {
+    /** Checks and names a wallet, without the ledger. */
+    static Wallet wallet(final String owner, final int kind, final String currency) {
         if (kind < 1 || kind > MAX_KIND || kind == Wallet.OUTSIDE) {
             throw new IllegalArgumentException("kind: must be 1 to " + MAX_KIND + " and not " + Wallet.OUTSIDE + ", is " + kind);
         }
-        final Wallet wallet = new Wallet(owner, kind, currency("currency", currency));
+        return new Wallet(owner, kind, currency("currency", currency));
+    }
+
+    @Override
+    public Wallet open(final String owner, final int kind, final String currency) {
+        final Wallet wallet = wallet(owner, kind, currency);
         accounts.open(wallet);
         return wallet;
     }
@@ -82,6 +87,21 @@ final class LedgerWallets implements WalletOperations {
     }
 
     @Override
+    public Receipt payByRule(final String number, final Wallet payer, final Wallet payee, final Amount amount, final String rule) {
+        return move(new Movement(Kind.PAY, number, number, Movement.checked("rule", rule), false, payer, Share.of(payee, amount)));
+    }
+
+    @Override
+    public Receipt refundWithFees(final String number, final String paymentNumber, final Wallet payer, final Amount amount) {
+        return move(new Movement(Kind.REFUND, number, paymentNumber, null, true, payer, Share.of(payer.outside(), amount)));
+    }
+
+    @Override
+    public Receipt refundAll(final String number, final String paymentNumber, final Wallet payer) {
+        return move(new Movement(Kind.REFUND, number, paymentNumber, null, true, payer, new Share(payer.outside(), Movement.ALL)));
+    }
+
+    @Override
     public Receipt freeze(final String number, final Wallet wallet, final Amount amount) {
         return move(new Movement(Kind.FREEZE, number, number, wallet, Share.of(wallet, amount)));
     }
@@ -116,7 +136,8 @@ final class LedgerWallets implements WalletOperations {
         return WalletStatement.read(accounts, wallet, cursor, limit);
     }
 
-    private Receipt move(final Movement movement) {
+    /** Every call that moves money comes here first. */
+    Receipt move(final Movement movement) {
         return counters.count(() -> isInTransaction() ? enlist(movement) : post(movement));
     }
 
@@ -130,7 +151,7 @@ final class LedgerWallets implements WalletOperations {
 
     private Receipt post(final Movement movement) {
         try {
-            final WalletPostings.Attempt attempt = postings.post(movement);
+            final Attempt attempt = postings.post(movement);
             return new Receipt(attempt.id, attempt.isMade, accounts.balance(movement.wallet));
         } finally {
             if (outbox != null) {

@@ -1,6 +1,9 @@
 package io.suanpan.spring;
 
 import io.suanpan.client.DerivedIds;
+import java.io.UnsupportedEncodingException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Currency;
@@ -9,11 +12,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One call that moves money between a wallet and its shares. Each share is one leg. Immutable. */
 final class Movement {
     static final int RESERVATION_CODE = 15;
+    /** Amount of a refund with fees that gives back all that is left. */
+    static final long ALL = -1;
+    /** Start of a text whose fields are URL-encoded. Release 0a681893 leaves such a row to newer instances. */
+    private static final String ENCODED = "%";
     private static final int MAX_SHARES = 100;
     private static final int MAX_TEXT_BYTES = 100;
 
@@ -45,8 +54,19 @@ final class Movement {
     final String paymentNumber;
     final Wallet wallet;
     final List<Share> shares;
+    /** Fee rule of a payment; null = none. */
+    final String rule;
+    /** Whether this refund also gives back the other legs of its payment. Its one share then only carries the amount. */
+    final boolean withFees;
 
     Movement(final Kind kind, final String number, final String paymentNumber, final Wallet wallet, final Share... shares) {
+        this(kind, number, paymentNumber, null, false, wallet, shares);
+    }
+
+    Movement(final Kind kind, final String number, final String paymentNumber, final String rule, final boolean withFees,
+        final Wallet wallet, final Share... shares) {
+        this.rule = rule;
+        this.withFees = withFees;
         this.kind = kind;
         this.number = checked("number", number);
         this.paymentNumber = checked("paymentNumber", paymentNumber);
@@ -75,9 +95,46 @@ final class Movement {
         return text;
     }
 
+    /** Whether every character set keeps a text, and no character set has damaged it. */
+    static boolean isPlain(final String text) {
+        return text.chars().allMatch(c -> c <= '~' && c != '?');
+    }
+
+    /** Sum that legs take from an account, at most 2^63-1. */
+    static long taken(final List<Leg> legs, final long accountId) {
+        return legs.stream().filter(leg -> leg.from == accountId).mapToLong(leg -> leg.amount)
+            .reduce(0, (sum, amount) -> sum + amount < 0 ? Long.MAX_VALUE : sum + amount);
+    }
+
+    /** Whether only the ledger knows all legs. */
+    boolean isLedgerPriced() {
+        return rule != null || withFees;
+    }
+
+    /** Whether it takes money from the frozen amount. */
+    boolean isThaw() {
+        return kind == Kind.UNFREEZE || kind == Kind.TAKE_FROZEN;
+    }
+
+    /** Sum of the shares, at most 2^63-1; or {@link #ALL}. */
+    long amount() {
+        return shares.stream().mapToLong(share -> share.amount).reduce((sum, amount) -> sum + amount < 0 ? Long.MAX_VALUE : sum + amount)
+            .orElse(0);
+    }
+
+    /** One leg for each share. */
+    List<Leg> legs() {
+        return shares.stream().map(share -> new Leg(from(share), to(share), share.amount)).collect(Collectors.toList());
+    }
+
+    /** Wallet with one of the accounts of the legs. */
+    Wallet owner(final long accountId) {
+        return shares.stream().map(share -> share.wallet).filter(other -> other.accountId() == accountId).findFirst().orElse(wallet);
+    }
+
     /** Debit account of a leg. */
     long from(final Share share) {
-        if (kind == Kind.UNFREEZE || kind == Kind.TAKE_FROZEN) {
+        if (isThaw()) {
             return wallet.frozenAccountId();
         }
         return isIncoming() ? share.wallet.accountId() : wallet.accountId();
@@ -93,9 +150,13 @@ final class Movement {
 
     /** Adds the effect of this movement to a balance in which its money is already reserved. */
     WalletBalance forecast(final WalletBalance now) {
-        final long change = change(wallet.accountId());
+        return forecast(now, legs());
+    }
+
+    WalletBalance forecast(final WalletBalance now, final List<Leg> legs) {
+        final long change = change(legs, wallet.accountId());
         return new WalletBalance(now.balance() + change, now.available() + Math.max(0, change),
-            now.frozen() + change(wallet.frozenAccountId()), now.version());
+            now.frozen() + change(legs, wallet.frozenAccountId()), now.version());
     }
 
     /** Key of the outbox row. A payment shares it with its refunds, so that transactions check the refundable amount in turn. */
@@ -103,23 +164,26 @@ final class Movement {
         return (kind == Kind.REFUND ? Kind.PAY : kind).id(paymentNumber, 1);
     }
 
-    /** Text for the outbox: one line for the call and one for each share, with tabs between the fields. */
+    /** Text for the outbox, in ASCII: one line for the call and one for each share, with tabs between the fields. */
     String encode() {
-        final StringJoiner lines = new StringJoiner("\n");
-        lines.add(String.join("\t", kind.name(), number, paymentNumber, wallet.owner(), Integer.toString(wallet.kind()),
-            wallet.currency().getCurrencyCode()));
-        shares.forEach(share -> lines.add(share.wallet.owner() + "\t" + share.wallet.kind() + "\t" + share.amount));
-        return lines.toString();
+        final String plain = encode(UnaryOperator.identity());
+        return isPlain(plain) && !isLedgerPriced() ? plain : ENCODED + encode(text -> convert(text, true));
     }
 
     static Movement decode(final String text) {
-        final String[] lines = text.split("\n", -1);
-        final String[] call = lines[0].split("\t", -1);
+        final boolean isEncoded = text.startsWith(ENCODED);
+        final List<String[]> lines = Stream.of(text.substring(isEncoded ? 1 : 0).split("\n", -1))
+            .map(line -> Stream.of(line.split("\t", -1)).map(field -> isEncoded ? convert(field, false) : field).toArray(String[]::new))
+            .collect(Collectors.toList());
+        final String[] call = lines.get(0);
+        final Kind kind = Kind.valueOf(call[0]);
         final Currency currency = Currency.getInstance(call[5]);
-        final Share[] shares = Stream.of(lines).skip(1).map(line -> line.split("\t", -1))
+        final boolean isPriced = call.length > 6;
+        final Share[] shares = lines.stream().skip(1)
             .map(share -> new Share(new Wallet(share[0], Integer.parseInt(share[1]), currency), Long.parseLong(share[2])))
             .toArray(Share[]::new);
-        return new Movement(Kind.valueOf(call[0]), call[1], call[2], new Wallet(call[3], Integer.parseInt(call[4]), currency), shares);
+        return new Movement(kind, call[1], call[2], isPriced && kind == Kind.PAY ? call[6] : null, isPriced && kind == Kind.REFUND,
+            new Wallet(call[3], Integer.parseInt(call[4]), currency), shares);
     }
 
     @Override
@@ -127,16 +191,28 @@ final class Movement {
         return kind.text + " " + number;
     }
 
-    private boolean isIncoming() {
+    boolean isIncoming() {
         return kind == Kind.CREDIT || kind == Kind.REFUND;
     }
 
-    private long change(final long accountId) {
-        long change = 0;
-        for (final Share share : shares) {
-            change += to(share) == accountId ? share.amount : 0;
-            change -= from(share) == accountId ? share.amount : 0;
+    private String encode(final UnaryOperator<String> field) {
+        final StringJoiner lines = new StringJoiner("\n");
+        lines.add(String.join("\t", kind.name(), field.apply(number), field.apply(paymentNumber), field.apply(wallet.owner()),
+            Integer.toString(wallet.kind()), wallet.currency().getCurrencyCode())
+            + (isLedgerPriced() ? "\t" + field.apply(withFees ? "fees" : rule) : ""));
+        shares.forEach(share -> lines.add(field.apply(share.wallet.owner()) + "\t" + share.wallet.kind() + "\t" + share.amount));
+        return lines.toString();
+    }
+
+    private static String convert(final String text, final boolean encodes) {
+        try {
+            return encodes ? URLEncoder.encode(text, "UTF-8") : URLDecoder.decode(text, "UTF-8");
+        } catch (final UnsupportedEncodingException e) {
+            throw new IllegalStateException("every Java has UTF-8", e);
         }
-        return change;
+    }
+
+    private static long change(final List<Leg> legs, final long accountId) {
+        return legs.stream().mapToLong(leg -> leg.to == accountId ? leg.amount : leg.from == accountId ? -leg.amount : 0).sum();
     }
 }

@@ -3,7 +3,11 @@ package io.suanpan.spring;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.spring.OutboxTable.Row;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
@@ -12,11 +16,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -41,15 +48,18 @@ final class Outbox implements AutoCloseable {
     private final SuanpanClient client;
     private final OutboxTable table;
     private final BooksTable books;
-    private final Accounts accounts;
+    private final Reservations reservations;
     private final WalletPostings postings;
     private final Counters counters;
     private final LongSupplier clockMs;
-    private final int reservationS;
+    /** Why the table cannot be trusted; null = it can. */
+    private final IllegalStateException tableFault;
     /** Rows to delete. A row that is lost from here is delivered again, without effect. */
     private final BlockingQueue<Row> delivered = new LinkedBlockingQueue<>(MAX_QUEUED);
     /** Reservations to release. A reservation that is lost from here expires. */
     private final Queue<Row> abandoned = new LinkedBlockingQueue<>(MAX_QUEUED);
+    /** Rows whose transactions have ended without telling how. A reservation that is lost from here expires. */
+    private final Queue<Row> doubtful = new LinkedBlockingQueue<>(MAX_QUEUED);
     private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor(task -> {
         final Thread thread = new Thread(task, "suanpan-outbox");
         thread.setDaemon(true);
@@ -60,16 +70,22 @@ final class Outbox implements AutoCloseable {
 
     Outbox(final SuanpanClient client, final DataSource dataSource, final SuanpanProperties properties, final Counters counters,
         final LongSupplier clockMs) {
-        this.table = new OutboxTable(dataSource);
+        this(client, dataSource, properties, counters, clockMs, "");
+    }
+
+    /** Creates an outbox whose tables have a suffix in their names. */
+    Outbox(final SuanpanClient client, final DataSource dataSource, final SuanpanProperties properties, final Counters counters,
+        final LongSupplier clockMs, final String suffix) {
+        this.table = new OutboxTable(dataSource, suffix);
         this.client = client;
-        this.books = new BooksTable(client, new JdbcTemplate(dataSource), table.background);
-        this.accounts = new Accounts(client);
+        this.books = new BooksTable(client, new JdbcTemplate(dataSource), table.background, suffix);
         this.postings = new WalletPostings(client);
-        this.rows = new RowWriter(accounts, new JdbcTemplate(dataSource), table.background, properties.getRows());
+        this.rows = new RowWriter(new Accounts(client), new JdbcTemplate(dataSource), table.background, properties.getRows());
         this.counters = counters;
         this.clockMs = clockMs;
-        this.reservationS = (int) TimeUnit.MILLISECONDS.toSeconds(properties.getReservationTimeout().toMillis());
+        this.reservations = new Reservations(client, (int) TimeUnit.MILLISECONDS.toSeconds(properties.getReservationTimeout().toMillis()));
         table.create();
+        this.tableFault = check(dataSource, properties.isCheckAtStart());
         if (properties.isRememberBooks()) {
             books.load();
         }
@@ -82,29 +98,43 @@ final class Outbox implements AutoCloseable {
 
     /** Makes a movement part of the transaction of this thread. If this throws, the call moves no money. */
     Receipt enlist(final Movement movement) {
+        if (tableFault != null) {
+            throw new IllegalStateException(tableFault.getMessage(), tableFault);
+        }
         table.requireTransaction();
         final Row row = new Row(movement.lock().toString(), UUID.randomUUID(), movement.encode());
-        for (int i = 0; i < MAX_CLAIMS; i++) {
-            if (table.claim(row)) {
-                return reserve(movement, row);
+        final List<Movement> pending = new ArrayList<>();
+        if (movement.isThaw()) { // the calls of one withdrawal take turns, and always lock in this order
+            for (final Movement.Kind kind : Arrays.asList(Movement.Kind.FREEZE, Movement.Kind.UNFREEZE, Movement.Kind.TAKE_FROZEN)) {
+                claim(new Row(kind.id(movement.number, 1).toString(), UUID.randomUUID(), null), movement)
+                    .ifPresent(own -> pending.add(own.movement));
             }
-            final Optional<Row> earlier = table.lock(row.id);
-            final Optional<Enlisted> own = earlier.flatMap(Outbox::inThisTransaction);
-            if (own.isPresent()) {
-                return own.get().repeat(movement);
-            }
-            earlier.ifPresent(this::takeOver);
         }
-        throw new OutcomeUnknownException("other transactions are working on " + movement, null);
+        final Optional<Enlisted> own = claim(row, movement);
+        return own.isPresent() ? own.get().repeat(movement) : reserve(movement, row, pending);
+    }
+
+    /** Delivers all committed rows on this thread, and deletes none. Returns the calls that the ledger declines, with the reason. */
+    Map<Movement, String> deliverAll() {
+        final Map<Movement, String> declined = new LinkedHashMap<>();
+        for (final Row row : table.all()) {
+            try {
+                deliver(row);
+            } catch (final WalletDeclinedException | NumberReusedException e) {
+                declined.put(Movement.decode(row.movement), e.getMessage());
+            }
+        }
+        return declined;
     }
 
     /** Does the background work once. One thread at a time. */
     void sweep() {
         try {
             deleteDelivered();
+            resolveDoubtful();
             List<Row> due;
             do {
-                due = table.due(clockMs.getAsLong());
+                due = tableFault == null ? table.due(clockMs.getAsLong()) : Collections.emptyList();
                 due.forEach(this::redeliver);
                 deleteDelivered();
             } while (due.size() == OutboxTable.PAGE);
@@ -130,23 +160,71 @@ final class Outbox implements AutoCloseable {
         }
     }
 
-    private Receipt reserve(final Movement movement, final Row row) {
+    /** Returns the fault of the table, unless it stops the start. */
+    private IllegalStateException check(final DataSource dataSource, final boolean stopsStart) {
+        try {
+            table.check();
+        } catch (final IllegalStateException e) {
+            if (stopsStart) {
+                throw e;
+            }
+            LOG.error("The outbox refuses all calls in transactions: {}", e.getMessage());
+            return e;
+        }
+        final List<String> others = Tables.withoutTransactions(new JdbcTemplate(dataSource));
+        if (!others.isEmpty()) {
+            LOG.warn("The tables {} do not follow transactions. An order in one of them can say paid, although no money has moved", others);
+        }
+        return null;
+    }
+
+    /** Takes the key of a row for this transaction. Returns the call of this transaction that has it already. */
+    private Optional<Enlisted> claim(final Row row, final Movement movement) {
+        for (int i = 0; i < MAX_CLAIMS; i++) {
+            if (table.claim(row)) {
+                return Optional.empty();
+            }
+            final Optional<Row> earlier = table.lock(row.id);
+            final Optional<Enlisted> own = earlier.flatMap(Outbox::inThisTransaction);
+            if (own.isPresent()) {
+                return own;
+            }
+            earlier.ifPresent(this::takeOver);
+        }
+        throw new OutcomeUnknownException("other transactions are working on " + movement, null);
+    }
+
+    private Receipt reserve(final Movement movement, final Row claimed, final List<Movement> pending) {
+        final AtomicReference<Row> tried = new AtomicReference<>(claimed);
         final Receipt receipt;
         try {
-            final WalletPostings.Attempt attempt = postings.reserve(movement, row.reservation, reservationS);
-            final WalletBalance now = accounts.balance(movement.wallet);
-            receipt = new Receipt(attempt.id, attempt.isMade, attempt.isMade ? now : movement.forecast(now));
+            receipt = reservations.reserve(movement,
+                () -> tried.updateAndGet(last -> new Row(last.id, UUID.randomUUID(), last.movement)).reservation, pending);
         } catch (final OutcomeUnknownException e) {
-            abandoned.offer(row);
+            abandoned.offer(tried.get());
             throw e;
         }
         if (receipt.isRepeat()) {
-            table.delete(row);
+            table.delete(claimed);
         } else {
-            TransactionSynchronizationManager.registerSynchronization(new Enlisted(movement, row, receipt));
-            table.promise(row, clockMs.getAsLong() + GRACE_MS);
+            TransactionSynchronizationManager.registerSynchronization(new Enlisted(movement, tried.get(), receipt));
+            table.promise(tried.get(), clockMs.getAsLong() + GRACE_MS);
         }
         return receipt;
+    }
+
+    private void resolveDoubtful() {
+        for (int left = doubtful.size(); left > 0; left--) {
+            final Row row = doubtful.remove();
+            try {
+                if (!table.isCommitted(row)) {
+                    abandoned.offer(row);
+                }
+            } catch (final DataAccessException | TransactionException e) { // the database is down, or a transaction has the key
+                doubtful.offer(row);
+                return;
+            }
+        }
     }
 
     private static Optional<Enlisted> inThisTransaction(final Row row) {
@@ -166,7 +244,8 @@ final class Outbox implements AutoCloseable {
 
     private void deliver(final Row row) {
         if (row.movement != null) {
-            final Movement movement = Movement.decode(row.movement);
+            final Movement read = Movement.decode(row.movement);
+            final Movement movement = Movement.isPlain(row.movement) ? read : reservations.restore(read, row.reservation, row.id);
             postings.deliver(movement, row.reservation);
             rows.mark(movement);
         }
@@ -181,7 +260,8 @@ final class Outbox implements AutoCloseable {
             throw e;
         } catch (final RuntimeException e) {
             LOG.error("Row {} of suanpan_outbox is committed, but its money has not moved; next try in a minute: {}", row.id, e.toString());
-            table.postpone(row, clockMs.getAsLong() + RETRY_MS, e.toString());
+            // A column in latin1 would refuse other characters.
+            table.postpone(row, clockMs.getAsLong() + RETRY_MS, e.toString().replaceAll("[^ -~]", "?"));
         }
     }
 
@@ -243,7 +323,7 @@ final class Outbox implements AutoCloseable {
         @Override
         public void afterCommit() {
             // Spring only lends a connection to the transaction of another database, and returns it without a commit.
-            if (!table.isBound() && !table.isPromised(row)) {
+            if (!table.isBound() && !table.isPromised(row, false)) {
                 throw new IllegalStateException(movement + " has moved no money: its transaction does not use the primary DataSource");
             }
             afterCompletion(STATUS_COMMITTED);
@@ -252,18 +332,23 @@ final class Outbox implements AutoCloseable {
         /** Asks the table, because the status does not tell of savepoints, or of a commit that the database made a rollback. */
         @Override
         public void afterCompletion(final int status) {
-            if (isFinished || status == STATUS_UNKNOWN) {
+            if (isFinished) {
                 return;
             }
             isFinished = true;
+            if (status == STATUS_UNKNOWN) {
+                doubtful.offer(row);
+                return;
+            }
             try {
-                if (!table.isPromised(row)) {
+                if (!table.isPromised(row, false) && !(status == STATUS_COMMITTED && table.isPromised(row, true))) {
                     release();
                 } else if (status == STATUS_COMMITTED) {
                     deliver(row);
                     delivered.offer(row);
                 }
             } catch (final RuntimeException e) {
+                doubtful.offer(row);
                 LOG.warn("{} is not finished; if its transaction has committed, the outbox delivers it later: {}", movement, e.toString());
             }
         }

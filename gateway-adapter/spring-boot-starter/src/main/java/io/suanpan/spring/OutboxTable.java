@@ -1,6 +1,10 @@
 package io.suanpan.spring;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -8,11 +12,13 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -23,6 +29,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class OutboxTable {
     static final int PAGE = 100;
+    /** More than the text of a payment with 100 shares. */
+    private static final int LONGEST_TEXT = 40_000;
+    private static final int WAIT_S = 2;
     private static final String CREATE = "CREATE TABLE IF NOT EXISTS suanpan_outbox (id VARCHAR(36) NOT NULL PRIMARY KEY, "
         + "reservation VARCHAR(36) NOT NULL, due_ms BIGINT NOT NULL, movement TEXT, problem TEXT)";
     private static final String INSERT = "INSERT INTO suanpan_outbox (id, reservation, due_ms) VALUES (?, ?, 0)";
@@ -35,10 +44,12 @@ final class OutboxTable {
 
     /** Transactions of the outbox's own thread. A pool may give connections that do not commit automatically. */
     final TransactionTemplate background;
+    private final String name;
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
 
-    OutboxTable(final DataSource dataSource) {
+    OutboxTable(final DataSource dataSource, final String suffix) {
+        this.name = "suanpan_outbox" + suffix;
         this.dataSource = dataSource;
         jdbc = new JdbcTemplate(dataSource);
         jdbc.setMaxRows(PAGE);
@@ -48,14 +59,36 @@ final class OutboxTable {
 
     /** Creates the table if it is missing, in a transaction of its own. */
     void create() {
+        Tables.createIfMissing(dataSource, name, named(CREATE));
+    }
+
+    /** Tries all that calls rely on with one row, in a transaction that rolls back. Throws with the cure. */
+    void check() {
+        Tables.requireTransactional(jdbc, name);
+        final Row row = new Row(UUID.randomUUID().toString(), UUID.randomUUID(), String.join("", Collections.nCopies(LONGEST_TEXT, "x")));
+        final String cure = ". Use the primary database, with a user who may select, insert, update and delete in this table: "
+            + Tables.withOptions(jdbc, named(CREATE));
+        final String fault;
         try {
-            if (!exists()) {
-                background.executeWithoutResult(status -> jdbc.execute(CREATE));
-            }
+            fault = background.execute(status -> {
+                status.setRollbackOnly();
+                if (!claim(row) || claim(new Row(row.id, UUID.randomUUID(), null))) {
+                    return "has no primary key";
+                }
+                promise(row, Long.MAX_VALUE);
+                final boolean isWhole = lock(row.id).filter(found -> row.movement.equals(found.movement)).isPresent();
+                delete(row);
+                claim(row);
+                return isWhole ? null : "cuts long texts";
+            });
         } catch (final DataAccessException e) {
-            if (!exists()) { // otherwise another instance was faster
-                throw new IllegalStateException("the table suanpan_outbox is missing and cannot be created; run: " + CREATE, e);
-            }
+            throw new IllegalStateException(
+                "the table " + name + " cannot be written (" + e.getMostSpecificCause().getMessage() + ")" + cure,
+                e);
+        }
+        final boolean isKept = background.execute(status -> jdbc.update(named(DELETE), row.key()) > 0);
+        if (fault != null || isKept) {
+            throw new IllegalStateException("the table " + name + " " + (isKept ? "keeps a row after a rollback" : fault) + cure);
         }
     }
 
@@ -77,14 +110,14 @@ final class OutboxTable {
         return jdbc.execute((ConnectionCallback<Boolean>) connection -> {
             final String database = connection.getMetaData().getDatabaseProductName();
             if ("PostgreSQL".equals(database)) { // an error would abort the transaction
-                return jdbc.update(INSERT + " ON CONFLICT DO NOTHING", row.key()) == 1;
+                return jdbc.update(named(INSERT + " ON CONFLICT DO NOTHING"), row.key()) == 1;
             }
             if ("MySQL".equals(database) || "MariaDB".equals(database)) { // an error would leave a shared lock, which causes deadlocks
-                jdbc.update(INSERT + " ON DUPLICATE KEY UPDATE id = id", row.key());
+                jdbc.update(named(INSERT + " ON DUPLICATE KEY UPDATE id = id"), row.key());
                 return lock(row.id).filter(found -> found.reservation.equals(row.reservation)).isPresent();
             }
             try {
-                jdbc.update(INSERT, row.key());
+                jdbc.update(named(INSERT), row.key());
                 return true;
             } catch (final DuplicateKeyException e) {
                 return false;
@@ -93,23 +126,54 @@ final class OutboxTable {
     }
 
     Optional<Row> lock(final String id) {
-        return jdbc.query(SELECT + "id = ? FOR UPDATE", ROW, id).stream().findFirst();
+        return jdbc.query(named(SELECT + "id = ? FOR UPDATE"), ROW, id).stream().findFirst();
     }
 
-    /** Adds the movement to a claimed row. */
+    /** Adds the movement and its final reservation to a row that this transaction has claimed. */
     void promise(final Row row, final long dueMs) {
-        if (jdbc.update("UPDATE suanpan_outbox SET movement = ?, due_ms = ? WHERE " + ONE, row.movement, dueMs, row.id,
-            row.reservation.toString()) != 1) {
+        if (jdbc.update("UPDATE " + name + " SET movement = ?, due_ms = ?, reservation = ? WHERE id = ?", row.movement, dueMs,
+            row.reservation.toString(), row.id) != 1) {
             throw new IllegalStateException("suanpan_outbox has lost the row of an open transaction; the table must support transactions");
         }
     }
 
-    boolean isPromised(final Row row) {
-        return jdbc.query(SELECT + ONE, ROW, row.key()).stream().anyMatch(found -> found.movement != null);
+    /**
+     * Whether the table has the movement of a row. It also answers after the time of the thread's transaction has run out.
+     *
+     * @param locks true = wait for the row, which also keeps a proxy from asking a replica
+     */
+    boolean isPromised(final Row row, final boolean locks) {
+        final Connection connection = DataSourceUtils.getConnection(dataSource);
+        try (PreparedStatement query = connection.prepareStatement(named(SELECT + ONE + (locks ? " FOR UPDATE" : "")))) {
+            query.setString(1, row.id);
+            query.setString(2, row.reservation.toString());
+            try (ResultSet found = query.executeQuery()) {
+                return found.next() && found.getString("movement") != null;
+            }
+        } catch (final SQLException e) {
+            throw new DataAccessResourceFailureException(name + " cannot be read", e);
+        } finally {
+            DataSourceUtils.releaseConnection(connection, dataSource);
+        }
+    }
+
+    /** Whether the transaction of a row has committed it. Waits shortly for its end, in a transaction of its own. */
+    boolean isCommitted(final Row row) {
+        final TransactionTemplate brief = new TransactionTemplate(background.getTransactionManager(), background);
+        brief.setTimeout(WAIT_S);
+        return brief.execute(status -> {
+            status.setRollbackOnly();
+            return !claim(new Row(row.id, UUID.randomUUID(), null)) && isPromised(row, true);
+        });
+    }
+
+    /** Reads all committed rows. */
+    List<Row> all() {
+        return new JdbcTemplate(dataSource).query(named(SELECT + "movement IS NOT NULL ORDER BY due_ms"), ROW);
     }
 
     void delete(final Row row) {
-        jdbc.update(DELETE, row.key());
+        jdbc.update(named(DELETE), row.key());
     }
 
     /** Deletes rows in a transaction of its own. */
@@ -117,34 +181,29 @@ final class OutboxTable {
         if (!rows.isEmpty()) {
             final List<Object[]> keys = rows.stream().sorted(Comparator.comparing(row -> row.id)).map(Row::key)
                 .collect(Collectors.toList());
-            background.executeWithoutResult(status -> jdbc.batchUpdate(DELETE, keys));
+            background.executeWithoutResult(status -> jdbc.batchUpdate(named(DELETE), keys));
         }
     }
 
     /** Reads a page of committed rows, in a transaction of its own. */
     List<Row> due(final long nowMs) {
-        return background.execute(status -> jdbc.query(SELECT + "due_ms <= ? ORDER BY due_ms", ROW, nowMs));
+        return background.execute(status -> jdbc.query(named(SELECT + "due_ms <= ? ORDER BY due_ms"), ROW, nowMs));
     }
 
     /** Sets the time of the next delivery, and the problem unless it is null, in a transaction of its own. */
     void postpone(final Row row, final long dueMs, final String problem) {
-        background.executeWithoutResult(status -> jdbc.update(POSTPONE, dueMs, problem, row.id, row.reservation.toString()));
+        background.executeWithoutResult(status -> jdbc.update(named(POSTPONE), dueMs, problem, row.id, row.reservation.toString()));
     }
 
     void count(final Counters counters) {
-        jdbc.query("SELECT COUNT(*), COUNT(problem) FROM suanpan_outbox", row -> {
+        jdbc.query("SELECT COUNT(*), COUNT(problem) FROM " + name, row -> {
             counters.outboxRows = row.getLong(1);
             counters.stuckRows = row.getLong(2);
         });
     }
 
-    private boolean exists() {
-        try {
-            jdbc.query(SELECT + "1 = 0", ROW);
-            return true;
-        } catch (final DataAccessException e) {
-            return false;
-        }
+    private String named(final String sql) {
+        return sql.replace("suanpan_outbox", name);
     }
 
     /** Row of the table. */

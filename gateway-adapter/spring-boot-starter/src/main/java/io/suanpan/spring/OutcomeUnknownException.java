@@ -10,6 +10,7 @@ public final class OutcomeUnknownException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     OutcomeUnknownException(final String why, final Throwable cause) {
-        super("the outcome is unknown; repeat the same call later: " + why, cause);
+        super(LedgerCheck.cure(why).map(cure -> "the ledger refuses this application: " + why + ". " + cure + ", and repeat the same call")
+            .orElse("the outcome is unknown; repeat the same call later: " + why), cause);
     }
 }

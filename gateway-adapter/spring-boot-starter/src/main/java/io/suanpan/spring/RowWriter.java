@@ -1,11 +1,19 @@
 package io.suanpan.spring;
 
+import io.suanpan.client.Transfer;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Currency;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -21,12 +29,17 @@ final class RowWriter {
     private static final int MAX_MARKED = 1_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(RowWriter.class);
 
+    /** Whether somebody else keeps the rows. */
+    volatile boolean isOff;
     private final Accounts accounts;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
     private final List<Target> targets = new ArrayList<>();
     private final Set<Wallet> marked = ConcurrentHashMap.newKeySet();
+    /** Movements whose other wallets only the ledger knows. */
+    private final Queue<Movement> priced = new LinkedBlockingQueue<>(MAX_MARKED);
     private boolean isFailing;
+    private boolean hasWarnedOfOwner;
 
     RowWriter(final Accounts accounts, final JdbcTemplate jdbc, final TransactionTemplate transaction,
         final List<SuanpanProperties.Rows> tables) {
@@ -41,16 +54,27 @@ final class RowWriter {
     void mark(final Movement movement) {
         mark(movement.wallet);
         movement.shares.forEach(share -> mark(share.wallet));
+        if (movement.isLedgerPriced() && !isOff && !targets.isEmpty()) {
+            priced.offer(movement);
+        }
     }
 
     void mark(final Wallet wallet) {
-        if (targets.stream().anyMatch(target -> target.has(wallet)) && marked.size() < MAX_MARKED) {
+        if (!isOff && targets.stream().anyMatch(target -> target.has(wallet)) && wallet.isExact() && marked.size() < MAX_MARKED) {
             marked.add(wallet);
         }
     }
 
     /** Writes all marked wallets. A wallet that fails stays marked. */
     void flush() {
+        for (Movement movement = priced.peek(); movement != null; movement = priced.peek()) {
+            final Attempts attempts = new Attempts(accounts, movement.paymentNumber);
+            final Transfer payment = attempts.record(attempts.find(Movement.Kind.PAY, false).id);
+            for (final Transfer leg : payment.legs().isEmpty() ? Collections.singletonList(payment) : payment.legs()) {
+                accounts.wallet(leg.creditAccountId(), movement.wallet.currency()).ifPresent(this::mark);
+            }
+            priced.remove();
+        }
         boolean hasFailed = false;
         for (final Wallet wallet : new ArrayList<>(marked)) {
             marked.remove(wallet);
@@ -86,6 +110,10 @@ final class RowWriter {
         private final boolean isDecimal;
         private final boolean isOwnerText;
         private final String update;
+        /** Query for the owners that the database takes for equal to one; null = they are numbers. */
+        private final String similar;
+        /** Condition that only the bytes of an owner meet; null = the database has none. */
+        private final String exact;
 
         Target(final String name, final SuanpanProperties.Rows rows) {
             kind = rows.getKind();
@@ -102,16 +130,34 @@ final class RowWriter {
             } catch (final DataAccessException e) {
                 throw new IllegalArgumentException(name + ": the table " + rows.getTable() + " must have the columns " + columns, e);
             }
+            final String owner = rows.getOwnerColumn();
+            similar = isOwnerText ? "SELECT " + owner + " FROM " + rows.getTable() + " WHERE " + owner + " = ?" : null;
+            exact = Tables.isMySql(jdbc) ? " AND HEX(CONVERT(" + owner + " USING utf8mb4)) = ?" : null;
         }
 
         boolean has(final Wallet wallet) {
-            return wallet.kind() == kind && wallet.currency().equals(currency);
+            return wallet.kind() == kind && wallet.currency().equals(currency)
+                && (isOwnerText || wallet.owner().matches("0|-?[1-9][0-9]{0,18}")); // 007 is another wallet than 7
         }
 
         void write(final Wallet wallet, final WalletBalance balance) {
-            final Object owner = isOwnerText ? wallet.owner() : Long.valueOf(wallet.owner());
-            jdbc.update(update, amount(wallet, balance.balance()), amount(wallet, balance.frozen()), balance.version(), owner,
-                balance.version());
+            final List<Object> values = new ArrayList<>(Arrays.asList(amount(wallet, balance.balance()), amount(wallet, balance.frozen()),
+                balance.version(), isOwnerText ? wallet.owner() : Long.valueOf(wallet.owner()), balance.version()));
+            // A collation can ignore case, accents and spaces, and a character set can turn letters into question marks.
+            final List<Boolean> matches = similar == null ? Collections.emptyList() : jdbc.query(similar,
+                (row, index) -> wallet.owner().equals(row.getMetaData().getColumnType(1) == Types.CHAR
+                    ? row.getString(1).replaceAll(" +$", "") : row.getString(1)),
+                wallet.owner());
+            if (!matches.contains(false)) {
+                jdbc.update(update, values.toArray());
+            } else if (matches.contains(true) && exact != null) {
+                values.add(String.format("%X", new BigInteger(1, wallet.owner().getBytes(StandardCharsets.UTF_8))));
+                jdbc.update(update + exact, values.toArray());
+            } else if (!hasWarnedOfOwner) {
+                hasWarnedOfOwner = true;
+                LOG.warn("The row of the wallet {} is not written, because the database finds a row with another spelling of its owner",
+                    wallet);
+            }
         }
 
         private BigDecimal amount(final Wallet wallet, final long minorUnits) {

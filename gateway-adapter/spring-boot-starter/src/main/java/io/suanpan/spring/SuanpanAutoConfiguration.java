@@ -8,6 +8,7 @@ import io.suanpan.client.ClientBuilder;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
@@ -28,7 +29,12 @@ public class SuanpanAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     SuanpanClient suanpanClient(final SuanpanProperties properties) throws IOException, NoSuchAlgorithmException {
-        final ClientBuilder builder = SuanpanClient.at(properties.getAddresses().toArray(new String[0]));
+        return client(properties, properties.getAddresses());
+    }
+
+    static SuanpanClient client(final SuanpanProperties properties, final List<String> addresses)
+        throws IOException, NoSuchAlgorithmException {
+        final ClientBuilder builder = SuanpanClient.at(addresses.toArray(new String[0]));
         if (properties.getKey() != null) {
             builder.key(properties.getKey());
         }
@@ -47,8 +53,11 @@ public class SuanpanAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    WalletOperations walletOperations(final SuanpanClient client, final ObjectProvider<Outbox> outbox, final Counters counters) {
-        return new LedgerWallets(client, outbox.getIfAvailable(), counters);
+    WalletOperations walletOperations(final SuanpanClient client, final ObjectProvider<Outbox> outbox, final Counters counters,
+        final SuanpanProperties properties) {
+        final Outbox found = outbox.getIfAvailable(); // first, because it tells the client which books to expect
+        LedgerCheck.atStart(client, properties);
+        return new LedgerWallets(client, found, counters);
     }
 
     @Configuration(proxyBeanMethods = false)

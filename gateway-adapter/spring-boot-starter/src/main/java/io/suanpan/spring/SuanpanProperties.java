@@ -26,6 +26,8 @@ public final class SuanpanProperties {
     private Duration reservationTimeout = Duration.ofHours(1);
     /** Whether the table suanpan_books remembers the ledger across restarts. Turn it off only if each start has a new ledger. */
     private boolean rememberBooks = true;
+    /** Whether a wrong key, port, certificate or outbox table stops the start. */
+    private boolean checkAtStart = true;
     /** Tables of the application that get a copy of the balances. */
     private List<Rows> rows = new ArrayList<>();
 
@@ -83,6 +85,14 @@ public final class SuanpanProperties {
 
     public void setRememberBooks(final boolean value) {
         rememberBooks = value;
+    }
+
+    public boolean isCheckAtStart() {
+        return checkAtStart;
+    }
+
+    public void setCheckAtStart(final boolean value) {
+        checkAtStart = value;
     }
 
     public List<Rows> getRows() {

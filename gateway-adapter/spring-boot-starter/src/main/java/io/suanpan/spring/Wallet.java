@@ -2,6 +2,7 @@ package io.suanpan.spring;
 
 import io.suanpan.client.DerivedIds;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Currency;
 import java.util.UUID;
 
@@ -21,16 +22,23 @@ public final class Wallet {
     /** Kind of the one account in each currency that stands for all money outside the wallets. It has no guard. */
     static final int OUTSIDE = 1001;
 
+    private static final int LABEL_BYTES = 64;
+
     final UUID hash;
     private final String owner;
     private final int kind;
     private final Currency currency;
 
     Wallet(final String owner, final int kind, final Currency currency) {
-        this.owner = Movement.checked("owner", owner);
+        this(Movement.checked("owner", owner), kind, currency, DerivedIds.of("wallet " + currency.getCurrencyCode(), owner, kind));
+    }
+
+    /** Names a wallet by the hash in its accounts, for which the owner may be only a likeness. */
+    Wallet(final String owner, final int kind, final Currency currency, final UUID hash) {
+        this.owner = owner;
         this.kind = kind;
         this.currency = currency;
-        this.hash = DerivedIds.of("wallet " + currency.getCurrencyCode(), owner, kind);
+        this.hash = hash;
     }
 
     /** Your id of the owner. */
@@ -61,6 +69,21 @@ public final class Wallet {
     /** Converts minor units to the main unit of the currency: 9940 to 99.40. */
     public BigDecimal decimal(final long minorUnits) {
         return BigDecimal.valueOf(minorUnits, currency.getDefaultFractionDigits());
+    }
+
+    /** Owner as the ledger shows it: cut if it has more than 64 bytes. */
+    String label() {
+        String label = owner;
+        for (int end = owner.length(); label.getBytes(StandardCharsets.UTF_8).length > LABEL_BYTES;) {
+            end = owner.offsetByCodePoints(end, -1);
+            label = owner.substring(0, end) + "…";
+        }
+        return label;
+    }
+
+    /** Whether the owner is the true one. */
+    boolean isExact() {
+        return equals(new Wallet(owner, kind, currency));
     }
 
     Wallet outside() {

@@ -1,19 +1,47 @@
 package io.suanpan.spring;
 
 import io.suanpan.client.Reason;
+import java.util.OptionalLong;
 
 /**
  * Thrown when the ledger declines a call. The number has moved no money, and no earlier request with it can still
  * arrive. A new call with the same number is judged again, for example after a top-up.
  */
 public final class WalletDeclinedException extends RuntimeException {
+    static final long NO_FIGURE = Long.MIN_VALUE;
     private static final long serialVersionUID = 1;
 
     private final Reason reason;
+    private final transient Wallet wallet;
+    private final long amount;
+    private final long available;
 
     WalletDeclinedException(final Object call, final Reason reason) {
-        super(call + " was declined: " + reason.text());
+        this(call, reason, null, 0, NO_FIGURE);
+    }
+
+    WalletDeclinedException(final Object call, final Reason reason, final Wallet wallet, final long amount, final long available) {
+        super(call + " was declined: " + reason.text() + (wallet == null ? "" : "; wallet " + wallet + ", amount " + wallet.decimal(amount)
+            + (available == NO_FIGURE ? "" : ", available " + wallet.decimal(available))));
         this.reason = reason;
+        this.wallet = wallet;
+        this.amount = amount;
+        this.available = available;
+    }
+
+    /** Wallet that has caused the decline; the wallet of the call if there is no such one. Null after deserialization. */
+    public Wallet wallet() {
+        return wallet;
+    }
+
+    /** Amount that the wallet should give or receive, in minor units. */
+    public long amount() {
+        return amount;
+    }
+
+    /** Most that would have been accepted, in minor units; empty if the amount was not the reason. */
+    public OptionalLong available() {
+        return available == NO_FIGURE ? OptionalLong.empty() : OptionalLong.of(available);
     }
 
     /** Result code of the ledger. */

@@ -16,7 +16,8 @@ import java.util.UUID;
  *
  * <p><strong>Numbers.</strong> {@code number} is your business number, such as the order number: 1 to 100 bytes, and the
  * same in every retry. It moves money once, in the whole ledger. Each operation has its own numbers; {@code debit} and
- * {@code pay} share theirs.
+ * {@code pay} share theirs. Give {@code freeze}, {@code takeFrozen} and {@code unfreeze} of one withdrawal the same number: then
+ * it cannot use the frozen money of another.
  *
  * <p><strong>Outcomes.</strong> A call that returns has succeeded. Otherwise it throws {@link WalletDeclinedException},
  * {@link OutcomeUnknownException}, {@link NumberReusedException}, or {@link IllegalArgumentException} for bad input.
@@ -45,6 +46,24 @@ public interface WalletOperations {
 
     /** Pays 1 to 100 different wallets: all of them or none. */
     Receipt pay(String number, Wallet payer, Share... shares);
+
+    /**
+     * Pays one wallet, out of which the ledger takes the fees of a rule ({@code docs/integrate/fees.md}). It shares its numbers with
+     * {@link #pay}.
+     */
+    default Receipt payByRule(final String number, final Wallet payer, final Wallet payee, final Amount amount, final String rule) {
+        throw new UnsupportedOperationException("payByRule");
+    }
+
+    /** Gives back an amount of a {@link #payByRule}. Each fee comes back in proportion. */
+    default Receipt refundWithFees(final String number, final String paymentNumber, final Wallet payer, final Amount amount) {
+        throw new UnsupportedOperationException("refundWithFees");
+    }
+
+    /** Gives back all that is left of any payment, with all its shares and fees. */
+    default Receipt refundAll(final String number, final String paymentNumber, final Wallet payer) {
+        throw new UnsupportedOperationException("refundAll");
+    }
 
     /** Gives back money of a {@link #pay}. Each wallet gives back its share, in total at most what it has received. */
     Receipt refund(String number, String paymentNumber, Wallet payer, Share... shares);

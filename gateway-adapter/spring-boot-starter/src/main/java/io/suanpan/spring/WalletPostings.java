@@ -4,30 +4,35 @@ import io.suanpan.client.Batch;
 import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.DerivedIds;
+import io.suanpan.client.Legs;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
+import io.suanpan.spring.Movement.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Makes each movement once in the ledger. Thread-safe and without state, so any number of processes can use one number.
  *
- * <p>A business number has the attempts 1, 2, 3 and so on. The id of an attempt is the id of its first leg. An attempt
- * is sent only when the ledger has burnt the id of the attempt before. So at most one attempt succeeds.
+ * <p>A business number has the {@link Attempts} 1, 2, 3 and so on. An attempt is sent only when the ledger has burnt the lock of the
+ * attempt before. So at most one attempt succeeds.
  *
- * <p>The ledger burns only the id of the leg that it declines, and only for some reasons. So this class <em>seals</em>
- * an attempt before it reports a decline: it burns the id with a command that must fail. After that no late request can
- * pay, whatever its legs are.
+ * <p>The ledger burns only the id that it declines, and only for some reasons. So this class <em>seals</em> an attempt before it
+ * reports a decline: it burns the lock with a command that must fail. After that no late request can pay, whatever its legs are.
  */
 final class WalletPostings {
     private static final UUID NO_HOLD = DerivedIds.of("wallet seal", "no hold has this id", 1);
+    private static final int MAX_RACES = 100;
 
     private final SuanpanClient client;
     private final Accounts accounts;
@@ -47,55 +52,104 @@ final class WalletPostings {
 
     /** Moves the money now. */
     Attempt post(final Movement movement) {
-        while (true) {
-            final Attempt attempt = current(movement.kind, movement.number);
+        Outcome outcome = null;
+        for (int race = 0; race < MAX_RACES; race++) {
+            final Attempt attempt = prepare(movement, Collections.emptyList());
             if (attempt.isMade) {
-                return repeat(movement, attempt);
-            }
-            final List<Command> legs = legs(movement, attempt);
-            final Reason result = legs.isEmpty() ? Reason.ORIGINAL_NOT_FOUND : send(legs);
-            if (result == Reason.OK) {
                 return attempt;
             }
-            if (result != Reason.HOLD_NOT_FOUND) { // otherwise a concurrent call has sealed the attempt before it was judged
-                return declineOrRepeat(movement, attempt, result);
+            final List<Command> commands = commands(movement, attempt);
+            if (commands.isEmpty()) {
+                return decline(movement, attempt, declined(movement, Reason.ORIGINAL_NOT_FOUND));
+            }
+            commands.addAll(0, attempt.prefix());
+            outcome = send(commands);
+            if (outcome.status() == Outcome.Status.SUCCEEDED) {
+                return attempt;
+            }
+            if (!hasLostRace(outcome.reason())) {
+                if (!outcome.id().equals(attempt.id)) { // the id of a later leg may be burnt, so the next attempt needs other ids
+                    seal(attempt.id);
+                }
+                return decline(movement, attempt, declined(movement, attempt.id, outcome));
             }
         }
+        throw new OutcomeUnknownException("other requests have taken the ids of " + movement + ": " + outcome.text(), null);
     }
 
     /**
-     * Reserves the money with one hold for each leg, unless the movement is made already.
+     * Finds the attempt of a movement. Throws if its number was used for something else, or the movement breaks a rule of the starter.
      *
-     * @param reservation a new random id. No other call shares these holds, so releasing them can harm no other call
+     * @param pending movements that the same transaction will make before it
      */
-    Attempt reserve(final Movement movement, final UUID reservation, final int timeoutS) {
-        final Attempt attempt = current(movement.kind, movement.number);
+    Attempt prepare(final Movement movement, final List<Movement> pending) {
+        final Attempts attempts = new Attempts(accounts, movement.number);
+        final Attempt attempt = attempts.find(movement);
         if (attempt.isMade) {
             return repeat(movement, attempt);
         }
-        final List<Command> holds = new ArrayList<>();
-        for (final Share share : movement.shares) {
-            holds.add(leg(Command.hold(), movement, share).code(Movement.RESERVATION_CODE).timeoutS(timeoutS)
-                .id(DerivedIds.leg(reservation, holds.size() + 1)).reference(movement.number));
+        if (attempt.isCancelled) {
+            return decline(movement, attempt, declined(movement, Reason.ALREADY_REVERSED));
         }
-        final Reason refundable = movement.kind == Movement.Kind.REFUND ? judgeRefund(movement) : Reason.OK;
-        final Reason result = refundable == Reason.OK ? send(holds) : refundable;
-        return result == Reason.OK ? attempt : declineOrRepeat(movement, attempt, result);
+        final long limit = movement.isThaw() ? new FrozenMoney(attempts, movement, pending).limit(attempt) : Long.MAX_VALUE;
+        return movement.amount() <= limit ? attempt : decline(movement, attempt,
+            new WalletDeclinedException(movement, Reason.EXCEEDS_CREDITS, movement.wallet, movement.amount(), limit));
+    }
+
+    /** Returns the money that a movement needs. Throws the declines that its holds would not show, without sealing. */
+    List<Leg> judge(final Movement movement, final Attempt attempt) {
+        if (movement.isLedgerPriced()) {
+            final List<Command> commands = commands(movement, attempt);
+            if (commands.isEmpty()) {
+                throw declined(movement, Reason.ORIGINAL_NOT_FOUND);
+            }
+            final UUID id = UUID.randomUUID();
+            final Outcome dry = send(Collections.singletonList(commands.get(0).id(id).dryRun()));
+            // A payment may lack money only because of a dead reservation. Its hold will tell.
+            final boolean isLeftToHold = !movement.withFees && dry.reason() == Reason.EXCEEDS_CREDITS;
+            if (dry.status() != Outcome.Status.SUCCEEDED && !isLeftToHold) {
+                throw declined(movement, id, dry);
+            }
+            return movement.withFees ? net(movement, dry) : movement.legs();
+        }
+        if (movement.kind == Kind.REFUND) {
+            final Map<Long, Transfer> originals = originals(movement);
+            for (final Share share : movement.shares) {
+                final Transfer original = originals.get(share.wallet.accountId());
+                if (original == null) {
+                    throw declined(movement, Reason.ORIGINAL_NOT_FOUND);
+                }
+                if (share.amount > original.amount() - original.refunded()) {
+                    throw new WalletDeclinedException(movement, Reason.EXCEEDS_ORIGINAL_AMOUNT, share.wallet, share.amount,
+                        original.amount() - original.refunded());
+                }
+            }
+        }
+        return movement.legs();
+    }
+
+    /** One hold for each leg, with ids that follow from a reservation. */
+    static List<Command> holds(final Movement movement, final List<Leg> legs, final UUID reservation) {
+        final List<Command> holds = new ArrayList<>();
+        for (final Leg leg : legs) {
+            holds.add(posting(Command.hold(), movement, leg).id(DerivedIds.leg(reservation, holds.size() + 1)));
+        }
+        return holds;
     }
 
     /** Ends a reservation and moves its money in one step, so that nobody can spend it in between. Can be repeated. */
     void deliver(final Movement movement, final UUID reservation) {
-        final Attempt attempt = current(movement.kind, movement.number);
-        final List<Command> legs = legs(movement, attempt);
-        if (!attempt.isMade && !legs.isEmpty()) {
+        final Attempt attempt = prepare(movement, Collections.emptyList());
+        if (!attempt.isMade) {
+            final List<Command> commands = commands(movement, attempt);
             final List<Command> chain = reversals(movement, reservation);
-            chain.addAll(legs);
-            if (send(chain) == Reason.OK) {
+            chain.addAll(attempt.prefix());
+            chain.addAll(commands);
+            if (!commands.isEmpty() && send(chain).status() == Outcome.Status.SUCCEEDED) {
                 return;
             }
+            post(movement); // its reservation has ended, or a leg is declined. After a decline the money stays reserved
         }
-        // It is made already, its reservation has ended, or a leg is declined. After a decline the money stays reserved.
-        post(movement);
         release(movement, reservation);
     }
 
@@ -108,76 +162,168 @@ final class WalletPostings {
 
     /** Finds the id of a payment that was made, or else seals its current attempt. */
     Optional<UUID> resolvePayment(final String number) {
-        final Attempt attempt = current(Movement.Kind.PAY, number);
-        return attempt.isMade || !seal(attempt) ? Optional.of(attempt.id) : Optional.empty();
-    }
-
-    /** Finds the first attempt that is not burnt. The burnt attempts have no gaps, so the search can take growing steps. */
-    private Attempt current(final Movement.Kind kind, final String number) {
-        int burnt = 0;
-        int step = 1;
-        while (true) {
-            final UUID id = kind.id(number, burnt + step);
-            final Reason result = accounts.read(Transfer.read(id)).result();
-            if (result == Reason.DECLINED || result == Reason.ALREADY_REVERSED) {
-                burnt += step;
-                step = burnt == 1 ? 1 : 2 * step;
-            } else if (step > 1) {
-                step = 1;
-            } else {
-                return new Attempt(id, result == Reason.OK);
-            }
+        Attempt attempt = new Attempts(accounts, number).find(Kind.PAY, false);
+        if (!attempt.isMade && !seal(attempt.lock)) {
+            attempt = new Attempts(accounts, number).find(Kind.PAY, false);
         }
+        return attempt.isMade ? Optional.of(attempt.id) : Optional.empty();
     }
 
-    private Attempt declineOrRepeat(final Movement movement, final Attempt attempt, final Reason reason) {
-        if (seal(attempt)) {
-            throw new WalletDeclinedException(movement, reason);
+    /** Seals an attempt and throws its decline. Returns a repeat if it is too late: the attempt was made. */
+    Attempt decline(final Movement movement, final Attempt attempt, final WalletDeclinedException decline) {
+        if (seal(attempt.lock)) {
+            throw decline;
         }
-        return repeat(movement, attempt);
+        return repeat(movement, new Attempts(accounts, movement.number).find(movement));
     }
 
-    /** Burns the id of an attempt. Returns false if it is too late: the attempt was made. */
-    private boolean seal(final Attempt attempt) {
-        return answered(client.execute(Command.release(NO_HOLD).id(attempt.id))).reason() != Reason.EXISTS_WITH_DIFFERENT_FLAGS;
-    }
-
-    /** Lets the ledger compare a movement with the attempt that was made. This cannot move money: the first id exists. */
-    private Attempt repeat(final Movement movement, final Attempt attempt) {
-        final List<Command> legs = legs(movement, attempt);
-        if (legs.isEmpty() || send(legs) != Reason.OK) {
+    /** Compares a movement with the attempt that was made. */
+    Attempt repeat(final Movement movement, final Attempt attempt) {
+        if (!attempt.isMade) {
+            throw new OutcomeUnknownException("the ledger has not shown the record of " + movement, null);
+        }
+        if (!(movement.kind == Kind.REFUND ? isSameRefund(movement, attempt) : isSameTransfer(movement, attempt))) {
             throw new NumberReusedException(movement);
         }
-        return new Attempt(attempt.id, true);
+        return attempt;
     }
 
-    private Reason send(final List<Command> chain) {
-        final Outcome outcome = answered(client.execute(Chain.of(chain)));
-        return outcome.status() == Outcome.Status.SUCCEEDED ? Reason.OK : outcome.reason();
-    }
-
-    /** Commands of an attempt; none for a refund with a share that its payment does not have. */
-    private List<Command> legs(final Movement movement, final Attempt attempt) {
-        final boolean isRefund = movement.kind == Movement.Kind.REFUND;
-        final Map<Long, Original> originals = isRefund ? originals(movement) : Collections.emptyMap();
-        final List<Command> legs = new ArrayList<>();
-        for (final Share share : movement.shares) {
-            final Original original = originals.get(share.wallet.accountId());
-            if (isRefund && original == null) {
-                return new ArrayList<>();
+    /** Commands that move the money of an attempt; none for a refund that does not fit its payment. */
+    List<Command> commands(final Movement movement, final Attempt attempt) {
+        final List<Command> commands = new ArrayList<>();
+        if (movement.kind == Kind.REFUND) {
+            commands.addAll(refunds(movement));
+        } else {
+            for (final Leg leg : movement.legs()) {
+                final Command command = posting(movement.rule == null ? Command.transfer() : Command.pay(movement.rule), movement, leg);
+                commands.add((attempt.previous == null ? command : command.previousId(attempt.previous)).code(movement.kind.code));
             }
-            final Command leg = isRefund ? Command.refund(original.id).amount(share.amount)
-                : leg(Command.transfer(), movement, share).code(movement.kind.code);
-            legs.add(leg.id(DerivedIds.leg(attempt.id, legs.size() + 1)).reference(movement.number));
+        }
+        for (int i = 0; i < commands.size(); i++) {
+            commands.get(i).id(DerivedIds.leg(attempt.id, i + 1)).reference(movement.number);
+        }
+        return commands;
+    }
+
+    /** Describes the decline of the commands or holds of a movement, whose first has an id. */
+    WalletDeclinedException declined(final Movement movement, final UUID first, final Outcome outcome) {
+        if (movement.isLedgerPriced()) {
+            return declinedWithFees(movement, first, outcome);
+        }
+        final List<Leg> legs = movement.legs();
+        final int index = IntStream.range(0, legs.size()).filter(i -> DerivedIds.leg(first, i + 1).equals(outcome.id())).findFirst()
+            .orElse(0);
+        final Leg leg = legs.get(index);
+        final Wallet wallet = movement.owner(isOfReceiver(outcome.reason()) ? leg.to : leg.from);
+        final boolean isSum = outcome.reason() == Reason.EXCEEDS_CREDITS || outcome.reason() == Reason.EXCEEDS_VELOCITY_AMOUNT;
+        if (!isSum) {
+            return new WalletDeclinedException(movement, outcome.reason(), wallet, leg.amount, available(outcome));
+        }
+        // The ledger names what the legs before this one have left.
+        return new WalletDeclinedException(movement, outcome.reason(), wallet, Movement.taken(legs, leg.from),
+            outcome.available() + Movement.taken(legs.subList(0, index), leg.from));
+    }
+
+    Outcome send(final List<Command> chain) {
+        return answered(client.execute(Chain.of(chain)));
+    }
+
+    /** Whether another request has taken or burnt an id since the search. */
+    private static boolean hasLostRace(final Reason reason) {
+        return reason.name().startsWith("EXISTS") || reason == Reason.HOLD_NOT_FOUND || reason == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED;
+    }
+
+    /** Burns an id. Returns false if it is too late: a command has it. */
+    private boolean seal(final UUID id) {
+        return answered(client.execute(Command.release(NO_HOLD).id(id))).reason() != Reason.EXISTS_WITH_DIFFERENT_FLAGS;
+    }
+
+    /** Lets the ledger compare. This cannot move money: the first id exists. */
+    private boolean isSameRefund(final Movement movement, final Attempt attempt) {
+        final List<Command> commands = commands(movement, attempt);
+        return !commands.isEmpty() && send(commands).status() == Outcome.Status.SUCCEEDED;
+    }
+
+    /** Compares only accounts, amounts and rule, because another sender may have used another command or code. */
+    private boolean isSameTransfer(final Movement movement, final Attempt attempt) {
+        final List<Leg> legs = movement.legs();
+        final List<Transfer> made = accounts.read(Transfer.readAll(
+            IntStream.rangeClosed(1, legs.size() + 1).mapToObj(leg -> DerivedIds.leg(attempt.id, leg)).collect(Collectors.toList())));
+        for (int i = 0; i < legs.size(); i++) {
+            final Transfer record = made.get(i);
+            if (record.result() != Reason.OK || "hold".equals(record.kind()) || record.amount() != legs.get(i).amount
+                || record.debitAccountId() != legs.get(i).from || record.creditAccountId() != legs.get(i).to) {
+                return false;
+            }
+        }
+        return Objects.equals(movement.rule, whole(made.get(0).legs()).rule())
+            && (movement.rule != null || made.get(legs.size()).result() != Reason.OK);
+    }
+
+    private static Legs whole(final Legs legs) {
+        if (legs.areOmitted()) {
+            throw new OutcomeUnknownException("the node has no room for the legs in its answer", null);
         }
         return legs;
     }
 
-    private static Command leg(final Command command, final Movement movement, final Share share) {
-        return command.debitAccountId(movement.from(share)).creditAccountId(movement.to(share)).amount(share.amount)
-            .ledger(movement.wallet.currency().getNumericCode());
+    private List<Command> refunds(final Movement refund) {
+        final Map<Long, Transfer> originals = originals(refund);
+        final List<Command> commands = new ArrayList<>();
+        if (refund.withFees && !originals.isEmpty()) {
+            final Command command = Command.refund(originals.values().iterator().next().id()).proportionalFees();
+            if (refund.amount() != Movement.ALL && originals.size() > 1) {
+                throw new IllegalArgumentException("paymentNumber: " + refund.paymentNumber + " was paid in shares; name each in refund");
+            }
+            commands.add(refund.amount() == Movement.ALL ? command : command.amount(refund.amount()));
+            return commands;
+        }
+        for (final Share share : refund.shares) {
+            final Transfer original = originals.get(share.wallet.accountId());
+            if (original == null) {
+                return new ArrayList<>();
+            }
+            commands.add(Command.refund(original.id()).amount(share.amount));
+        }
+        return commands;
     }
 
+    /** Legs that the payer has paid in the payment of a refund, in their order, by the account that has received them. */
+    private Map<Long, Transfer> originals(final Movement refund) {
+        final Attempts attempts = new Attempts(accounts, refund.paymentNumber);
+        final UUID payment = attempts.find(Kind.PAY, false).id;
+        final Map<Long, Transfer> originals = new LinkedHashMap<>();
+        for (int number = 1;; number++) {
+            final Transfer leg = attempts.record(DerivedIds.leg(payment, number));
+            if (leg.result() != Reason.OK || leg.debitAccountId() != refund.wallet.accountId()) {
+                return originals;
+            }
+            originals.putIfAbsent(leg.creditAccountId(), leg);
+        }
+    }
+
+    /** What each account loses in a refund with fees. The merchant gets its fees back first, so it needs only the rest. */
+    private List<Leg> net(final Movement refund, final Outcome dry) {
+        final long payer = refund.wallet.accountId();
+        if (whole(dry.legs()).isEmpty()) {
+            return Collections.singletonList(new Leg(originals(refund).keySet().iterator().next(), payer, dry.amount()));
+        }
+        final Map<Long, Long> losses = new LinkedHashMap<>();
+        for (final Transfer leg : dry.legs()) {
+            losses.merge(leg.debitAccountId(), leg.amount(), Long::sum);
+            losses.merge(leg.creditAccountId(), -leg.amount(), Long::sum);
+        }
+        losses.remove(payer);
+        return losses.entrySet().stream().map(loss -> new Leg(loss.getKey(), payer, Math.max(0, loss.getValue())))
+            .collect(Collectors.toList());
+    }
+
+    private static Command posting(final Command command, final Movement movement, final Leg leg) {
+        return command.debitAccountId(leg.from).creditAccountId(leg.to).amount(leg.amount)
+            .ledger(movement.wallet.currency().getNumericCode()).reference(movement.number);
+    }
+
+    /** A refund with fees has one share, and needs rules under which one reversal ends all holds. */
     private static List<Command> reversals(final Movement movement, final UUID reservation) {
         final List<Command> reversals = new ArrayList<>();
         for (int leg = 1; leg <= movement.shares.size(); leg++) {
@@ -186,54 +332,29 @@ final class WalletPostings {
         return reversals;
     }
 
-    /** Checks the rules of a refund that its holds do not check. */
-    private Reason judgeRefund(final Movement refund) {
-        final Map<Long, Original> originals = originals(refund);
-        for (final Share share : refund.shares) {
-            final Original original = originals.get(share.wallet.accountId());
-            if (original == null) {
-                return Reason.ORIGINAL_NOT_FOUND;
-            }
-            if (share.amount > original.refundable) {
-                return Reason.EXCEEDS_ORIGINAL_AMOUNT;
-            }
-        }
-        return Reason.OK;
+    private static WalletDeclinedException declined(final Movement movement, final Reason reason) {
+        return new WalletDeclinedException(movement, reason, movement.wallet, Math.max(0, movement.amount()),
+            WalletDeclinedException.NO_FIGURE);
     }
 
-    /** Legs of the payment that a refund names, by the account that has received them. */
-    private Map<Long, Original> originals(final Movement refund) {
-        final UUID payment = current(Movement.Kind.PAY, refund.paymentNumber).id;
-        final Map<Long, Original> originals = new HashMap<>();
-        for (int number = 1;; number++) {
-            final UUID id = DerivedIds.leg(payment, number);
-            final Transfer leg = accounts.read(Transfer.read(id));
-            if (leg.result() != Reason.OK || leg.debitAccountId() != refund.wallet.accountId()) {
-                return originals;
-            }
-            originals.put(leg.creditAccountId(), new Original(id, leg.amount() - leg.refunded()));
+    private WalletDeclinedException declinedWithFees(final Movement movement, final UUID first, final Outcome outcome) {
+        final int leg = first.equals(outcome.id()) ? Math.max(1, outcome.leg()) : 1;
+        Wallet wallet = isOfReceiver(outcome.reason()) == movement.withFees && leg == 1 ? movement.wallet : movement.shares.get(0).wallet;
+        if (movement.withFees && !wallet.equals(movement.wallet)) {
+            final Attempts attempts = new Attempts(accounts, movement.paymentNumber);
+            final Transfer paid = attempts.record(DerivedIds.leg(attempts.find(Kind.PAY, false).id, leg));
+            wallet = accounts.wallet(paid.creditAccountId(), movement.wallet.currency()).orElse(movement.wallet);
         }
+        final long available = available(outcome);
+        return new WalletDeclinedException(movement, outcome.reason(), wallet,
+            available == WalletDeclinedException.NO_FIGURE ? Math.max(0, movement.amount()) : outcome.amount(), available);
     }
 
-    /** Attempt whose id is not burnt. */
-    static final class Attempt {
-        final UUID id;
-        /** Whether another call has made it. */
-        final boolean isMade;
-
-        Attempt(final UUID id, final boolean isMade) {
-            this.id = id;
-            this.isMade = isMade;
-        }
+    private static boolean isOfReceiver(final Reason reason) {
+        return reason.name().startsWith("CREDIT_ACCOUNT") || reason == Reason.EXCEEDS_DEBITS;
     }
 
-    private static final class Original {
-        final UUID id;
-        final long refundable;
-
-        Original(final UUID id, final long refundable) {
-            this.id = id;
-            this.refundable = refundable;
-        }
+    private static long available(final Outcome outcome) {
+        return outcome.reason().name().startsWith("EXCEEDS") ? outcome.available() : WalletDeclinedException.NO_FIGURE;
     }
 }

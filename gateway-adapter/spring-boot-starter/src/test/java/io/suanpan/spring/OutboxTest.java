@@ -69,7 +69,7 @@ class OutboxTest extends WalletFixture {
             ledger.assertAvailable(shop.accountId(), 0);
         });
         assertMoney(30, 60);
-        assertEquals(List.of(-10L, -60L, 100L), wallets.statement(user, 0, 9).lines().stream().map(WalletStatement.Line::amount).toList());
+        assertEquals(List.of(-70L, 100L), wallets.statement(user, 0, 9).lines().stream().map(WalletStatement.Line::amount).toList());
         wallets.credit("more", user, Amount.minor(1));
         sweep();
         assertMoney(31, 60);

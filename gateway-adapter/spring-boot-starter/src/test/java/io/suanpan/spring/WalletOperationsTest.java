@@ -37,7 +37,7 @@ class WalletOperationsTest extends WalletFixture {
             page.lines().forEach(line -> lines.add(line.operation() + " " + line.amount() + " " + line.balance()));
             cursor = page.next();
         } while (cursor != 0);
-        assertEquals("unfreeze 15 110, freeze -50 95, refund 5 145, pay -20 140, refund 9 160, refund 1 151, pay -10 150, pay -90 160, "
+        assertEquals("unfreeze 15 110, freeze -50 95, refund 5 145, pay -20 140, refund 10 160, pay -100 150, "
             + "credit 150 250, credit 100 100", lines.toString());
     }
 
@@ -45,7 +45,8 @@ class WalletOperationsTest extends WalletFixture {
     @Test
     void shouldKeepItsIdsAndItsOutboxFormat() {
         assertEquals(7_686_886_333_676_502_428L, user.accountId());
-        assertEquals(DerivedIds.of("wallet pay", "A", 1), pay("A", 1).id());
+        assertEquals(DerivedIds.of("transfer", "A", 1), pay("A", 1).id());
+        assertEquals(DerivedIds.of("wallet pay", "A", 1), Movement.Kind.PAY.id("A", 1));
         assertEquals("CREDIT=credit PAY=pay REFUND=refund FREEZE=freeze UNFREEZE=unfreeze TAKE_FROZEN=take_frozen",
             Stream.of(Movement.Kind.values()).map(kind -> kind + "=" + kind.text).collect(Collectors.joining(" ")));
         new WalletPostings(ledger.client()).post(Movement.decode("REFUND\tR\tA\t7\t2004\tCNY\n商店\t2002\t1"));
@@ -59,8 +60,8 @@ class WalletOperationsTest extends WalletFixture {
             for (int i = 0; i < declines; i++) {
                 assertDeclined(Reason.EXCEEDS_CREDITS, () -> pay(order, 101));
             }
-            wallets.credit(order, user, Amount.minor(101));
-            assertEquals(Movement.Kind.PAY.id(order, declines + 1), pay(order, 101).id());
+            wallets.credit("for " + order, user, Amount.minor(101));
+            assertEquals(DerivedIds.of("transfer", order, declines + 1), pay(order, 101).id());
             assertTrue(pay(order, 101).isRepeat());
             assertMoney(100, 101L * declines);
         }

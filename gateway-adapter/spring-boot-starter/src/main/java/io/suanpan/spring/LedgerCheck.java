@@ -1,0 +1,74 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.Command;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
+import io.suanpan.client.UnansweredException;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks that the ledger lets this application move money. A wrong setting stops the start; a ledger that is down does not. */
+final class LedgerCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerCheck.class);
+    private static final Duration TRY = Duration.ofMillis(300);
+    private static final String KEY = "Set suanpan.key to a key with the role transact (suanpan keys create NAME --role transact)";
+    /** Parts of the client's texts that waiting does not end, each with its cure. */
+    private static final String[][] CURES = {{"needs a key", KEY}, {"does not know this key", KEY}, {"key was revoked", KEY},
+        {"; this needs transact", KEY}, {"the HTTP port?", PortCheck.TCP_PORT},
+        {"certificate has expired", "Renew the client's certificate"}};
+
+    private LedgerCheck() {}
+
+    /** Throws if the settings are wrong, and warns of all other faults. */
+    static void atStart(final SuanpanClient client, final SuanpanProperties properties) {
+        atStart(client, properties, properties.getAddresses());
+    }
+
+    static void atStart(final SuanpanClient client, final SuanpanProperties properties, final List<String> addresses) {
+        if (!properties.isCheckAtStart()) {
+            return;
+        }
+        final long deadlineNs = System.nanoTime() + properties.getTimeout().toNanos();
+        final Set<String> closed = new HashSet<>();
+        for (String fault = fault(client.within(TRY)); fault != null; fault = fault(client.within(TRY))) {
+            final Optional<String> cure = cure(fault);
+            if (cure.isPresent()) {
+                throw new IllegalStateException("the ledger refuses this application: " + fault + ". " + cure.get());
+            }
+            for (final String address : addresses) { // the application's own client may use none of them
+                if (fault.contains(address + ": ") && !PortCheck.isOpen(address, properties)) {
+                    closed.add(address);
+                }
+            }
+            if (closed.containsAll(addresses) || client.stopReason() != null || System.nanoTime() - deadlineNs > 0) {
+                LOG.warn("The ledger takes no payments now, so suanpan.addresses and suanpan.key are not checked: {}", fault);
+                return;
+            }
+        }
+        try {
+            client.execute(Transfer.search("suanpan starter"));
+        } catch (final IllegalArgumentException | UnansweredException e) {
+            LOG.warn("The node cannot search order numbers ({}). Upgrade it, and set history.enabled = true: without a history it forgets"
+                + " old numbers, and pays them again", e.getMessage());
+        }
+    }
+
+    /** Sends a payment without an id, which needs the role of a real one and changes nothing. Null = the ledger has judged it. */
+    static String fault(final SuanpanClient client) {
+        final Outcome outcome = client.execute(Command.transfer().id(new UUID(0, 0)));
+        return outcome.reason() == null ? outcome.text() : null;
+    }
+
+    /** Cure for a text of the client; empty if waiting may help. */
+    static Optional<String> cure(final String fault) {
+        return Stream.of(CURES).filter(known -> fault.contains(known[0])).map(known -> known[1]).findFirst();
+    }
+}
