@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from typing_extensions import Unpack  # only type checkers need it, and they have it
 
 __all__ = ["Account", "Client", "Outcome", "Row", "Status"]
+__version__ = "0.1.0"
 
 Id = Union[int, str, UUID]
 AccountFlag = Literal["debits_must_not_exceed_credits", "credits_must_not_exceed_debits", "closed", "debit_frozen", "credit_frozen"]
