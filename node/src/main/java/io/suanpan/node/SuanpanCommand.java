@@ -33,6 +33,7 @@ import io.suanpan.node.cli.books.ExportVerb;
 import io.suanpan.node.cli.books.NightVerb;
 import io.suanpan.node.cli.books.ReconcileVerb;
 import io.suanpan.node.cli.books.StatementVerb;
+import io.suanpan.node.cli.bridges.BridgesVerb;
 import io.suanpan.node.cli.cluster.ClusterVerb;
 import io.suanpan.node.cli.cluster.StandbyVerb;
 import io.suanpan.node.cli.journal.JournalVerb;
@@ -88,6 +89,7 @@ import picocli.CommandLine.ParseResult;
         AuditVerb.class,
         HoldsVerb.class,
         AccountsVerb.class,
+        BridgesVerb.class,
         SnapshotVerb.class,
         GrowVerb.class,
         UpgradeVerb.class,

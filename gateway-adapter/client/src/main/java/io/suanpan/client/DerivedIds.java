@@ -62,6 +62,11 @@ public final class DerivedIds {
             Long.MIN_VALUE | mix(mix(hi + leg * GAMMA) + lo) >>> 2);
     }
 
+    /** First four bytes of the SHA-256, as an unsigned number. */
+    static long hash32(final byte[] text) {
+        return Integer.toUnsignedLong(ByteBuffer.wrap(SHA_256.get().digest(text)).getInt());
+    }
+
     /** The two lines before the reference. */
     private static byte[] lines(final String operation, final int attempt) {
         return (operation + '\n' + Integer.toUnsignedString(attempt) + '\n').getBytes(StandardCharsets.UTF_8);

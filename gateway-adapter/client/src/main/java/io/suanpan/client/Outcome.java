@@ -51,6 +51,19 @@ public final class Outcome {
         return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, NO_ANSWER, Legs.NONE);
     }
 
+    /** Success of an order that has taken several commands. */
+    static Outcome succeeded(final Reason reason, final UUID id) {
+        final ByteBuffer frame = Layout.putId(ByteBuffer.allocate(Layout.RESULT_BYTES), Layout.RESULT_ID_LO, id);
+        return new Outcome(Status.SUCCEEDED, reason, reason.text(), 0, frame, Legs.NONE);
+    }
+
+    /** Decline of an order that follows from the records. */
+    static Outcome declined(final Reason reason, final long amount, final long available) {
+        final ByteBuffer frame = ByteBuffer.allocate(Layout.RESULT_BYTES).putChar(Layout.TEMPLATE, (char) Layout.DECLINED_BY_AMOUNT)
+            .putLong(Layout.RESULT_AMOUNT, amount).putLong(Layout.AVAILABLE, available);
+        return new Outcome(Status.DECLINED, reason, reason.text(), 0, frame, Legs.NONE);
+    }
+
     /** Combines the results of the legs of a payment. A single command has one. */
     static Outcome of(final Answer answer, final int first, final int legs, final boolean wasLost) {
         final int broken = brokenLeg(answer, first, legs);
@@ -176,6 +189,16 @@ public final class Outcome {
     /** Object that a reversal has found: {@code hold}, {@code posting}, or {@code tombstone} for none. Empty for other commands. */
     public String reversed() {
         return status == Status.SUCCEEDED ? UNDONE[frame.get(152)] : "";
+    }
+
+    /** The decline of a dry run, as that of the order that it has judged. */
+    Outcome asReal() {
+        return declined(reason, amount(), available());
+    }
+
+    /** Whether the id was burnt before this command came. */
+    boolean wasDeclinedBefore() {
+        return frame.getChar(Layout.RESULT_CODE) == Reason.ID_ALREADY_FAILED.number();
     }
 
     private boolean hasFigures() {

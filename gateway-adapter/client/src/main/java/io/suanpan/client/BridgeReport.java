@@ -1,0 +1,284 @@
+package io.suanpan.client;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Comparison of the bridges between {@link Clusters}, and list of the orders that are under way. It only reads, and needs no coordinator.
+ *
+ * <p>Two clusters cannot be read at the same moment. So the report reads the balances of both, and then the holds that were open or began
+ * in between. An order that only one side had posted counts for both. The comparison is therefore exact under load too.
+ */
+public final class BridgeReport {
+    private static final int FIRST_PAGE = 256;
+    private static final int PAGE = 4_096;
+
+    private final List<Flow> flows = new ArrayList<>();
+    private final List<Pending> underWay = new ArrayList<>();
+
+    private BridgeReport() {}
+
+    /**
+     * Reads the bridges of all currencies. It finds them in the trial balance, so keys need the role {@code audit}.
+     *
+     * @param clients as in {@link Clusters#of}, with the same exceptions
+     */
+    public static BridgeReport read(final List<SuanpanClient> clients) {
+        final Bridges bridges = new Bridges(clients);
+        final Set<Integer> ledgers = new TreeSet<>();
+        clients.forEach(client -> client.execute(TrialBalance.read()).stream().filter(row -> row.code() == Bridges.CODE)
+            .forEach(row -> ledgers.add(row.ledger())));
+        final BridgeReport report = new BridgeReport();
+        for (final int ledger : ledgers) {
+            for (int one = 1; one < bridges.size(); one++) {
+                for (int other = one + 1; other <= bridges.size(); other++) {
+                    report.compare(new Side(bridges, ledger, one, other), new Side(bridges, ledger, other, one));
+                }
+            }
+        }
+        report.underWay.sort(Comparator.comparingLong(Pending::sinceNs));
+        return report;
+    }
+
+    /** Whether each cluster has received exactly what the others have sent. */
+    public boolean mirrors() {
+        return flows.stream().allMatch(flow -> flow.sent == flow.received);
+    }
+
+    /** Both directions of each bridge that was used. */
+    public List<Flow> flows() {
+        return Collections.unmodifiableList(flows);
+    }
+
+    /** Orders with an open hold on a bridge, oldest first. */
+    public List<Pending> underWay() {
+        return Collections.unmodifiableList(underWay);
+    }
+
+    private void compare(final Side one, final Side other) {
+        if (one.newest == null && other.newest == null) {
+            return;
+        }
+        final Map<UUID, Pending> pending = new LinkedHashMap<>();
+        one.complete(other, pending);
+        other.complete(one, pending);
+        flows.add(new Flow(one.ledger, one.cluster, other.cluster, one.sent, other.received));
+        flows.add(new Flow(one.ledger, other.cluster, one.cluster, other.sent, one.received));
+        underWay.addAll(pending.values());
+    }
+
+    /** All money that has crossed a bridge in one direction, refunds included. */
+    public static final class Flow {
+        private final int ledger;
+        private final int from;
+        private final int to;
+        private final long sent;
+        private final long received;
+
+        Flow(final int ledger, final int from, final int to, final long sent, final long received) {
+            this.ledger = ledger;
+            this.from = from;
+            this.to = to;
+            this.sent = sent;
+            this.received = received;
+        }
+
+        /** Currency. */
+        public int ledger() {
+            return ledger;
+        }
+
+        /** Cluster that the money has left. */
+        public int from() {
+            return from;
+        }
+
+        /** Cluster that it has entered. */
+        public int to() {
+            return to;
+        }
+
+        /** Amount by the books of {@link #from()}, in minor units. */
+        public long sent() {
+            return sent;
+        }
+
+        /** Amount by the books of {@link #to()}. */
+        public long received() {
+            return received;
+        }
+    }
+
+    /** Order that is under way on one bridge. */
+    public static final class Pending {
+        private final StatementRow first;
+        private final int from;
+        private final int to;
+        private final List<Hold> holds = new ArrayList<>();
+        private boolean isCommitted;
+
+        Pending(final StatementRow first, final int from, final int to) {
+            this.first = first;
+            this.from = from;
+            this.to = to;
+        }
+
+        /** Order number; null = the node has no history. */
+        public String number() {
+            return first.reference();
+        }
+
+        /** Currency. */
+        public int ledger() {
+            return first.ledger();
+        }
+
+        /** Cluster that the money leaves. */
+        public int from() {
+            return from;
+        }
+
+        /** Cluster that it enters. */
+        public int to() {
+            return to;
+        }
+
+        /** Amount in minor units. */
+        public long amount() {
+            return Math.max(held(from), held(to));
+        }
+
+        /** Time of its oldest open hold, in nanoseconds since 1970. */
+        public long sinceNs() {
+            return holds.stream().mapToLong(hold -> hold.row.timestampNs()).min().orElse(0);
+        }
+
+        /** Whether one of the two clusters has posted it. Then the other must post it too. */
+        public boolean isHalfPosted() {
+            return isCommitted;
+        }
+
+        /** Ids of its open holds on the bridge in a cluster. */
+        public List<UUID> holds(final int cluster) {
+            final List<UUID> ids = new ArrayList<>();
+            holds.stream().filter(hold -> hold.cluster == cluster).forEach(hold -> ids.add(hold.row.id()));
+            return ids;
+        }
+
+        private long held(final int cluster) {
+            return holds.stream().filter(hold -> hold.cluster == cluster).mapToLong(hold -> hold.row.amount()).sum();
+        }
+    }
+
+    private static final class Hold {
+        final int cluster;
+        final StatementRow row;
+
+        Hold(final int cluster, final StatementRow row) {
+            this.cluster = cluster;
+            this.row = row;
+        }
+    }
+
+    /** Bridge account in one cluster, as it was at its newest row. */
+    private static final class Side {
+        final SuanpanClient client;
+        final int ledger;
+        final int cluster;
+        final long account;
+        /** Null = the account has no row. */
+        final StatementRow newest;
+        final long timeNs;
+        long sent;
+        long received;
+
+        Side(final Bridges bridges, final int ledger, final int cluster, final int peer) {
+            this.client = bridges.client(cluster);
+            this.ledger = ledger;
+            this.cluster = cluster;
+            this.account = Bridges.account(ledger, peer);
+            final Statement.Page page = client.execute(Statement.of(account).newestFirst().limit(1));
+            if (page != null && page.rows().isEmpty() && page.truncatedAtNs() != 0) {
+                throw new IllegalStateException("cluster " + cluster + " has forgotten the rows of its bridge; it needs a history");
+            }
+            newest = page == null || page.rows().isEmpty() ? null : page.rows().get(0);
+            timeNs = newest == null ? 0 : newest.timestampNs();
+            sent = newest == null ? 0 : newest.creditsPosted();
+            received = newest == null ? 0 : newest.debitsPosted();
+        }
+
+        /** Adds what the other side had posted and this side had not, and lists the open holds. Both sides must have been read. */
+        void complete(final Side other, final Map<UUID, Pending> pending) {
+            final List<StatementRow> holds = holds();
+            final Set<UUID> postedThere = other.posted(holds);
+            for (final StatementRow hold : holds) {
+                final boolean isOut = hold.creditAccountId() == account;
+                final boolean isPostedThere = postedThere.contains(hold.userData128());
+                sent += isPostedThere && isOut ? hold.amount() : 0;
+                received += isPostedThere && !isOut ? hold.amount() : 0;
+                if (hold.timestampNs() <= timeNs) {
+                    final Pending order = pending.computeIfAbsent(Crossing.isHold(hold) ? hold.userData128() : hold.id(),
+                        key -> new Pending(hold, isOut ? cluster : other.cluster, isOut ? other.cluster : cluster));
+                    order.holds.add(new Hold(cluster, hold));
+                    order.isCommitted |= isPostedThere;
+                }
+            }
+        }
+
+        /** Holds that were open at the newest row, or came after it. Goes back until their amounts explain the pending balances. */
+        private List<StatementRow> holds() {
+            final List<StatementRow> holds = new ArrayList<>();
+            final Set<UUID> ended = new HashSet<>();
+            long unexplained = newest == null ? 0 : newest.debitsPending() + newest.creditsPending();
+            for (Statement next = Statement.of(account).newestFirst().limit(FIRST_PAGE); next != null;) {
+                final Statement.Page page = client.execute(next);
+                for (final StatementRow row : page == null ? Collections.<StatementRow>emptyList() : page.rows()) {
+                    final boolean isLater = row.timestampNs() > timeNs;
+                    if (!isLater && unexplained <= 0) {
+                        return holds;
+                    }
+                    if (!row.kind().equals("hold")) {
+                        if (!isLater && row.kind().matches("capture|release|reverse")) {
+                            ended.add(row.otherId());
+                        }
+                    } else if (!ended.remove(row.id()) && (Crossing.isHold(row) || row.isOpen())) {
+                        holds.add(row);
+                        unexplained -= isLater ? 0 : row.amount();
+                    }
+                }
+                next = page == null || page.next() == null ? null : page.next().limit(PAGE);
+            }
+            return holds;
+        }
+
+        /** Tokens of the crossings that this side had posted at its newest row. */
+        private Set<UUID> posted(final Collection<StatementRow> holds) {
+            final List<UUID> tokens = new ArrayList<>();
+            holds.stream().filter(Crossing::isHold).map(Transfer::userData128).distinct().forEach(tokens::add);
+            final Set<UUID> posted = new HashSet<>();
+            for (int from = 0; from < tokens.size(); from += FIRST_PAGE) {
+                final List<UUID> part = tokens.subList(from, Math.min(tokens.size(), from + FIRST_PAGE));
+                final List<UUID> ids = new ArrayList<>();
+                part.forEach(token -> ids.add(Crossing.postingId(token, cluster, 1)));
+                final List<Transfer> records = client.execute(Transfer.readAll(ids));
+                for (int i = 0; i < part.size(); i++) {
+                    final Transfer record = Records.isBurnt(records.get(i)) ? Crossing.posting(client, part.get(i), cluster).record
+                        : records.get(i);
+                    if (record.result() == Reason.OK && record.timestampNs() <= timeNs) {
+                        posted.add(part.get(i));
+                    }
+                }
+            }
+            return posted;
+        }
+    }
+}
