@@ -23,5 +23,6 @@
         <module>tcp</module>
         <module>testkit</module>
         <module>spring-boot-starter</module>
+        <module>seata</module>
     </modules>
 </project>

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 public abstract class HouseRules {
     /** Libraries that exactly one module may use. */
     private static final List<String> GUARDED = List.of("net.openhft..", "io.aeron..", "org.rocksdb..",
-        "io.netty..", "org.apache.kafka..");
+        "io.netty..", "org.apache.kafka..", "org.apache.seata..", "io.seata..");
 
     private final String root;
     private final String[] allowed;

@@ -21,7 +21,7 @@ import org.springframework.util.FileSystemUtils;
  * MariaDB server from Debian's package, on loopback. The first use starts it, and it serves all tests of the JVM, each with a database of
  * its own. Without the package, the test that asks for it is skipped. Thread-safe.
  */
-final class MariaDb {
+public final class MariaDb {
     private static final Path PROGRAM = Path.of("/usr/sbin/mariadbd");
     private static final long START_S = 300;
     /** The shell ends the server when its input closes, so the server does not outlive a JVM that is killed. */
@@ -33,7 +33,7 @@ final class MariaDb {
     private MariaDb() {}
 
     /** Creates an empty database with the character set utf8mb4, and returns its URL. Add options to it with {@code &}. */
-    static String database() {
+    public static String database() {
         return database("CHARACTER SET utf8mb4");
     }
 
