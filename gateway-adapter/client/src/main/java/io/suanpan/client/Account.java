@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 public final class Account extends Balances {
     private final ByteBuffer frame;
 
-    private Account(final ByteBuffer frame) {
+    Account(final ByteBuffer frame) {
         super(frame, 48);
         this.frame = frame;
     }

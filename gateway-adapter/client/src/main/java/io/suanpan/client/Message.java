@@ -13,6 +13,8 @@ final class Message {
     static final int SEARCH = 2;
     /** Option: the answer has the references of its records. */
     static final int REFERENCES = 4;
+    /** Option: the answer is a text with the room in the tables. */
+    static final int ROOM = 16;
     private static final int OPTIONS = 6;
     private static final int NUMBER = 8;
     private static final int HAS_REFERENCE = 1 << 6;

@@ -11,6 +11,10 @@ import java.nio.ByteBuffer;
  * }</pre>
  */
 public final class Subject {
+    /** Offsets of the texts in a result. */
+    static final int NAME_RESULT = 40;
+    static final int OWNER_RESULT = 104;
+
     private static final int TEXT_BYTES = 64;
     private static final int SETS = 96;
 
@@ -57,12 +61,12 @@ public final class Subject {
 
     /** Reads the name. The answer is null if there is none. */
     public Request<String> readName() {
-        return read(40);
+        return read(NAME_RESULT);
     }
 
     /** Reads the owner of an account. The answer is null if there is none. */
     public Request<String> readOwner() {
-        return read(104);
+        return read(OWNER_RESULT);
     }
 
     private Command set(final int which, final byte[] text) {

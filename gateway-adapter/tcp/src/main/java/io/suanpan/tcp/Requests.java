@@ -9,10 +9,12 @@ import io.suanpan.access.SeenBooks;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.KeyFrames;
+import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ring.BooksMark;
 import io.suanpan.engine.ring.BooksVerdict;
+import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.state.Lineage;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -58,6 +60,11 @@ final class Requests {
             received.skipBytes(length);
             return;
         }
+        if (has(Wire.ROOM)) {
+            open.begin(number, 0, taken).refuse(Wire.RESULTS, room());
+            received.skipBytes(length);
+            return;
+        }
         final CommandBatch batch = service.batch();
         final ByteBuffer memory = received.internalNioBuffer(start, length);
         frames.wrap(memory, memory.position() + length - (count << CommandFrame.SHIFT), count << CommandFrame.SHIFT);
@@ -83,6 +90,13 @@ final class Requests {
                 verdict == BooksVerdict.SAME ? books.identityText() + (books.epoch() == 0 ? "" : " " + books.epoch())
                     : verdict.explain(seen, books.identity()));
         });
+    }
+
+    /** Size and use of the tables that an import fills, and the version of the rules. */
+    private String room() {
+        final LedgerProgress.Reading now = service.node.status().ledger();
+        return now.sizes().of(LedgerTable.ACCOUNTS) + " " + now.accounts() + " " + now.sizes().of(LedgerTable.HOLDS) + " " + now.holds()
+            + " " + service.node.host().accountNames() + " " + now.rules().number();
     }
 
     private boolean has(final int option) {

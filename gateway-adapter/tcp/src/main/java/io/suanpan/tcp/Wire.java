@@ -51,6 +51,7 @@ final class Wire {
     static final int SEARCH = 2;
     static final int REFERENCES = 4;
     static final int BOOKS = 8;
+    static final int ROOM = 16;
     /** Most bytes of a reference in an answer, with its length. */
     static final int REFERENCE_BYTES = 1 + ReferenceFrames.MAX_BYTES;
     /** Statuses of answers. */
@@ -108,7 +109,7 @@ final class Wire {
 
     /** Whether options exist and fit together. */
     static boolean areKnown(final int options) {
-        return options == BOOKS || (options <= (LOCAL | SEARCH | REFERENCES) && (options & (LOCAL | SEARCH)) != SEARCH);
+        return options == BOOKS || options == ROOM || (options <= (LOCAL | SEARCH | REFERENCES) && (options & (LOCAL | SEARCH)) != SEARCH);
     }
 
     /** Size of an answer with results. */

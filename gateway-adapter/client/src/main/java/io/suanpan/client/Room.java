@@ -1,0 +1,56 @@
+package io.suanpan.client;
+
+import java.util.stream.Stream;
+
+/** Size and use of a node's tables, and the version of its rules. Immutable. */
+final class Room {
+    private static final int RULES_WITH_NAMES = 3;
+
+    final long accounts;
+    final long accountsUsed;
+    final long holds;
+    final long holdsUsed;
+    final long namesUsed;
+    /** Whether the rules have names and dry runs. */
+    final boolean hasNewRules;
+
+    private Room(final long... numbers) {
+        accounts = numbers[0];
+        accountsUsed = numbers[1];
+        holds = numbers[2];
+        holdsUsed = numbers[3];
+        namesUsed = numbers[4];
+        hasNewRules = numbers[5] >= RULES_WITH_NAMES;
+    }
+
+    /** Asks the connected node; null = its build is too old to say. */
+    static Room of(final SuanpanClient client) {
+        try {
+            return client.execute(new Question());
+        } catch (final IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    private static final class Question extends Request<Room> {
+        @Override
+        int commands() {
+            return 1;
+        }
+
+        @Override
+        int options() {
+            return Message.ROOM;
+        }
+
+        @Override
+        void write(final Message message) {
+            message.add(Operation.LOOKUP_ACCOUNT.frame());
+        }
+
+        @Override
+        Room read(final Answer answer, final int first, final boolean wasLost) {
+            return new Room(Stream.of(answer.text().split(" ", -1)).mapToLong(Long::parseLong).toArray());
+        }
+    }
+}
