@@ -76,6 +76,9 @@ public final class AttemptIds {
                 return;
             }
         }
+        if (operation == Operation.CAPTURE.number()) { // with the id of a payment, it pays the order
+            derivePayment(idLo, idHi, ReferenceIds.FOUND_ATTEMPTS);
+        }
     }
 
     /** Whether a command is a payment that names no attempt before it, as nearly all are. */

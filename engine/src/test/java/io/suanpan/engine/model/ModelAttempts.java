@@ -28,6 +28,10 @@ final class ModelAttempts {
             return attempt + step == 0 ? Id128.ZERO : ReferenceIds.id(otherName, reference, attempt + step);
         }
 
+        boolean isOfPayment() {
+            return name.equals(ENTRY) || name.equals(TRANSFER);
+        }
+
         String otherForm() {
             return name.equals(ENTRY) ? TRANSFER : ENTRY;
         }
@@ -50,7 +54,7 @@ final class ModelAttempts {
     Result judge(final Stamped stamped, final Command before) {
         final Command command = stamped.command();
         final Origin origin = origin(command);
-        final Result ofOtherForm = origin != null && isPayment(command) ? otherForm(stamped, origin) : null;
+        final Result ofOtherForm = origin != null && origin.isOfPayment() ? otherForm(stamped, origin) : null;
         if (ofOtherForm != null) {
             return ofOtherForm;
         }
@@ -98,7 +102,7 @@ final class ModelAttempts {
     }
 
     private boolean areEarlierDeclined(final Stamped stamped, final Origin origin) {
-        final List<String> names = isPayment(stamped.command()) ? List.of(ENTRY, TRANSFER) : List.of(origin.name());
+        final List<String> names = origin.isOfPayment() ? List.of(ENTRY, TRANSFER) : List.of(origin.name());
         return IntStream.range(2, origin.attempt()).boxed().flatMap(back -> names.stream().map(name -> origin.id(name, -back)))
             .map(id -> state.records().known(id, stamped.timestamp())).allMatch(record -> record == null || record.has(ModelRecord.BURNT));
     }
@@ -107,7 +111,7 @@ final class ModelAttempts {
     private List<Id128> previous(final Command command) {
         final Origin origin = origin(command);
         return Stream.of(isPayment(command) ? command.reference() : command.previousId(),
-            origin == null ? Id128.ZERO : origin.id(isPayment(command) ? origin.otherForm() : origin.name(), -1))
+            origin == null ? Id128.ZERO : origin.id(origin.isOfPayment() ? origin.otherForm() : origin.name(), -1))
             .filter(id -> !id.equals(Id128.ZERO)).toList();
     }
 
@@ -116,7 +120,8 @@ final class ModelAttempts {
             return null;
         }
         final int attempts = isPayment(command) && command.reference().equals(Id128.ZERO) ? 1 : FOUND_ATTEMPTS;
-        final List<String> names = isPayment(command) ? List.of(ENTRY, TRANSFER) : List.of(command.operation().text());
+        final List<String> names = isPayment(command) ? List.of(ENTRY, TRANSFER)
+            : command.operation() == Operation.CAPTURE ? List.of("capture", ENTRY, TRANSFER) : List.of(command.operation().text());
         return IntStream.rangeClosed(1, attempts).boxed()
             .flatMap(attempt -> names.stream().map(name -> new Origin(name, attempt, command.merchantReference())))
             .filter(origin -> origin.id(origin.name(), 0).equals(command.id())).findFirst().orElse(null);
