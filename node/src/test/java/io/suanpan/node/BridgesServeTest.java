@@ -94,6 +94,11 @@ class BridgesServeTest {
         }
 
         @Override
+        public void rollBack(final String transaction) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void serve(final String resource, final Participant value) {
             participant = value;
         }

@@ -23,6 +23,9 @@ public interface Coordinator {
      */
     void enlist(String resource, String branch);
 
+    /** Rolls a global transaction back, unless it is decided already. Any of its participants may do that. */
+    void rollBack(String transaction);
+
     /** Lets this process do the second phase of a resource, also for the branches of other processes. */
     void serve(String resource, Participant participant);
 

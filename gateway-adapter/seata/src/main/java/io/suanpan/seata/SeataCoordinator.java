@@ -12,6 +12,7 @@ import org.apache.seata.core.model.GlobalStatus;
 import org.apache.seata.rm.DefaultResourceManager;
 import org.apache.seata.rm.RMClient;
 import org.apache.seata.tm.TMClient;
+import org.apache.seata.tm.TransactionManagerHolder;
 import org.apache.seata.tm.api.GlobalTransaction;
 import org.apache.seata.tm.api.GlobalTransactionContext;
 
@@ -111,6 +112,15 @@ public final class SeataCoordinator implements Coordinator {
             DefaultResourceManager.get().branchRegister(BranchType.TCC, resource, null, xid, data, null);
         } catch (final TransactionException e) {
             throw new IllegalStateException("Seata has not accepted a branch of " + xid + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void rollBack(final String transaction) {
+        try {
+            TransactionManagerHolder.get().rollback(transaction);
+        } catch (final TransactionException e) {
+            throw new IllegalStateException("Seata has not rolled " + transaction + " back: " + e.getMessage(), e);
         }
     }
 

@@ -12,8 +12,6 @@ import io.suanpan.engine.stream.Campaign;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.seata.core.exception.TransactionException;
-import org.apache.seata.tm.TransactionManagerHolder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,11 +68,7 @@ class SeataCoordinatorTest implements Coordinator.Participant {
     @Test
     void shouldNotCallTheCommitOfARolledBackTransactionASuccess() {
         assertTrue(assertThrows(IllegalStateException.class, () -> coordinator.run("test", () -> {
-            try {
-                TransactionManagerHolder.get().rollback(coordinator.current());
-            } catch (final TransactionException e) {
-                throw new AssertionError(e);
-            }
+            coordinator.rollBack(coordinator.current());
             assertThrows(IllegalStateException.class, () -> coordinator.enlist("contract", BRANCH));
         })).getMessage().contains("has not confirmed the commit"));
         assertEquals(Set.of(), calls);

@@ -97,7 +97,7 @@ final class Attempts {
     }
 
     /** Finds the first attempt that is not burnt. The burnt attempts have no gaps, so the search can take growing steps. */
-    private static int firstOpen(final IntPredicate isBurnt) {
+    static int firstOpen(final IntPredicate isBurnt) {
         int burnt = 0;
         int step = 1;
         while (true) {

@@ -16,8 +16,15 @@ class LedgerWallets implements WalletOperations {
     /** Null if the application has no database. */
     private final Outbox outbox;
     private final Counters counters;
+    /** Null if the application has no coordinator of global transactions. */
+    private final WalletBranches branches;
 
     LedgerWallets(final SuanpanClient client, final Outbox outbox, final Counters counters) {
+        this(client, outbox, counters, null);
+    }
+
+    LedgerWallets(final SuanpanClient client, final Outbox outbox, final Counters counters, final WalletBranches branches) {
+        this.branches = branches;
         this.accounts = new Accounts(client);
         this.postings = new WalletPostings(client);
         this.outbox = outbox;
@@ -128,7 +135,11 @@ class LedgerWallets implements WalletOperations {
 
     @Override
     public Optional<UUID> resolvePayment(final String number) {
-        return postings.resolvePayment(Movement.checked("number", number));
+        Movement.checked("number", number);
+        if (branches != null) {
+            branches.requireDecided(number);
+        }
+        return postings.resolvePayment(number);
     }
 
     @Override
@@ -138,7 +149,17 @@ class LedgerWallets implements WalletOperations {
 
     /** Every call that moves money comes here first. */
     Receipt move(final Movement movement) {
-        return counters.count(() -> isInTransaction() ? enlist(movement) : post(movement));
+        return counters.count(() -> {
+            if (isInBranch()) {
+                return branches.join(movement);
+            }
+            GlobalTransactions.requireNone(movement);
+            return isInTransaction() ? enlist(movement) : post(movement);
+        });
+    }
+
+    private boolean isInBranch() {
+        return branches != null && branches.isActive();
     }
 
     private Receipt enlist(final Movement movement) {
@@ -161,14 +182,14 @@ class LedgerWallets implements WalletOperations {
     }
 
     private static String newNumber() {
-        if (!isInTransaction()) {
+        if (!isInTransaction() && GlobalTransactions.xid() == null) {
             throw new IllegalStateException("number: is needed outside a database transaction, or a retry would move the money twice");
         }
         return UUID.randomUUID().toString();
     }
 
     /** Spring still calls a transaction active while it tells the listeners of its end, but without synchronization. */
-    private static boolean isInTransaction() {
+    static boolean isInTransaction() {
         return TransactionSynchronizationManager.isActualTransactionActive() && TransactionSynchronizationManager.isSynchronizationActive();
     }
 }

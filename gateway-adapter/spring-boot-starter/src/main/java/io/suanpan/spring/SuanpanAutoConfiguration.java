@@ -5,10 +5,12 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.suanpan.client.ClientBuilder;
+import io.suanpan.client.Coordinator;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
@@ -54,10 +56,24 @@ public class SuanpanAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     WalletOperations walletOperations(final SuanpanClient client, final ObjectProvider<Outbox> outbox, final Counters counters,
-        final SuanpanProperties properties) {
+        final SuanpanProperties properties, final ObjectProvider<WalletBranches> branches) {
         final Outbox found = outbox.getIfAvailable(); // first, because it tells the client which books to expect
         LedgerCheck.atStart(client, properties);
-        return new LedgerWallets(client, found, counters);
+        return new LedgerWallets(client, found, counters, branches.getIfAvailable());
+    }
+
+    /** Null without a coordinator. It is not lazy, because the branches of an earlier process wait for it. */
+    @Bean
+    @Lazy(false)
+    WalletBranches suanpanBranches(final SuanpanClient client, final ObjectProvider<Coordinator> coordinators,
+        final ObjectProvider<Outbox> outbox, final SuanpanProperties properties) {
+        final Coordinator coordinator = coordinators.getIfAvailable();
+        if (coordinator == null) {
+            return null;
+        }
+        final Optional<Outbox> found = Optional.ofNullable(outbox.getIfAvailable());
+        return WalletBranches.serve(client, coordinator, WalletBranches.RESOURCE, properties.getTimeout(),
+            movement -> found.ifPresent(known -> known.rows.mark(movement)));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -229,12 +229,12 @@ final class WalletPostings {
     }
 
     /** Whether another request has taken or burnt an id since the search. */
-    private static boolean hasLostRace(final Reason reason) {
+    static boolean hasLostRace(final Reason reason) {
         return reason.name().startsWith("EXISTS") || reason == Reason.HOLD_NOT_FOUND || reason == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED;
     }
 
     /** Burns an id. Returns false if it is too late: a command has it. */
-    private boolean seal(final UUID id) {
+    boolean seal(final UUID id) {
         return answered(client.execute(Command.release(NO_HOLD).id(id))).reason() != Reason.EXISTS_WITH_DIFFERENT_FLAGS;
     }
 

@@ -63,6 +63,11 @@ final class StubCoordinator implements Coordinator {
     }
 
     @Override
+    public void rollBack(final String transaction) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public void serve(final String resource, final Participant value) {
         participant = value;
     }

@@ -1,0 +1,303 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.Command;
+import io.suanpan.client.Coordinator;
+import io.suanpan.client.DerivedIds;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
+import io.suanpan.spring.Movement.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Makes movements branches of global transactions ({@code docs/internals/decisions/global-transactions.md}): the try is a hold, the confirm
+ * a capture, the cancel a reversal. Thread-safe. It uses no database, and any process can finish the branch of another.
+ *
+ * <p>The coordinator stores a branch as the id of its hold and the encoded movement, so every later release must read that text.
+ */
+final class WalletBranches implements Coordinator.Participant {
+    static final String RESOURCE = "suanpan-wallets";
+    private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Logger LOG = LoggerFactory.getLogger(WalletBranches.class);
+
+    private final Accounts accounts;
+    private final WalletPostings postings;
+    private final Coordinator coordinator;
+    private final String resource;
+    private final long patienceNs;
+    private final Consumer<Movement> onMoved;
+    private volatile boolean areRulesChecked;
+
+    private WalletBranches(final SuanpanClient client, final Coordinator coordinator, final String resource, final Duration patience,
+        final Consumer<Movement> onMoved) {
+        this.accounts = new Accounts(client);
+        this.postings = new WalletPostings(client);
+        this.coordinator = coordinator;
+        this.resource = resource;
+        this.patienceNs = patience.toNanos();
+        this.onMoved = onMoved;
+    }
+
+    /**
+     * Begins to finish the branches of a ledger.
+     *
+     * @param patience longest wait for another global transaction with the same number
+     */
+    static WalletBranches serve(final SuanpanClient client, final Coordinator coordinator, final String resource, final Duration patience,
+        final Consumer<Movement> onMoved) {
+        final WalletBranches branches = new WalletBranches(client, coordinator, resource, patience, onMoved);
+        coordinator.serve(resource, branches);
+        return branches;
+    }
+
+    boolean isActive() {
+        return coordinator.current() != null;
+    }
+
+    /** Reserves a movement in the global transaction of this thread, unless it is made already. */
+    Receipt join(final Movement movement) {
+        requireNewRules(movement);
+        final String xid = coordinator.current();
+        final long startNs = System.nanoTime();
+        while (true) {
+            final List<Turn> turns = Turn.read(accounts, movement);
+            if (turns.stream().anyMatch(turn -> turn.isHeldBy(xid))) {
+                return repeat(movement, turns.get(0), xid);
+            }
+            if (turns.stream().allMatch(turn -> turn.holder == null)) {
+                // Read after the turns, so it has what the last holder has made.
+                final Attempt attempt = postings.prepare(movement, Collections.emptyList());
+                if (attempt.isMade) {
+                    return made(movement, attempt);
+                }
+                try {
+                    final List<Leg> legs = postings.judge(movement, attempt);
+                    if (reserve(movement, legs, enlist(movement, xid), turns, xid)) {
+                        return new Receipt(attempt.id, false, movement.forecast(accounts.balance(movement.wallet), legs));
+                    }
+                } catch (final WalletDeclinedException e) {
+                    return made(movement, postings.decline(movement, attempt, e));
+                }
+            }
+            pause(movement, System.nanoTime() - startNs);
+        }
+    }
+
+    /** Throws if a global transaction may still make a payment. */
+    void requireDecided(final String number) {
+        if (Turn.read(accounts, Kind.PAY, number).holder != null) {
+            throw new OutcomeUnknownException("a global transaction is working on pay " + number, null);
+        }
+    }
+
+    /** An application can commit although the try has failed, or while it runs. So only an open hold moves money. */
+    @Override
+    public void confirm(final String branch) {
+        final UUID hold = hold(branch);
+        final Movement movement = movement(branch);
+        if (isOpen(hold)) {
+            try {
+                post(movement, hold);
+            } catch (final WalletDeclinedException | NumberReusedException e) {
+                if (isOpen(hold)) {
+                    final String problem = movement + " is committed, but its money has not moved: " + e.getMessage()
+                        + ". Remove the cause, or cancel the order and reverse the hold " + hold;
+                    LOG.error(problem);
+                    throw new IllegalStateException(problem, e);
+                }
+            }
+        }
+        onMoved.accept(movement);
+    }
+
+    @Override
+    public void cancel(final String branch) {
+        postings.release(movement(branch), hold(branch));
+    }
+
+    /** Older rules would accept the try, and refuse its confirm. */
+    private void requireNewRules(final Movement movement) {
+        if (!areRulesChecked) {
+            try {
+                postings.send(Collections.singletonList(Command.release(UUID.randomUUID()).id(UUID.randomUUID()).dryRun()));
+            } catch (final IllegalArgumentException e) {
+                throw new IllegalStateException(movement + " runs in a global transaction, which needs version 3 of the ledger's rules; "
+                    + "no money moves. Run suanpan upgrade", e);
+            }
+            areRulesChecked = true;
+        }
+    }
+
+    /** Answers a call whose number this global transaction has used before. */
+    private Receipt repeat(final Movement movement, final Turn turn, final String xid) {
+        if (!turn.isHeldBy(xid) || !turn.isHeldFor(movement)) {
+            throw new IllegalStateException("this global transaction has another call on the number of " + movement
+                + ", or on its payment; this call moves no money. Use one global transaction for each");
+        }
+        final Attempt attempt = new Attempts(accounts, movement.number).find(movement);
+        final Transfer hold = accounts.read(Transfer.read(turn.holder.otherId()));
+        final List<Leg> legs = (hold.legs().isEmpty() ? Collections.singletonList(hold) : hold.legs()).stream()
+            .map(leg -> new Leg(leg.debitAccountId(), leg.creditAccountId(), leg.amount())).collect(Collectors.toList());
+        return new Receipt(attempt.id, true, movement.forecast(accounts.balance(movement.wallet), legs));
+    }
+
+    private Receipt made(final Movement movement, final Attempt attempt) {
+        return new Receipt(attempt.id, true, accounts.balance(movement.wallet));
+    }
+
+    /** Registers the branch before its hold exists, so that the coordinator ends every hold. Returns the id for that hold. */
+    private UUID enlist(final Movement movement, final String xid) {
+        final UUID hold = UUID.randomUUID();
+        final String branch = hold + "\n" + movement.encode();
+        coordinator.enlist(resource, branch);
+        if (LedgerWallets.isInTransaction()) {
+            TransactionSynchronizationManager.registerSynchronization(new LocalEnd(branch, xid));
+        }
+        return hold;
+    }
+
+    /** Sends the holds. Returns false if another branch has taken a turn first. */
+    private boolean reserve(final Movement movement, final List<Leg> legs, final UUID hold, final List<Turn> turns, final String xid) {
+        final List<Command> chain = WalletPostings.holds(movement, legs, hold);
+        for (final Command leg : chain) {
+            if (movement.kind == Kind.REFUND) { // its user data keeps Reservations from taking it for a dead one
+                leg.code(Movement.RESERVATION_CODE).userData128(hold);
+            } else {
+                leg.code(movement.kind.code);
+            }
+        }
+        turns.forEach(turn -> chain.add(turn.take(hold, xid, movement)));
+        final Outcome outcome = postings.send(chain);
+        if (outcome.status() == Outcome.Status.SUCCEEDED) {
+            return true;
+        }
+        if (outcome.reason() == Reason.ALREADY_REVERSED || outcome.reason() == Reason.HOLD_NOT_FOUND) {
+            throw new IllegalStateException("the global transaction " + xid + " has ended before " + movement + "; no money moves");
+        }
+        if (!postings.seal(hold)) { // a copy of the request has passed
+            return true;
+        }
+        if (turns.stream().anyMatch(turn -> turn.isGone(accounts))) { // its holds may be the cause of the decline
+            return false;
+        }
+        throw postings.declined(movement, hold, outcome);
+    }
+
+    private void pause(final Movement movement, final long waitedNs) {
+        if (waitedNs >= patienceNs || Thread.currentThread().isInterrupted()) {
+            throw new OutcomeUnknownException("another global transaction is working on " + movement, null);
+        }
+        LockSupport.parkNanos(Math.min(SHORTEST_PAUSE_NS + waitedNs / 4, LONGEST_PAUSE_NS));
+    }
+
+    /** Reads a hold. If it has not arrived, this burns its id, so that the answer stays true. */
+    private boolean isOpen(final UUID hold) {
+        final Transfer record = accounts.read(Transfer.read(hold));
+        return record.result() == Reason.NOT_FOUND ? !postings.seal(hold) && accounts.read(Transfer.read(hold)).isOpen() : record.isOpen();
+    }
+
+    /** A decline burns ids, and the coordinator repeats a confirm every second. So a dry run comes first. */
+    private void post(final Movement movement, final UUID hold) {
+        final Attempt attempt = postings.prepare(movement, Collections.emptyList());
+        if (attempt.isMade) { // by another confirm of this branch, or by a call outside global transactions
+            postings.release(movement, hold);
+            return;
+        }
+        final List<Command> dry = commands(movement, attempt, hold);
+        dry.forEach(Command::dryRun);
+        Outcome outcome = postings.send(dry);
+        if (outcome.status() == Outcome.Status.SUCCEEDED) {
+            outcome = postings.send(commands(movement, attempt, hold));
+        }
+        if (outcome.status() == Outcome.Status.SUCCEEDED) {
+            return;
+        }
+        if (WalletPostings.hasLostRace(outcome.reason())) {
+            throw new OutcomeUnknownException("another request has taken the ids of " + movement + ": " + outcome.text(), null);
+        }
+        if (!outcome.id().equals(attempt.id) && hasBurntLeg(movement, attempt)) {
+            postings.seal(attempt.id);
+        }
+        throw postings.declined(movement, attempt.id, outcome);
+    }
+
+    /** Whether the next attempt needs other ids, although that of the first leg is free. */
+    private boolean hasBurntLeg(final Movement movement, final Attempt attempt) {
+        return accounts.read(Transfer.readAll(IntStream.rangeClosed(1, movement.shares.size())
+            .mapToObj(leg -> DerivedIds.leg(attempt.id, leg)).collect(Collectors.toList())))
+            .stream().anyMatch(leg -> leg.result() == Reason.DECLINED);
+    }
+
+    /** Chain that ends the hold and moves the money under the ids of the number. Only a {@code refund} counts against its payment. */
+    private List<Command> commands(final Movement movement, final Attempt attempt, final UUID hold) {
+        final List<Command> chain = new ArrayList<>(attempt.prefix());
+        if (movement.kind == Kind.REFUND) {
+            final List<Command> refunds = postings.commands(movement, attempt);
+            if (refunds.isEmpty()) {
+                throw new WalletDeclinedException(movement, Reason.ORIGINAL_NOT_FOUND);
+            }
+            chain.add(Command.reverse(hold).id(UUID.randomUUID()));
+            chain.addAll(refunds);
+            return chain;
+        }
+        final Command capture = Command.capture(hold).id(attempt.id).reference(movement.number);
+        if (attempt.previous != null) {
+            capture.previousId(attempt.previous);
+        }
+        chain.add(movement.rule != null ? capture.rule(movement.rule) : movement.shares.size() > 1 ? capture.whole() : capture);
+        return chain;
+    }
+
+    private static UUID hold(final String branch) {
+        return UUID.fromString(branch.substring(0, branch.indexOf('\n')));
+    }
+
+    private static Movement movement(final String branch) {
+        return Movement.decode(branch.substring(branch.indexOf('\n') + 1));
+    }
+
+    /** Cancels a branch whose database transaction rolls back, because the global transaction can still commit. */
+    private final class LocalEnd implements TransactionSynchronization {
+        private final String branch;
+        private final String xid;
+
+        LocalEnd(final String branch, final String xid) {
+            this.branch = branch;
+            this.xid = xid;
+        }
+
+        @Override
+        public void afterCompletion(final int status) {
+            try {
+                if (status == STATUS_ROLLED_BACK) {
+                    cancel(branch);
+                }
+                if (status != STATUS_UNKNOWN) {
+                    return;
+                }
+            } catch (final OutcomeUnknownException e) {
+                LOG.warn("{} is not cancelled yet, so its global transaction must not commit: {}", movement(branch), e.getMessage());
+            }
+            try {
+                coordinator.rollBack(xid);
+            } catch (final RuntimeException e) {
+                LOG.error("The database transaction of {} has failed, but its money moves if {} commits", movement(branch), xid, e);
+            }
+        }
+    }
+}
