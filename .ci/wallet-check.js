@@ -79,9 +79,9 @@ async function readStatement() {
   await click('Statement', 'link');
   await photograph('statement');
   assert.deepEqual(await lines(), ['Top-up +8.00 340.00', 'Withdrawal −100.00 332.00', 'Withdrawal returned +50.50 432.00',
-    'Withdrawal −50.50 381.50', 'Refund +0.72 432.00', 'Refund +119.28 431.28', 'Payment −0.72 312.00', 'Payment −119.28 312.72']);
+    'Withdrawal −50.50 381.50', 'Refund +120.00 432.00', 'Payment −120.00 312.00']);
   await click('Older lines', 'link');
-  assert.deepEqual(await lines(), ['Payment −0.40 432.00', 'Payment −67.60 432.40', 'Top-up +500.00 500.00']);
+  assert.deepEqual(await lines(), ['Payment −68.00 432.00', 'Top-up +500.00 500.00']);
 }
 
 (async () => {

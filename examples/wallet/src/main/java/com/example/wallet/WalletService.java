@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Service
 public class WalletService {
     private static final int FEE_PER_THOUSAND = 6;
-    private static final int PAGE_LINES = 8;
+    private static final int PAGE_LINES = 6;
 
     private final WalletOperations wallets;
     private final JdbcClient database;

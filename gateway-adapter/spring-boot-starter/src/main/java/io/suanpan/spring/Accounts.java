@@ -77,6 +77,11 @@ final class Accounts {
             return read(Subject.account(accountId).readOwner());
         } catch (final IllegalArgumentException e) {
             return null;
+        } catch (final OutcomeUnknownException e) {
+            if (e.getMessage().contains("; this needs operate")) { // a node of 0a681893 says so of operations that it does not know
+                return null;
+            }
+            throw e;
         }
     }
 

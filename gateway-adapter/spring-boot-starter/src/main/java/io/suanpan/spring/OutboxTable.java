@@ -72,7 +72,9 @@ final class OutboxTable {
         try {
             fault = background.execute(status -> {
                 status.setRollbackOnly();
-                if (!claim(row) || claim(new Row(row.id, UUID.randomUUID(), null))) {
+                claim(row);
+                claim(new Row(row.id, UUID.randomUUID(), null));
+                if (jdbc.query(named(SELECT + "id = ?"), ROW, row.id).size() != 1) {
                     return "has no primary key";
                 }
                 promise(row, Long.MAX_VALUE);

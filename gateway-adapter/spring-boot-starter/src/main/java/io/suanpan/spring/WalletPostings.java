@@ -342,7 +342,9 @@ final class WalletPostings {
         Wallet wallet = isOfReceiver(outcome.reason()) == movement.withFees && leg == 1 ? movement.wallet : movement.shares.get(0).wallet;
         if (movement.withFees && !wallet.equals(movement.wallet)) {
             final Attempts attempts = new Attempts(accounts, movement.paymentNumber);
-            final Transfer paid = attempts.record(DerivedIds.leg(attempts.find(Kind.PAY, false).id, leg));
+            final UUID payment = attempts.find(Kind.PAY, false).id;
+            final Transfer named = attempts.record(DerivedIds.leg(payment, leg));
+            final Transfer paid = named.result() == Reason.OK ? named : attempts.record(payment); // a lone leg has its place in the chain
             wallet = accounts.wallet(paid.creditAccountId(), movement.wallet.currency()).orElse(movement.wallet);
         }
         final long available = available(outcome);

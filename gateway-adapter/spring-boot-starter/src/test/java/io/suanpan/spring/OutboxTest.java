@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import io.suanpan.client.Reason;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import javax.sql.DataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,10 +26,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DeadlockLoserDataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -34,7 +44,7 @@ class OutboxTest extends WalletFixture {
     JdbcTemplate jdbc;
     TransactionTemplate transaction;
     private final AtomicLong nowMs = new AtomicLong();
-    private HikariDataSource pool;
+    HikariDataSource pool;
     private Outbox outbox;
 
     String url() {
@@ -281,6 +291,111 @@ class OutboxTest extends WalletFixture {
         assertEquals("0.60 0.25", row());
     }
 
+    @Test
+    void shouldReleaseTheReservationOfATransactionThatRunsOutOfTime() {
+        assertThrows(TransactionTimedOutException.class, () -> commit(() -> {
+            pay("A", 60);
+            runOutOfTime();
+            jdbc.execute("SELECT 1");
+        }));
+        assertMoney(100, 0);
+        commit(() -> {
+            pay("A", 60);
+            runOutOfTime();
+        });
+        assertMoney(40, 60);
+    }
+
+    @Test
+    void shouldReleaseTheReservationOfATransactionThatLosesItsConnection() throws SQLException {
+        final Connection keepsDatabase = DriverManager.getConnection(pool.getJdbcUrl());
+        assertThrows(RuntimeException.class, () -> commit(() -> {
+            pay("A", 60);
+            pool.getHikariPoolMXBean().softEvictConnections();
+            try {
+                DataSourceUtils.getConnection(pool).unwrap(Connection.class).close();
+            } catch (final SQLException e) {
+                throw new AssertionError(e);
+            }
+        }));
+        sweep();
+        keepsDatabase.close();
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldNotBeDeclinedByItsOwnReservationAfterACrash() {
+        wallets.freeze("W", user, Amount.minor(10));
+        final List<Runnable> calls = List.of(() -> wallets.pay("A", user, share(shop, 60), share(fees, 10)), () -> pay("B", 1),
+            () -> wallets.refund("R", "A", user, share(shop, 60)), () -> wallets.takeFrozen("W", user, Amount.minor(10)));
+        for (final Runnable call : calls) {
+            rollBack(transaction, () -> {
+                call.run();
+                network.delaysWrites = true;
+            });
+            restart();
+            commit(call);
+        }
+        assertMoney(79, 1);
+    }
+
+    @Test
+    void shouldKeepTheReservationOfAnotherOperationWithTheSameNumber() {
+        commitAndCrash(() -> wallets.freeze("A", user, Amount.minor(60)));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> commit(() -> pay("A", 60)));
+        sweep();
+        assertMoney(40, 0);
+    }
+
+    @Test
+    void shouldEndAWithdrawalOnceInTransactions() throws Exception {
+        wallets.freeze("W-B", user, Amount.minor(50));
+        commitAndCrash(() -> wallets.freeze("W-A", user, Amount.minor(30)));
+        final AtomicInteger threads = new AtomicInteger();
+        compete(() -> {
+            try {
+                return transaction.execute(status -> threads.incrementAndGet() % 2 == 0 ? wallets.unfreeze("W-A", user, Amount.minor(20))
+                    : wallets.takeFrozen("W-A", user, Amount.minor(20)));
+            } catch (final WalletDeclinedException e) {
+                return null;
+            }
+        });
+        commit(() -> {
+            wallets.takeFrozen("W-B", user, Amount.minor(45));
+            assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.unfreeze("W-B", user, Amount.minor(6)));
+            wallets.unfreeze("W-B", user, Amount.minor(5));
+        });
+        sweep();
+        ledger.assertAvailable(user.frozenAccountId(), 10);
+        assertEquals(0, counters.outboxRows);
+    }
+
+    /** A proxy sends reads without a lock to a replica, which does not have the row yet. */
+    @Test
+    void shouldNotReleaseACommittedCallThatAReplicaLacks() {
+        final DataSource proxy = new DelegatingDataSource(pool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                final Connection primary = super.getConnection();
+                return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Connection.class},
+                    (self, method, arguments) -> {
+                        if ("prepareStatement".equals(method.getName()) && arguments[0].toString().matches("SELECT .*reservation = .")) {
+                            arguments[0] += " AND 1 = 0";
+                        }
+                        return "equals".equals(method.getName()) ? self == arguments[0] : method.invoke(primary, arguments);
+                    });
+            }
+        };
+        wallets = new LedgerWallets(network.client, new Outbox(network.client, proxy, new SuanpanProperties(), counters, nowMs::get),
+            counters);
+        new TransactionTemplate(new DataSourceTransactionManager(proxy)).executeWithoutResult(status -> pay("A", 60));
+        assertMoney(40, 60);
+    }
+
+    void runOutOfTime() {
+        ((ConnectionHolder) TransactionSynchronizationManager.getResource(pool)).setTimeoutInMillis(-1);
+    }
+
     void commit(final Runnable work) {
         transaction.executeWithoutResult(status -> work.run());
     }
@@ -303,14 +418,14 @@ class OutboxTest extends WalletFixture {
         });
     }
 
-    private static void rollBack(final TransactionTemplate template, final Runnable work) {
+    static void rollBack(final TransactionTemplate template, final Runnable work) {
         template.executeWithoutResult(status -> {
             work.run();
             status.setRollbackOnly();
         });
     }
 
-    private void commitAndCrash(final Runnable work) {
+    void commitAndCrash(final Runnable work) {
         commit(() -> {
             work.run();
             network.delaysWrites = true;
@@ -329,7 +444,7 @@ class OutboxTest extends WalletFixture {
     }
 
     /** Forgets everything that the application has in memory. */
-    private void restart() {
+    void restart() {
         network.delaysWrites = false;
         final SuanpanProperties.Rows rows = new SuanpanProperties.Rows();
         rows.setTable("wallet");

@@ -1,6 +1,7 @@
 package io.suanpan.spring;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
@@ -32,6 +33,12 @@ class PostgresOutboxTest extends OutboxTest {
     @Override
     String url() {
         return postgres.url();
+    }
+
+    @Test
+    void shouldNotStartWithATableThatACrashEmpties() {
+        jdbc.execute("ALTER TABLE suanpan_outbox SET UNLOGGED");
+        assertTrue(assertThrows(IllegalStateException.class, this::restart).getMessage().endsWith("SET LOGGED"));
     }
 
     @Test

@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.DerivedIds;
+import io.suanpan.client.Command;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Payment;
 import io.suanpan.client.Reason;
+import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -146,6 +150,61 @@ class WalletOperationsTest extends WalletFixture {
         ledger.wallet(new Wallet("taken", 1, user.currency()).accountId(), 5);
         assertRefused("owner", () -> wallets.open("taken", 1, "CNY"));
         assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldNotEndAWithdrawalWithTheMoneyOfAnother() {
+        wallets.freeze("W-A", user, Amount.minor(30));
+        wallets.freeze("W-B", user, Amount.minor(40));
+        wallets.freeze("imported", user, Amount.minor(20));
+        wallets.takeFrozen("W-A", user, Amount.minor(30));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.unfreeze("W-A", user, Amount.minor(30)));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.takeFrozen("W-B", user, Amount.minor(41)));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.freeze("W-C", user, Amount.minor(11)));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.unfreeze("W-C", user, Amount.minor(11)));
+        wallets.unfreeze("W-D", user, Amount.minor(20));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.takeFrozen("W-D", user, Amount.minor(20)));
+        ledger.assertAvailable(user.frozenAccountId(), 40);
+    }
+
+    @Test
+    void shouldNotLetALateRequestEndAWithdrawalAgain() throws IOException {
+        wallets.freeze("W-A", user, Amount.minor(30));
+        wallets.freeze("W-B", user, Amount.minor(40));
+        delay(() -> wallets.takeFrozen("W-A", user, Amount.minor(30)));
+        wallets.unfreeze("W-A", user, Amount.minor(30));
+        network.deliverLate();
+        ledger.assertAvailable(user.frozenAccountId(), 40);
+    }
+
+    /** The client derives the same ids from a reference as the HTTP port. */
+    @Test
+    void shouldPayANumberOnceWhoeverSendsIt() throws IOException {
+        final SuanpanClient other = ledger.client();
+        pay("A", 10);
+        assertEquals(Reason.EXISTS, other.execute(transfer(user, shop, 10).reference("A")).reason());
+        assertEquals(Outcome.Status.DECLINED, other.execute(Payment.of(transfer(user, shop, 10)).reference("A")).status());
+        wallets.refund("R", "A", user, share(shop, 1));
+        assertEquals(Reason.EXISTS, other.execute(Command.refund(pay("A", 10).id()).amount(1).reference("R")).reason());
+        assertEquals(Reason.EXISTS, other.execute(transfer(user.outside(), user, 100).code(4).reference("first")).reason());
+
+        other.execute(transfer(user, shop, 500).reference("B"));
+        other.execute(Payment.of(transfer(user, shop, 20)).reference("B").attempt(2));
+        assertTrue(pay("B", 20).isRepeat());
+        assertThrows(NumberReusedException.class, () -> pay("B", 21));
+        assertEquals(Optional.of(DerivedIds.of("entry", "B", 2)), wallets.resolvePayment("B"));
+        wallets.refund("S", "B", user, share(shop, 2));
+
+        delay(() -> wallets.pay("C", user, share(shop, 30), share(fees, 1)));
+        other.execute(transfer(user, shop, 30).reference("C"));
+        network.deliverLate();
+        other.execute(Command.reverse(DerivedIds.of("transfer", "D", 1)).id(1));
+        assertDeclined(Reason.ALREADY_REVERSED, () -> pay("D", 1));
+        assertMoney(43, 57);
+    }
+
+    private static Command transfer(final Wallet from, final Wallet to, final long amount) {
+        return Command.transfer().debitAccountId(from.accountId()).creditAccountId(to.accountId()).amount(amount).ledger(156).code(1);
     }
 
     private void delay(final Executable call) {

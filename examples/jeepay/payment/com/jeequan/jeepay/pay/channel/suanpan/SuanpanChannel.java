@@ -142,7 +142,8 @@ public class SuanpanChannel implements IPaymentService, IPayOrderQueryService, I
         try {
             return call.get();
         } catch (final WalletDeclinedException e) {
-            return failed(e.reason().text(), e.getMessage());
+            LOG.info(e.getMessage()); // it has the user's balance, which the merchant must not see
+            return failed(e.reason().text(), "the ledger has declined: " + e.reason().text());
         } catch (final OutcomeUnknownException e) {
             return waiting(e);
         }

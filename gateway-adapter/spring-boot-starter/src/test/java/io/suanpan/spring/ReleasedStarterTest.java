@@ -1,0 +1,170 @@
+package io.suanpan.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.suanpan.client.Reason;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.stream.Campaign;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.BeanUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Campaign: the starter of release 0a681893, compiled from its sources, shares a ledger and a latin1 database with this one. The node is
+ * first that of the release, then this build. Release 79e2dab6 has no starter.
+ */
+@Tag(Campaign.LONG)
+class ReleasedStarterTest {
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldRecogniseItsOrdersAndDeliverItsRows() throws Exception {
+        final Process script = new ProcessBuilder("../../.ci/released", "0a681893").redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        final Path released = Path.of(new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        assertEquals(0, script.waitFor());
+        try (NodeProcess old = new NodeProcess(home, "", released, Map.of()); URLClassLoader loader = compile(released);
+            HikariDataSource pool = WalletFixture.pool(MariaDb.database("CHARACTER SET latin1") + "&sessionVariables=sql_mode=''");
+            Network network = new Network(port(old))) {
+            @SuppressWarnings("unchecked")
+            final Consumer<String> before = (Consumer<String>) BeanUtils.instantiateClass(
+                loader.loadClass(Application.class.getName()).getDeclaredConstructors()[0], network.client, pool,
+                (Runnable) () -> network.delaysWrites = true);
+            before.accept("history");
+            for (final String number : List.of("waits", "订单-1", "not committed")) {
+                before.accept(number);
+                network.delaysWrites = false;
+            }
+            assertTrue(new JdbcTemplate(pool).queryForList("SELECT movement FROM suanpan_outbox").toString().contains("??-1"));
+
+            final WalletOperations onOldNode = new LedgerWallets(network.client, null, new Counters());
+            final Wallet user = onOldNode.open("用户", Wallet.USER, "CNY");
+            final Wallet shop = onOldNode.open("商店", Wallet.MERCHANT, "CNY");
+            final Wallet fees = onOldNode.open("platform", Wallet.FEES, "CNY");
+            assertTrue(onOldNode.credit("top-up", user, Amount.minor(1_000)).isRepeat());
+            assertTrue(onOldNode.pay("second try", user, WalletFixture.share(shop, 100)).isRepeat());
+            assertTrue(onOldNode.refund("refund", "second try", user, WalletFixture.share(shop, 1)).isRepeat());
+            onOldNode.refund("new refund", "second try", user, WalletFixture.share(shop, 2));
+            WalletFixture.assertDeclined(Reason.EXCEEDS_CREDITS, () -> onOldNode.unfreeze("W", user, Amount.minor(5)));
+            WalletFixture.assertDeclined(Reason.EXCEEDS_CREDITS,
+                () -> onOldNode.pay("new", user, WalletFixture.share(shop, 10), WalletFixture.share(fees, 5_000)));
+            onOldNode.pay("new", user, WalletFixture.share(shop, 10), WalletFixture.share(fees, 1));
+            assertEquals("NumberReusedException",
+                assertThrows(RuntimeException.class, () -> before.accept("new")).getClass().getSimpleName());
+            network.delaysWrites = false;
+            assertEquals(-11, onOldNode.statement(user, 0, 1).lines().get(0).amount());
+            SecuredClusterTest.start(null, old.tcp(), null, null).close();
+            SecuredClusterTest.assertNoStart("to the TCP port", old.http(), null, null);
+            old.kill();
+            SecuredClusterTest.start(null, old.tcp(), null, null).close(); // a ledger that is down does not stop the start
+
+            try (NodeProcess node = new NodeProcess(home, "", null, Map.of());
+                SuanpanClient client = SuanpanClient.connect(node.tcp()).within(Duration.ofMinutes(5))) {
+                final Counters counters = new Counters();
+                final Outbox outbox = new Outbox(client, pool, new SuanpanProperties(), counters, () -> Long.MAX_VALUE / 2);
+                outbox.sweep();
+                assertEquals(0, counters.outboxRows);
+                final WalletOperations wallets = new LedgerWallets(client, outbox, counters);
+                assertTrue(wallets.pay("订单-1", user, WalletFixture.share(shop, 10)).isRepeat());
+                assertEquals(852, wallets.balance(user).available());
+                new TransactionTemplate(new DataSourceTransactionManager(pool))
+                    .executeWithoutResult(status -> wallets.pay("not committed", user, WalletFixture.share(shop, 10)));
+                assertTrue(overHttp(node, "not committed", user, shop).contains("\"result\":\"exists\""));
+                assertEquals(137, wallets.balance(shop).balance());
+                assertEquals(852, wallets.balance(user).available());
+            }
+        }
+    }
+
+    private static String overHttp(final NodeProcess node, final String number, final Wallet from, final Wallet to) throws Exception {
+        final String transfer = """
+            {"op":"transfer","reference":"%s","debit_account_id":%d,"credit_account_id":%d,"amount":10,"ledger":156,"code":1}"""
+            .formatted(number, from.accountId(), to.accountId());
+        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create("http://" + node.http() + "/v1/commands"))
+            .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(transfer)).build(),
+            HttpResponse.BodyHandlers.ofString()).body();
+    }
+
+    private static int port(final NodeProcess node) {
+        return Integer.parseInt(node.tcp().replaceAll(".*:", ""));
+    }
+
+    /** Returns a loader that takes the starter from the release, and links {@link Application} with it. */
+    private URLClassLoader compile(final Path released) throws IOException {
+        final Path classes = Files.createDirectory(home.resolve("classes"));
+        try (Stream<Path> sources = Files.list(released.resolve("gateway-adapter/spring-boot-starter/src/main/java/io/suanpan/spring"))) {
+            assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null,
+                Stream.concat(Stream.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", classes.toString()),
+                    sources.map(Path::toString).filter(name -> !name.endsWith("AutoConfiguration.java"))).toArray(String[]::new)));
+        }
+        final URL[] path = {classes.toUri().toURL(), getClass().getProtectionDomain().getCodeSource().getLocation()};
+        return new URLClassLoader(path, getClass().getClassLoader()) {
+            @Override
+            public Class<?> loadClass(final String name) throws ClassNotFoundException {
+                final Class<?> loaded = findLoadedClass(name);
+                return loaded != null ? loaded : name.startsWith("io.suanpan.spring.") ? findClass(name) : super.loadClass(name);
+            }
+        };
+    }
+
+    /** Application on the released starter. It makes its first calls, or crashes at the end of the transaction of an order. */
+    static final class Application implements Consumer<String> {
+        private final WalletOperations wallets;
+        private final TransactionTemplate transaction;
+        private final Runnable crash;
+
+        Application(final SuanpanClient client, final DataSource pool, final Runnable crash) {
+            final Counters counters = new Counters();
+            this.wallets = new LedgerWallets(client, new Outbox(client, pool, new SuanpanProperties(), counters, () -> 0), counters);
+            this.transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
+            this.crash = crash;
+        }
+
+        @Override
+        public void accept(final String number) {
+            final Wallet user = wallets.open("用户", Wallet.USER, "CNY");
+            final Wallet shop = wallets.open("商店", Wallet.MERCHANT, "CNY");
+            if ("history".equals(number)) {
+                assertThrows(WalletDeclinedException.class, () -> wallets.pay("second try", user, Share.of(shop, Amount.minor(100))));
+                wallets.credit("top-up", user, Amount.minor(1_000));
+                wallets.pay("second try", user, Share.of(shop, Amount.minor(100)));
+                wallets.refund("refund", "second try", user, Share.of(shop, Amount.minor(1)));
+                wallets.freeze("W", user, Amount.minor(5));
+                wallets.freeze("other", user, Amount.minor(5));
+                wallets.takeFrozen("W", user, Amount.minor(5));
+            } else {
+                transaction.executeWithoutResult(status -> {
+                    wallets.pay(number, user, Share.of(shop, Amount.minor(10)));
+                    crash.run();
+                    if ("not committed".equals(number)) {
+                        status.setRollbackOnly();
+                    }
+                });
+            }
+        }
+    }
+}
