@@ -72,7 +72,7 @@ final class Reservations {
             final List<StatementRow> rows = accounts
                 .read(Statement.of(first.debitAccountId()).fromNs(first.timestampNs()).toNs(first.timestampNs())).rows();
             final String number = rows.isEmpty() ? null : rows.get(0).reference();
-            if (number == null && read.kind == Movement.Kind.REFUND && !Movement.isPlain(read.number)) {
+            if (number == null && read.kind == Movement.Kind.REFUND && read.number.matches(".*[?\\x{FFFD}].*")) {
                 throw damaged(read);
             }
             final Share[] shares = new Share[holds.size()];

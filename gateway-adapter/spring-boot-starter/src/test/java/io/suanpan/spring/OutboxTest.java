@@ -9,8 +9,6 @@ import io.suanpan.client.Reason;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import javax.sql.DataSource;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +28,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionTimedOutException;
@@ -367,6 +367,17 @@ class OutboxTest extends WalletFixture {
         });
         sweep();
         ledger.assertAvailable(user.frozenAccountId(), 10);
+        assertEquals(0, counters.outboxRows);
+    }
+
+    @Test
+    void shouldDeliverARowWhoseTextIsNotEncoded() {
+        pay("订单", 60);
+        commitAndCrash(() -> wallets.refund("退款", "订单", user, share(shop, 10)));
+        jdbc.update("UPDATE suanpan_outbox SET movement = ?", "REFUND\t退款\t订单\t7\t2004\tCNY\n商店\t2002\t10");
+        sweep();
+        assertTrue(wallets.refund("退款", "订单", user, share(shop, 10)).isRepeat());
+        assertMoney(50, 50);
         assertEquals(0, counters.outboxRows);
     }
 
