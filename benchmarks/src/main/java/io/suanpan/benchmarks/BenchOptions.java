@@ -42,7 +42,7 @@ final class BenchOptions {
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
         "--cluster", "--together", "--ipc", "--timeouts", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
-        "--reconcile", "--settle", "--sql", "--micro");
+        "--reconcile", "--settle", "--import", "--sql", "--micro");
 
     @Option(names = "--scenario", paramLabel = "SCENARIO", defaultValue = "transfer",
         description = "Commands to send: transfer (default), orders (to a real node), hold-capture or double11.")

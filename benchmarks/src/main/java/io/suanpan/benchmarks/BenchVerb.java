@@ -8,6 +8,7 @@ import io.suanpan.benchmarks.cluster.LocalTarget;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
+import io.suanpan.benchmarks.remote.ImportRun;
 import io.suanpan.benchmarks.remote.NodeTarget;
 import io.suanpan.benchmarks.remote.OrderNodes;
 import io.suanpan.benchmarks.remote.Postgres;
@@ -203,6 +204,9 @@ public final class BenchVerb extends Verb {
         }
         if (parts.queried != null) {
             return new SqlRun(parts.queried, directory, progress).run();
+        }
+        if (parts.wallets != null) {
+            return new ImportRun(parts.wallets, directory, progress).run();
         }
         if (parts.merchants != null) {
             return new SettleRun(parts.merchants, directory, progress).run();

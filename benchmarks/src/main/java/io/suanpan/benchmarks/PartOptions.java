@@ -11,6 +11,7 @@ final class PartOptions {
     private static final int MOST_POSTINGS = 60_000_000;
     private static final int MOST_ROWS = 100_000_000;
     private static final int MOST_MERCHANTS = 10_000_000;
+    private static final int MOST_WALLETS = 10_000_000;
     private static final long MOST_PAST = 10_000_000_000L;
 
     @Option(names = "--statements", hidden = true,
@@ -36,6 +37,11 @@ final class PartOptions {
             + "payments and transfers in batches. Uses --data.")
     Integer merchants;
 
+    @Option(names = "--import", paramLabel = "WALLETS", hidden = true,
+        description = "Imports three files of so many wallets into a real node, and compares the rate with that of transfers in batches. "
+            + "Uses --data.")
+    Integer wallets;
+
     @Option(names = "--sql", paramLabel = "POSTINGS", hidden = true,
         description = "Exports a book date with so many postings to Parquet and to CSV, and compares totals by merchant with PostgreSQL. "
             + "Uses --data.")
@@ -47,7 +53,7 @@ final class PartOptions {
 
     /** Whether one of the parts is measured. */
     boolean isAny() {
-        return statements || past != null || rows != null || merchants != null || queried != null || micro != null;
+        return statements || past != null || rows != null || merchants != null || wallets != null || queried != null || micro != null;
     }
 
     /** Checks the options. Most payments of {@code --past} must leave the memory. */
@@ -59,6 +65,7 @@ final class PartOptions {
             "must be more than 4 times --retained, and at most " + MOST_PAST);
         require(rows == null || (rows >= 1 && rows <= MOST_ROWS), "--reconcile", "must be 1 to " + MOST_ROWS);
         require(queried == null || (queried >= 1 && queried <= MOST_PAST), "--sql", "must be 1 to " + MOST_PAST);
+        require(wallets == null || (wallets >= 1 && wallets <= MOST_WALLETS), "--import", "must be 1 to " + MOST_WALLETS);
         require(merchants == null || (merchants >= 1 && merchants <= MOST_MERCHANTS), "--settle", "must be 1 to " + MOST_MERCHANTS);
     }
 }

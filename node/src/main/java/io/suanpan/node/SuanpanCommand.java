@@ -40,6 +40,7 @@ import io.suanpan.node.cli.journal.JournalVerb;
 import io.suanpan.node.cli.keys.KeysVerb;
 import io.suanpan.node.cli.lists.AccountsVerb;
 import io.suanpan.node.cli.lists.HoldsVerb;
+import io.suanpan.node.cli.opening.ImportVerb;
 import io.suanpan.node.cli.settle.SettleVerb;
 import io.suanpan.node.cluster.NoAnswerException;
 import io.suanpan.node.compose.OpeningException;
@@ -81,6 +82,7 @@ import picocli.CommandLine.ParseResult;
         RestoreVerb.class,
         VersionVerb.class,
         HelpCommand.class,
+        ImportVerb.class,
         ExportVerb.class,
         StatementVerb.class,
         ReconcileVerb.class,

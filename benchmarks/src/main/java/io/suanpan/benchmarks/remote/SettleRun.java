@@ -9,10 +9,8 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.client.Account;
-import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
-import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
 import java.io.Writer;
@@ -21,14 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Locale;
-import java.util.Queue;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -38,8 +29,6 @@ import java.util.stream.LongStream;
  */
 public final class SettleRun {
     private static final int DAYS = 3;
-    private static final int BATCH = 2_000;
-    private static final int IN_FLIGHT = 4;
     private static final int LEDGER = 156;
     private static final long CHANNEL = 1;
     private static final long BANK = 2;
@@ -58,7 +47,7 @@ public final class SettleRun {
     private final Path directory;
     private final Progress progress;
     private SuanpanClient client;
-    private long lastId;
+    private Batches batches;
     private long heapBytes;
 
     /**
@@ -87,6 +76,7 @@ public final class SettleRun {
             node.awaitReady();
             try (SuanpanClient connected = node.connect()) {
                 client = connected.within(Duration.ofMinutes(1));
+                batches = new Batches(client, progress);
                 open();
                 Report report = null;
                 for (int day = 0; day < DAYS && (report == null || report.isValid()); day++) {
@@ -112,30 +102,30 @@ public final class SettleRun {
 
     /** Behind the merchants stand as many customers, for the plain transfers. */
     private void open() throws IOException {
-        send("opening", 2L * merchants + FIRST_MERCHANT - 1, i -> {
+        batches.send("opening", 2L * merchants + FIRST_MERCHANT - 1, i -> {
             final Command opening = Command.openAccount(i + 1).ledger(LEDGER).code(1);
             return i + 1 >= FIRST_MERCHANT && i + 1 < FIRST_MERCHANT + merchants ? opening.debitsMustNotExceedCredits() : opening;
         });
-        send("opening", 2, i -> i == 0 ? Command.dayCut(FIRST_DAY) : Command.setRule("fee", Fee.to(FEES, 2).fixed(FEE)));
+        batches.send("opening", 2, i -> i == 0 ? Command.dayCut(FIRST_DAY) : Command.setRule("fee", Fee.to(FEES, 2).fixed(FEE)));
     }
 
     private Report day(final NodeProcess node, final Plan plan, final LocalDate date) throws IOException {
-        final double transferSeconds = send(date + " transfers", merchants, i -> identified(Command.transfer())
+        final double transferSeconds = batches.send(date + " transfers", merchants, i -> batches.identified(Command.transfer())
             .debitAccountId(merchant(i) + merchants).creditAccountId(CHANNEL).amount(1));
-        final double paySeconds = send(date + " payments", merchants,
-            i -> identified(Command.pay("fee")).debitAccountId(CHANNEL).creditAccountId(merchant(i)).amount(amount(i)));
-        send(date + " day-cut", 1, i -> Command.dayCut(date.plusDays(1)));
+        final double paySeconds = batches.send(date + " payments", merchants,
+            i -> batches.identified(Command.pay("fee")).debitAccountId(CHANNEL).creditAccountId(merchant(i)).amount(amount(i)));
+        batches.send(date + " day-cut", 1, i -> Command.dayCut(date.plusDays(1)));
         final long nodeCpuNs = node.cpuNs();
-        final long ownCpuNs = ownCpuNs();
+        final long ownCpuNs = Batches.ownCpuNs();
         final long startNs = System.nanoTime();
         final SettleReport settled = new Settlement(client, plan, (done, all) -> onSettling(date, done, all)).run(date);
-        final double seconds = secondsSince(startNs);
+        final double seconds = Batches.secondsSince(startNs);
         final Report report = new Report("settle").put("merchants", merchants).put("tps", merchants / seconds).put("seconds", seconds)
             .put("heap_mib", heapBytes >> 20).put("transfers_per_s", merchants / transferSeconds)
             .put("payments_per_s", merchants / paySeconds)
             .put("share_of_transfers", transferSeconds / seconds).put("share_of_payments", paySeconds / seconds)
             .put("node_cpu_ns_per_merchant", (node.cpuNs() - nodeCpuNs) / merchants)
-            .put("settle_cpu_ns_per_merchant", (ownCpuNs() - ownCpuNs) / merchants);
+            .put("settle_cpu_ns_per_merchant", (Batches.ownCpuNs() - ownCpuNs) / merchants);
         final long owed = LongStream.range(0, merchants).map(i -> amount(i) - FEE).sum();
         report.check("every merchant has its payout", settled.payouts() == merchants && settled.total() == owed,
             settled.payouts() + " payouts of " + settled.total() + " = " + merchants + " of " + owed);
@@ -163,38 +153,10 @@ public final class SettleRun {
         final long before = client.execute(Account.read(BANK)).creditsPosted();
         final long startNs = System.nanoTime();
         new BankAnswers(client, plan, (done, all) -> progress.onProgress(date + " answers", (double) done / all, "")).apply(file);
-        report.put("answers_per_s", merchants / secondsSince(startNs));
+        report.put("answers_per_s", merchants / Batches.secondsSince(startNs));
         final Account bank = client.execute(Account.read(BANK));
         report.check("the bank has paid all of it", bank.creditsPosted() - before == owed && bank.creditsPending() == 0,
             (bank.creditsPosted() - before) + " = " + owed);
-    }
-
-    /** Sends commands in batches, and returns the seconds that this took. */
-    private double send(final String phase, final long count, final LongFunction<Command> commands) throws IOException {
-        final long startNs = System.nanoTime();
-        final Queue<CompletableFuture<List<Outcome>>> open = new ArrayDeque<>();
-        for (long sent = 0; sent < count || !open.isEmpty();) {
-            if (sent < count && open.size() < IN_FLIGHT) {
-                final Batch batch = new Batch();
-                for (final long end = Math.min(count, sent + BATCH); sent < end; sent++) {
-                    batch.add(commands.apply(sent));
-                }
-                open.add(client.submit(batch));
-                progress.onProgress(phase, (double) sent / count, "");
-            } else {
-                for (final Outcome outcome : open.remove().join()) {
-                    if (outcome.status() != Outcome.Status.SUCCEEDED) {
-                        throw new IOException(phase + ": the node has answered " + outcome);
-                    }
-                }
-            }
-        }
-        return secondsSince(startNs);
-    }
-
-    /** A UUID of version 7, with which the node is fastest. */
-    private Command identified(final Command command) {
-        return command.id(new UUID(System.currentTimeMillis() << 16 | 0x7000, Long.MIN_VALUE | ++lastId)).ledger(LEDGER).code(1);
     }
 
     private long merchant(final long index) {
@@ -203,13 +165,5 @@ public final class SettleRun {
 
     private static long amount(final long index) {
         return 1_000 + index % 9_000;
-    }
-
-    private static long ownCpuNs() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
-    }
-
-    private static double secondsSince(final long startNs) {
-        return (double) (System.nanoTime() - startNs) / TimeUnit.SECONDS.toNanos(1);
     }
 }

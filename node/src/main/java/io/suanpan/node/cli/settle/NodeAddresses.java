@@ -7,7 +7,9 @@ import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
 /** Options for the TCP port of a running node, or of the members of a cluster, for {@code @Mixin}. */
@@ -27,6 +29,11 @@ public final class NodeAddresses {
 
     /** As {@link #connect()}, for a verb with options of its own. */
     public static SuanpanClient connect(final int seconds, final String... addresses) {
+        return connect(seconds, System.getenv("SUANPAN_CERTIFICATE") != null, addresses);
+    }
+
+    /** As {@link #connect(int, String...)}, for a caller that knows about TLS. Without a file, it trusts what Java trusts. */
+    public static SuanpanClient connect(final int seconds, final boolean hasTls, final String... addresses) {
         if (seconds < 1) {
             throw VerbException.badInput("--wait: must be at least 1, is " + seconds);
         }
@@ -36,13 +43,15 @@ public final class NodeAddresses {
             if (!NodeSettings.OWN_KEY.isEmpty()) {
                 client.key(NodeSettings.OWN_KEY);
             }
-            if (certificate != null) {
+            if (hasTls && certificate != null) {
                 client.tls(Path.of(certificate));
+            } else if (hasTls) {
+                client.tls(SSLContext.getDefault());
             }
             return client.connect().within(Duration.ofSeconds(seconds));
         } catch (final IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage().replaceFirst("^addresses", "--node").replaceFirst("^key", "SUANPAN_KEY"));
-        } catch (final IOException e) {
+        } catch (final IOException | NoSuchAlgorithmException e) {
             throw VerbException.badInput("SUANPAN_CERTIFICATE: cannot be used: " + e.getMessage());
         }
     }

@@ -1,0 +1,122 @@
+package io.suanpan.node.cli.opening;
+
+import io.suanpan.backoffice.input.AmountForm;
+import io.suanpan.backoffice.opening.WalletFile;
+import io.suanpan.client.ImportException;
+import io.suanpan.client.ImportReport;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.WalletImport;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.OutputFormat;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.cli.VerbException;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.Currency;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code suanpan import}: moves opening balances from a file into a running node. */
+@Command(name = "import", sortOptions = false,
+    description = "Opens wallets with their balances from a CSV file: checks all rows, books them, and compares every balance.",
+    footer = {"", "Columns: account_id, balance; optionally frozen, frozen_account_id, owner, name, code, flags, credit_limit, ledger, "
+        + "currency, user_data_128, user_data_64, user_data_32.",
+        "You can kill and repeat it at any moment: no wallet is booked twice.",
+        "Exit codes: 0 done, 1 a failure or differences at the end, 2 wrong usage or faults; then nothing was booked."})
+public final class ImportVerb extends Verb {
+    private static final long MOST_LEDGER = 0xFFFF_FFFFL;
+    private static final int MOST_CODE = 0xFFFF;
+    private static final int MOST_DECIMALS = 18;
+
+    @Parameters(paramLabel = "FILE", description = "CSV file with a header; also as gzip or ZIP.")
+    private Path file;
+
+    @Option(names = "--ledger", paramLabel = "N", required = true, description = "Ledger of all wallets, such as 156 for CNY.")
+    private long ledger;
+
+    @Option(names = "--code", paramLabel = "N", required = true, description = "Code of the accounts, such as 2004, unless a row has one.")
+    private int code;
+
+    @Option(names = "--against", paramLabel = "ACCOUNT", required = true,
+        description = "Account from which the money comes. If it is missing, it is opened with code 1001.")
+    private long against;
+
+    @Option(names = "--node", paramLabel = "URL", split = ",", defaultValue = "http://127.0.0.1:8711",
+        description = "The node, or members of a cluster with commas (default: ${DEFAULT-VALUE}). HOST:PORT can also be a TCP port.")
+    private List<String> nodes;
+
+    @Option(names = "--dry-run", description = "Only check, and show what would be booked.")
+    private boolean isDry;
+
+    @Option(names = "--total", paramLabel = "N", description = "Refuse the file unless all its money adds up to N minor units.")
+    private Long total;
+
+    @Option(names = "--decimals", paramLabel = "N", description = "Amounts are in the main unit with N decimals: 99.40 instead of 9940.")
+    private Integer decimals;
+
+    @Mixin
+    private OutputFormat.Choice output;
+
+    @Option(names = "--keep-used", order = Verb.RARE,
+        description = "Leave wallets as they are that have another opening balance, or postings without one. Otherwise they are faults.")
+    private boolean keepsUsed;
+
+    @Option(names = "--amounts", order = Verb.RARE, paramLabel = "plain|point|comma", defaultValue = "plain",
+        description = "Spelling of amounts: 1653.75 (default), 1,653.75 or 1.653,75.")
+    private AmountForm form;
+
+    @Option(names = "--charset", order = Verb.RARE, paramLabel = "NAME", defaultValue = "UTF-8",
+        description = "Charset of a file that is not in UTF-8 or UTF-16, such as GBK.")
+    private Charset charset;
+
+    @Option(names = "--round-ids", order = Verb.RARE, description = "Accept long ids although all of them end in zeros.")
+    private boolean hasRoundIds;
+
+    @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "60",
+        description = "How long to wait for each answer of the node (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        requireRange("--ledger", ledger, 1, MOST_LEDGER);
+        requireRange("--code", code, 1, MOST_CODE);
+        requireRange("--against", against, 1, Long.MAX_VALUE);
+        requireRange("--wait", seconds, 1, Integer.MAX_VALUE);
+        if (decimals != null) {
+            requireDecimals();
+        }
+        final ImportOutput messages = new ImportOutput(file.toString(), out(), err(), output.isJson(), isInteractive());
+        final List<String> ignored;
+        final ImportReport report;
+        try (messages; SuanpanClient client = NodePorts.connect(nodes, seconds, err());
+            WalletImport wallets = new WalletImport(client, (int) ledger, against, messages).keepUsed(keepsUsed)) {
+            ignored = new WalletFile((int) ledger, code, charset, form, decimals, total, hasRoundIds).read(file, wallets, messages::onRead);
+            report = isDry ? wallets.check() : wallets.run();
+        } catch (final ImportException e) {
+            throw VerbException.failed(e.getMessage(), e);
+        }
+        messages.print(report, isDry, ignored);
+        return report.faults() > 0 ? ExitCode.USAGE : report.differences() > 0 ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    private void requireRange(final String option, final long value, final long least, final long most) {
+        if (value < least || value > most) {
+            throw usage(option + ": must be " + least + " to " + most + ", is " + value);
+        }
+    }
+
+    /** Yen with two decimals would be booked a hundred times. */
+    private void requireDecimals() {
+        requireRange("--decimals", decimals, 0, MOST_DECIMALS);
+        final List<Integer> known = Currency.getAvailableCurrencies().stream().filter(currency -> currency.getNumericCode() == ledger)
+            .map(Currency::getDefaultFractionDigits).filter(digits -> digits >= 0).toList();
+        if (decimals != 0 && !known.isEmpty() && !known.contains(decimals)) {
+            throw usage("--decimals: the currency of ledger " + ledger + " has " + known.get(0) + ", not " + decimals
+                + ". Correct the option, or write the file in minor units");
+        }
+    }
+}
