@@ -168,7 +168,7 @@ class SettleInputTest {
             });
             final String table = "payout_id,status,amount\n"
                 + damage("20261124-7,paid,1.50\n20261124-8,rejected,2\n20261124-9,pending,\n", random);
-            read += isRead(table, () -> assertTrue(rows(plan, table) >= count(table, "paid|rejected|pending")));
+            read += isRead(table, () -> assertTrue(rows(plan, table) >= count(table, "(?m)^[^\"\n]*(paid|rejected|pending)[^\"\n]*$")));
             final String report = damage(REPORT, random);
             read += isRead(report, () -> assertTrue(rows(plan, report) >= count(report, "<OrgnlEndToEndId>")));
         }
