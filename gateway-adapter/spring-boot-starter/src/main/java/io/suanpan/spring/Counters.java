@@ -13,6 +13,12 @@ final class Counters {
     volatile long outboxRows;
     /** Rows in the outbox that the ledger has declined. Only the thread of the outbox writes it. */
     volatile long stuckRows;
+    /** Ordinal of the {@link WalletMode}. */
+    volatile int mode;
+    /** Rows in both queues of {@link GoLive}. Only its thread writes it. */
+    volatile long waitingRows;
+    /** Bookings that the ledger declines. Only the thread of {@link GoLive} writes it. */
+    volatile long stuckBookings;
     /** Whether no payment depends on the ledger, so that its faults leave the application healthy. */
     volatile boolean isShadow;
 

@@ -158,7 +158,7 @@ class LedgerWallets implements WalletOperations {
         });
     }
 
-    private boolean isInBranch() {
+    final boolean isInBranch() {
         return branches != null && branches.isActive();
     }
 

@@ -56,8 +56,14 @@ public class SuanpanAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     WalletOperations walletOperations(final SuanpanClient client, final ObjectProvider<Outbox> outbox, final Counters counters,
-        final SuanpanProperties properties, final ObjectProvider<WalletBranches> branches) {
+        final SuanpanProperties properties, final ObjectProvider<WalletBranches> branches, final ObjectProvider<GoLive> goLive) {
         final Outbox found = outbox.getIfAvailable(); // first, because it tells the client which books to expect
+        if (goLive.getIfAvailable() != null) {
+            return new SwitchedWallets(client, goLive.getObject().sides, counters, branches.getIfAvailable());
+        }
+        if (properties.getMode() != null) {
+            throw new IllegalStateException("suanpan.mode: needs spring-jdbc and one primary DataSource, which has the wallet tables");
+        }
         LedgerCheck.atStart(client, properties);
         return new LedgerWallets(client, found, counters, branches.getIfAvailable());
     }
@@ -90,8 +96,23 @@ public class SuanpanAutoConfiguration {
                 return null;
             }
             final Outbox outbox = new Outbox(client, dataSource, properties, counters, System::currentTimeMillis);
+            outbox.rows.isOff = GoLive.isWanted(dataSource, properties);
             outbox.start();
             return outbox;
+        }
+
+        /** This bean is null unless the application is going live. */
+        @Bean
+        @Lazy(false)
+        GoLive suanpanGoLive(final SuanpanClient client, final ObjectProvider<DataSource> dataSources, final SuanpanProperties properties,
+            final ObjectProvider<Outbox> outboxes, final Counters counters) {
+            final Outbox outbox = outboxes.getIfAvailable();
+            if (outbox == null || !outbox.rows.isOff) {
+                return null;
+            }
+            final GoLive goLive = new GoLive(client, dataSources.getIfUnique(), properties, outbox, counters);
+            goLive.start(properties);
+            return goLive;
         }
     }
 
@@ -127,7 +148,7 @@ public class SuanpanAutoConfiguration {
     @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
     static class Metrics {
         @Bean
-        MeterBinder suanpanMetrics(final SuanpanClient client, final Counters counters) {
+        MeterBinder suanpanMetrics(final SuanpanClient client, final Counters counters, final SuanpanProperties properties) {
             return registry -> {
                 timer(registry, "succeeded", counters.succeeded);
                 timer(registry, "declined", counters.declined);
@@ -138,6 +159,14 @@ public class SuanpanAutoConfiguration {
                 Gauge.builder("suanpan.outbox.rows", () -> counters.outboxRows).description("Rows in suanpan_outbox").register(registry);
                 Gauge.builder("suanpan.outbox.stuck", () -> counters.stuckRows).description("Committed calls that the ledger declines")
                     .register(registry);
+                if (properties.getMode() != null) {
+                    Gauge.builder("suanpan.golive.mode", () -> counters.mode).description("0 = shadow, 1 = ledger, 2 = done")
+                        .register(registry);
+                    Gauge.builder("suanpan.golive.waiting", () -> counters.waitingRows).description("Rows that the following side lacks")
+                        .register(registry);
+                    Gauge.builder("suanpan.golive.stuck", () -> counters.stuckBookings).description("Bookings that the ledger declines")
+                        .register(registry);
+                }
             };
         }
 

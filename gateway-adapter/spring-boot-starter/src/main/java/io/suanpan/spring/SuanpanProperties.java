@@ -28,6 +28,10 @@ public final class SuanpanProperties {
     private boolean rememberBooks = true;
     /** Whether a wrong key, port, certificate or outbox table stops the start. */
     private boolean checkAtStart = true;
+    /** Mode of going live that this instance asks for when it starts: shadow, ledger or done. */
+    private WalletMode mode;
+    /** Whether to switch back to shadow mode without asking the ledger. */
+    private boolean switchBackUnchecked;
     /** Tables of the application that get a copy of the balances. */
     private List<Rows> rows = new ArrayList<>();
 
@@ -93,6 +97,22 @@ public final class SuanpanProperties {
 
     public void setCheckAtStart(final boolean value) {
         checkAtStart = value;
+    }
+
+    public WalletMode getMode() {
+        return mode;
+    }
+
+    public void setMode(final WalletMode value) {
+        mode = value;
+    }
+
+    public boolean isSwitchBackUnchecked() {
+        return switchBackUnchecked;
+    }
+
+    public void setSwitchBackUnchecked(final boolean value) {
+        switchBackUnchecked = value;
     }
 
     public List<Rows> getRows() {

@@ -5,6 +5,7 @@ import io.suanpan.spring.Wallet;
 import io.suanpan.spring.WalletOperations;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -13,8 +14,11 @@ import org.springframework.stereotype.Component;
 /**
  * Moves the opening balances from the table {@code pay_wallet_import} into Suanpan, before the application takes requests.
  * It can be interrupted and repeated. A missing table stops the start, because empty wallets would overwrite the balances.
+ *
+ * <p>It runs only without {@code suanpan.mode}. With that setting, {@link SuanpanGoLiveJob} imports while ruoyi keeps running.
  */
 @Component
+@ConditionalOnExpression("'${suanpan.mode:}'.isEmpty()")
 @Lazy(false)
 @DependsOnDatabaseInitialization
 public class SuanpanWalletImport implements InitializingBean {

@@ -1,0 +1,109 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.Reason;
+import io.suanpan.spring.Movement.Kind;
+import java.util.Arrays;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Table {@code suanpan_numbers}, with each call that was made in shadow mode or ledger mode. So the database alone can recognise a repeat
+ * and judge a refund, whichever side has made the first call. Methods use the transaction of the calling thread. Thread-safe.
+ */
+final class NumberTable {
+    private final ModeTable modes;
+    private final JdbcTemplate jdbc;
+
+    NumberTable(final DataSource dataSource, final ModeTable modes) {
+        this.modes = modes;
+        jdbc = new JdbcTemplate(dataSource);
+        Tables.create(dataSource, "suanpan_numbers", "CREATE TABLE IF NOT EXISTS suanpan_numbers (id VARCHAR(36) NOT NULL PRIMARY KEY, "
+            + "receipt VARCHAR(36), movement TEXT, refunded TEXT)");
+    }
+
+    /** Locks a number until the transaction ends, and returns its call; null = it was not made. */
+    Call lock(final Kind kind, final String number) {
+        final String id = key(kind, number);
+        modes.insertIfMissing("suanpan_numbers", id);
+        return jdbc.query("SELECT receipt, movement, refunded FROM suanpan_numbers WHERE id = ? FOR UPDATE",
+            (row, index) -> row.getString(1) == null ? null : new Call(row.getString(1), row.getString(2), row.getString(3)), id).get(0);
+    }
+
+    /** Returns the id of the call that a movement repeats; null = it is new. */
+    UUID repeated(final Movement movement) {
+        final Call earlier = lock(movement.kind, movement.number);
+        if (earlier != null && !earlier.movement.encode().equals(movement.encode())) {
+            throw new NumberReusedException(movement);
+        }
+        return earlier == null ? null : earlier.id;
+    }
+
+    /** Applies the ledger's rules for movements that depend on earlier ones. */
+    Reason judge(final Movement movement) {
+        if (movement.kind == Kind.REFUND) {
+            final Call payment = lock(Kind.PAY, movement.paymentNumber);
+            return payment == null ? Reason.ORIGINAL_NOT_FOUND : payment.refund(movement);
+        }
+        if (movement.kind != Kind.UNFREEZE && movement.kind != Kind.TAKE_FROZEN) {
+            return Reason.OK;
+        }
+        final long amount = movement.shares.get(0).amount;
+        final long frozen = amount(Kind.FREEZE, movement);
+        final long other = amount(movement.kind == Kind.UNFREEZE ? Kind.TAKE_FROZEN : Kind.UNFREEZE, movement);
+        return (frozen < 0 ? amount == other : amount > frozen - Math.max(0, other)) ? Reason.EXCEEDS_CREDITS : Reason.OK;
+    }
+
+    /** Stores a movement whose number is locked. */
+    void record(final Movement movement, final UUID id) {
+        jdbc.update("UPDATE suanpan_numbers SET receipt = ?, movement = ? WHERE id = ?", id.toString(), movement.encode(),
+            key(movement.kind, movement.number));
+        final Call payment = movement.kind == Kind.REFUND ? lock(Kind.PAY, movement.paymentNumber) : null;
+        if (payment != null && payment.refund(movement) == Reason.OK) {
+            jdbc.update("UPDATE suanpan_numbers SET refunded = ? WHERE id = ?",
+                Arrays.stream(payment.refunded).mapToObj(Long::toString).collect(Collectors.joining(" ")),
+                key(Kind.PAY, movement.paymentNumber));
+        }
+    }
+
+    /** Amount of another operation with the number and the wallet of a movement; -1 = there was none. */
+    private long amount(final Kind kind, final Movement movement) {
+        final Call call = lock(kind, movement.number);
+        return call != null && call.movement.wallet.equals(movement.wallet) ? call.movement.shares.get(0).amount : -1;
+    }
+
+    private static String key(final Kind kind, final String number) {
+        return kind.id(number, 1).toString();
+    }
+
+    /** Call that was made. One thread. */
+    static final class Call {
+        final UUID id;
+        private final Movement movement;
+        /** Amount that each share has given back. */
+        private final long[] refunded;
+
+        private Call(final String id, final String movement, final String refunded) {
+            this.id = UUID.fromString(id);
+            this.movement = Movement.decode(movement);
+            this.refunded = refunded == null ? new long[this.movement.shares.size()]
+                : Arrays.stream(refunded.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+        }
+
+        /** Adds a refund to this copy of the payment, if the payment allows it. */
+        private Reason refund(final Movement refund) {
+            for (final Share share : refund.shares) {
+                final int leg = movement.shares.stream().map(paid -> paid.wallet).collect(Collectors.toList()).indexOf(share.wallet);
+                if (leg < 0 || !refund.wallet.equals(movement.wallet)) {
+                    return Reason.ORIGINAL_NOT_FOUND;
+                }
+                if (share.amount > movement.shares.get(leg).amount - refunded[leg]) {
+                    return Reason.EXCEEDS_ORIGINAL_AMOUNT;
+                }
+                refunded[leg] += share.amount;
+            }
+            return Reason.OK;
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.suanpan.spring;
+
+import static io.suanpan.spring.WalletFixture.assertDeclined;
+import static io.suanpan.spring.WalletFixture.share;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.client.Reason;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.ring.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Steps of going live, one call at a time, on H2. */
+class GoLiveTest extends GoLiveFixture {
+    private final Wallet user = wallet(1);
+    private final Wallet shop = wallet(2);
+
+    @Override
+    String url() {
+        return WalletFixture.h2();
+    }
+
+    @BeforeEach
+    void fillTable() {
+        jdbc.update("INSERT INTO wallet (id, balance, frozen) VALUES (1, 100, 20), (2, 0, 0), (3, 5, 0)");
+    }
+
+    @Test
+    void shouldCarryOrdersAndFrozenMoneyFromEachModeIntoTheNext() {
+        network.losesAnswer = () -> true;
+        final Instance first = start("shadow");
+        final WalletOperations wallets = first.wallets();
+        assertEquals(40, wallets.pay("订单", user, share(shop, 60)).balance());
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.pay("B", user, share(shop, 41)));
+        assertDeclined(Reason.ACCOUNT_NOT_FOUND, () -> wallets.pay("B", user, share(wallet(9), 1)));
+        assertThrows(IllegalStateException.class, () -> wallets.refundAll("R", "订单", user));
+        transaction.executeWithoutResult(status -> {
+            wallets.debit("B", user, Amount.minor(7));
+            status.setRollbackOnly();
+        });
+        wallets.freeze("W", user, Amount.minor(10));
+        wallets.refund("R1", "订单", user, share(shop, 5));
+        assertEquals("UP", new HealthCheck(network.client, first.spring().getBean(Counters.class)).status);
+        network.losesAnswer = () -> false;
+        assertTrue(refusal("ledger").contains("not imported"));
+        assertTrue(first.goLive().importBalances().isClean());
+        assertBothSides(1, 35, 30);
+        assertTrue(wallets.statement(user, 0, 99).lines().stream().noneMatch(line -> String.valueOf(line.number()).startsWith("CORR")));
+
+        start("ledger");
+        assertEquals(WalletMode.LEDGER, first.goLive().mode());
+        assertTrue(wallets.pay("订单", user, share(shop, 60)).isRepeat());
+        assertThrows(NumberReusedException.class, () -> wallets.pay("订单", user, share(shop, 1)));
+        wallets.refund("R2", "订单", user, share(shop, 50));
+        wallets.takeFrozen("W", user, Amount.minor(10));
+        wallets.pay("B", user, share(shop, 41));
+        wallets.freeze("X", user, Amount.minor(4));
+        new LedgerWallets(ledger.client(), null, new Counters()).freeze("by another program", user, Amount.minor(1));
+
+        start("shadow");
+        assertEquals("39 25", row(1));
+        network.losesAnswer = () -> true;
+        assertTrue(wallets.pay("B", user, share(shop, 41)).isRepeat());
+        assertTrue(wallets.resolvePayment("B").isPresent());
+        assertFalse(wallets.resolvePayment("C").isPresent());
+        assertDeclined(Reason.EXCEEDS_ORIGINAL_AMOUNT, () -> wallets.refund("R3", "订单", user, share(shop, 6)));
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.unfreeze("W", user, Amount.minor(10)));
+        wallets.refund("R3", "B", user, share(shop, 41));
+        wallets.unfreeze("X", user, Amount.minor(4));
+        network.losesAnswer = () -> false;
+        assertBothSides(1, 84, 21);
+        assertBothSides(2, 5, 0);
+
+        assertTrue(refusal("done").contains("switch to ledger first"));
+        start("ledger");
+        start("done");
+        assertTrue(wallets.refund("R3", "B", user, share(shop, 41)).isRepeat());
+        wallets.refundAll("R4", "订单", user);
+        Await.until("the row is written", () -> "89 21".equals(row(1)));
+        assertTrue(refusal("shadow").contains("no way back"));
+    }
+
+    @Test
+    void shouldRefuseToSwitchUntilEachDifferenceAndStuckCallIsCured() {
+        final Instance app = start("shadow");
+        app.goLive().importBalances();
+        jdbc.update("UPDATE wallet SET balance = balance + 7 WHERE id = 1");
+        final String report = """
+            wallets: 3, differences: 1, stuck calls: 0
+            1 (2004, CNY): the table has balance 107, frozen 20; the ledger has balance 100, frozen 20""";
+        assertEquals(report, app.goLive().report().toString());
+        assertTrue(refusal("ledger").contains(report));
+        assertEquals(1, app.goLive().cure(user).size());
+        assertEquals(List.of(), app.goLive().cure(user));
+        assertBothSides(1, 107, 20);
+
+        // The amounts agree in the end, but the ledger never had the money for these calls.
+        jdbc.update("UPDATE wallet SET balance = 50 WHERE id = 2");
+        app.wallets().freeze("W", shop, Amount.minor(50));
+        app.wallets().unfreeze("W", shop, Amount.minor(50));
+        jdbc.update("UPDATE wallet SET balance = 0 WHERE id = 2");
+        jdbc.update("UPDATE wallet SET frozen = 3, balance = 1 WHERE id = 3");
+        assertTrue(refusal("ledger").contains("differences: 1, stuck calls: 2"));
+        assertEquals(WalletMode.SHADOW, app.goLive().mode());
+        app.goLive().cureAll();
+        assertBothSides(2, 0, 0);
+        assertBothSides(3, 1, 3);
+
+        start("ledger");
+        jdbc.update("UPDATE wallet SET frozen = 0 WHERE id = 1");
+        assertTrue(refusal("done").contains("the table has balance 107, frozen 0"));
+        app.goLive().cure(user);
+        assertBothSides(1, 107, 20);
+    }
+
+    @Test
+    void shouldListADifferenceThatACallUnderWayHides() {
+        final Instance app = start("shadow");
+        app.goLive().importBalances();
+        app.goLive().close();
+        jdbc.update("UPDATE wallet SET balance = balance + 7 WHERE id = 1");
+        app.wallets().pay("A", user, share(shop, 7));
+        assertEquals(List.of(user), app.goLive().report().differences().stream().map(GoLiveReport.Difference::wallet).toList());
+    }
+
+    @Test
+    void shouldSwitchBackWithoutTheLedgerOnlyIfAsked() {
+        start("shadow").goLive().importBalances();
+        start("ledger");
+        final Instance app = start(null);
+        transaction.executeWithoutResult(status -> {
+            app.wallets().pay("A", user, share(shop, 100));
+            network.delaysWrites = true; // the commit cannot deliver
+        });
+        network.losesAnswer = () -> true;
+        assertTrue(refusal("shadow").contains("suanpan.switch-back-unchecked=true"));
+        start("shadow", "suanpan.switch-back-unchecked");
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> app.wallets().debit("B", user, Amount.minor(1)));
+        app.wallets().refund("R", "A", user, share(shop, 30));
+        network.delaysWrites = false;
+        network.losesAnswer = () -> false;
+        assertTrue(app.goLive().report().isClean());
+        assertEquals("30 20", row(1));
+        ledger.assertBalance(shop.accountId(), 70);
+    }
+
+    @Test
+    void shouldStartAndPayWhileTheLedgerNeverAnswers() throws IOException {
+        final Instance first = start("shadow");
+        first.goLive().importBalances();
+        first.stop();
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+            SuanpanClient waiting = SuanpanClient.connect("127.0.0.1:" + silent.getLocalPort())) {
+            client = waiting.within(Duration.ofDays(1));
+            final WalletOperations wallets = start("shadow").wallets();
+            wallets.pay("A", wallets.open("1", Wallet.USER, "CNY"), share(shop, 60));
+            assertEquals(40, wallets.balance(user).balance());
+        }
+        client = network.client;
+        start("shadow");
+        assertBothSides(1, 40, 20);
+    }
+
+    @Test
+    void shouldNotLetTablesDecideThatAreOnlyCopies() {
+        assertTrue(refusal("ledger").contains("must be shadow at first"));
+        jdbc.update("UPDATE wallet SET suanpan_version = 4 WHERE id = 3");
+        assertTrue(refusal("shadow").contains("already get copies"));
+    }
+}
