@@ -153,6 +153,10 @@ public final class OrderStream {
         if (operation == Operation.INCREMENT) {
             return builder.amount(random.nextInt(100)).build();
         }
+        if (operation == Operation.CAPTURE && chance(20)) { // as the payment of an order
+            final String order = "ORDER-" + (orders + random.nextInt(2));
+            builder.id(ReferenceIds.id(chance(50) ? "transfer" : ReferenceIds.ENTRY, order, attempt())).merchantReference(order);
+        }
         if (hasOrders && chance(50)) {
             builder.flags(TransferFlags.WHOLE);
         } else if (operation == Operation.CAPTURE) {
