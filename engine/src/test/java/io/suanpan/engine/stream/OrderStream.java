@@ -149,13 +149,9 @@ public final class OrderStream {
 
     private Command onHold() {
         final Operation operation = chance(65) ? Operation.CAPTURE : chance(70) ? Operation.RELEASE : Operation.INCREMENT;
-        final CommandBuilder builder = keyed(operation, target(holds));
+        final CommandBuilder builder = operation == Operation.CAPTURE && chance(15) ? asPayment() : keyed(operation, target(holds));
         if (operation == Operation.INCREMENT) {
             return builder.amount(random.nextInt(100)).build();
-        }
-        if (operation == Operation.CAPTURE && chance(20)) { // as the payment of an order
-            final String order = "ORDER-" + (orders + random.nextInt(2));
-            builder.id(ReferenceIds.id(chance(50) ? "transfer" : ReferenceIds.ENTRY, order, attempt())).merchantReference(order);
         }
         if (hasOrders && chance(50)) {
             builder.flags(TransferFlags.WHOLE);
@@ -166,6 +162,15 @@ public final class OrderStream {
             builder.amount(CommandFrame.ALL);
         }
         return builder.build();
+    }
+
+    /** Capture with the id of a payment. */
+    private CommandBuilder asPayment() {
+        final String order = "ORDER-" + (orders + random.nextInt(2));
+        final String name = chance(50) ? "transfer" : ReferenceIds.ENTRY;
+        final int attempt = attempt();
+        return Command.of(Operation.CAPTURE).reference(target(holds)).id(ReferenceIds.id(name, order, attempt)).merchantReference(order)
+            .previousId(hasOrders && attempt > 1 ? ReferenceIds.id(name, order, attempt - 1) : Id128.ZERO);
     }
 
     /** Command on another one, with a derived id or its own. */
