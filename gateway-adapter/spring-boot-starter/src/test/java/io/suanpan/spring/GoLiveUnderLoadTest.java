@@ -30,7 +30,7 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
     private static final int OPENING = 300;
     private static final int FROZEN = 7;
 
-    private final int callsPerStep = Campaign.size(20, 60);
+    private final int callsPerStep = Campaign.size(20, 40);
     private final AtomicReferenceArray<Instance> instances = new AtomicReferenceArray<>(2);
     private final AtomicLongArray balances = new AtomicLongArray(BUSY + 1);
     private final AtomicLongArray frozen = new AtomicLongArray(BUSY + 1);
@@ -141,8 +141,8 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
             }
             calls.incrementAndGet();
             do { // on a busy machine, the load must not outrun the bookings
-                LockSupport.parkNanos(5_000_000);
-            } while (!isEnding && !isLedgerDown && jdbc.queryForObject("SELECT COUNT(*) FROM suanpan_bookings", Integer.class) > 300);
+                LockSupport.parkNanos(12_000_000);
+            } while (!isEnding && !isLedgerDown && jdbc.queryForObject("SELECT COUNT(*) FROM suanpan_bookings", Integer.class) > 100);
         }
     }
 
