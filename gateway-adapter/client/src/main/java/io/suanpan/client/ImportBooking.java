@@ -68,7 +68,7 @@ final class ImportBooking {
     }
 
     void compare(final OpeningSpool spool) throws IOException {
-        final SuanpanClient reader = WalletLookups.fromNow(target.client, target.against);
+        final SuanpanClient reader = target.reader();
         spool.rewind();
         long done = 0;
         for (List<OpeningBalance> next = spool.next(); !next.isEmpty(); next = spool.next()) {

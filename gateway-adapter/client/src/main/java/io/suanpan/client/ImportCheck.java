@@ -40,7 +40,8 @@ final class ImportCheck {
         this.listener = listener;
         this.spool = spool;
         this.room = Room.of(target.client);
-        this.reader = WalletLookups.fromNow(target.client, target.against);
+        target.hasLocalReads = room != null;
+        this.reader = target.reader();
     }
 
     boolean takesNames() {

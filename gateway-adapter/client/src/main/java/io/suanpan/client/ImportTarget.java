@@ -12,11 +12,19 @@ final class ImportTarget {
     /** Null = the account has none. */
     UUID againstUserData;
     boolean keepsUsed;
+    /** False for a node whose build knows no options of requests. */
+    boolean hasLocalReads;
 
     ImportTarget(final SuanpanClient client, final int ledger, final long against) {
         this.client = client;
         this.ledger = (int) Layout.inRange("ledger", Integer.toUnsignedLong(ledger), 1, 0xFFFF_FFFFL);
         this.against = Layout.inRange("against", against, 1, Long.MAX_VALUE);
+    }
+
+    /** Client whose reads include all that the ledger has done so far. If they are local, they take no room in the journal. */
+    SuanpanClient reader() {
+        final Read<Long> now = new Read<>(0, answer -> answer.sequence(0), Operation.LOOKUP_ACCOUNT.frame().putLong(Layout.ID_LO, against));
+        return hasLocalReads ? client.local(client.execute(now)) : client;
     }
 
     OpeningChains chains(final int capacity) {

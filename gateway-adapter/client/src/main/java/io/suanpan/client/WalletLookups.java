@@ -15,12 +15,6 @@ final class WalletLookups extends Request<Account[]> {
         }
     }
 
-    /** The same client with local reads that include all that the ledger has done so far. They take no room in the journal. */
-    static SuanpanClient fromNow(final SuanpanClient client, final long anyAccountId) {
-        return client.local(client.execute(
-            new Read<>(0, answer -> answer.sequence(0), Operation.LOOKUP_ACCOUNT.frame().putLong(Layout.ID_LO, anyAccountId))));
-    }
-
     @Override
     int commands() {
         return commands;
