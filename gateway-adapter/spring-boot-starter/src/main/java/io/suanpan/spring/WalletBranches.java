@@ -127,7 +127,15 @@ final class WalletBranches implements Coordinator.Participant {
 
     @Override
     public void cancel(final String branch) {
-        postings.release(movement(branch), hold(branch));
+        release(movement(branch), hold(branch));
+    }
+
+    /** The coordinator forgets a branch when this returns. So a declined reversal must not pass. */
+    private void release(final Movement movement, final UUID hold) {
+        postings.release(movement, hold);
+        if (isOpen(hold)) {
+            throw new IllegalStateException("the ledger has not reversed the hold " + hold + " of " + movement + "; check suanpan.key");
+        }
     }
 
     /** Older rules would accept the try, and refuse its confirm. */
@@ -215,7 +223,7 @@ final class WalletBranches implements Coordinator.Participant {
     private void post(final Movement movement, final UUID hold) {
         final Attempt attempt = postings.prepare(movement, Collections.emptyList());
         if (attempt.isMade) { // by another confirm of this branch, or by a call outside global transactions
-            postings.release(movement, hold);
+            release(movement, hold);
             return;
         }
         final List<Command> dry = commands(movement, attempt, hold);
@@ -286,12 +294,16 @@ final class WalletBranches implements Coordinator.Participant {
             try {
                 if (status == STATUS_ROLLED_BACK) {
                     cancel(branch);
+                    if (new Attempts(accounts, movement(branch).number).find(movement(branch)).isMade) {
+                        LOG.error("The database transaction of {} has rolled back, but the money has moved. Let the global transaction "
+                            + "enclose the database transaction", movement(branch));
+                    }
                 }
                 if (status != STATUS_UNKNOWN) {
                     return;
                 }
-            } catch (final OutcomeUnknownException e) {
-                LOG.warn("{} is not cancelled yet, so its global transaction must not commit: {}", movement(branch), e.getMessage());
+            } catch (final RuntimeException e) {
+                LOG.warn("{} may not be cancelled, so its global transaction must not commit: {}", movement(branch), e.getMessage());
             }
             try {
                 coordinator.rollBack(xid);
