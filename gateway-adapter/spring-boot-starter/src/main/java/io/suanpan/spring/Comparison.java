@@ -38,6 +38,7 @@ final class Comparison {
         final GoLiveReport report = new GoLiveReport();
         final List<Wallet> suspects = new ArrayList<>();
         sides.requireLedger();
+        sides.catchUp(); // each page reads the whole queue
         for (final WalletTable table : sides.tables) {
             table.scan(page -> {
                 report.wallets += page.size();

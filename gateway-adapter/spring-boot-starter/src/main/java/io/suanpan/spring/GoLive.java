@@ -95,8 +95,11 @@ public final class GoLive implements AutoCloseable {
      * mode. After a failure it continues; after a success it only compares.
      */
     public GoLiveReport importBalances() {
-        if (sides.modes.stage() != Stage.IMPORTED) {
-            comparison.cure(new ShadowImport(client, sides).run(), WalletMode.SHADOW);
+        requireNoTransaction();
+        final Stage stage = sides.modes.stage();
+        if (stage != Stage.IMPORTED) {
+            comparison.cure(stage.isOpened() ? faulty(comparison.report()) : new ShadowImport(client, sides).run(), WalletMode.SHADOW);
+            sides.modes.reach(Stage.IMPORTED);
         }
         return report();
     }
@@ -119,9 +122,7 @@ public final class GoLive implements AutoCloseable {
 
     /** Cures every wallet that differs or has a stuck call, and returns the differences that were cured. */
     public List<Difference> cureAll() {
-        final Set<Wallet> all = report().differences().stream().map(Difference::wallet).collect(Collectors.toSet());
-        sides.bookings.forEachStuck(booking -> all.addAll(Funds.changes(booking.movement).keySet()));
-        return cure(all);
+        return cure(faulty(report()));
     }
 
     /** Stops the background thread. Any instance continues its work. */
@@ -221,7 +222,12 @@ public final class GoLive implements AutoCloseable {
         final List<BookingQueue.Booking> rest = new ArrayList<>();
         sides.bookings.forEach(rest::add);
         final Duration patience = Duration.ofSeconds(ModeTable.PAUSE_S);
-        final List<BookingQueue.Booking> stuck = sides.bookings.book(rest, new Booker(client.within(patience), patience.toNanos()));
+        final List<BookingQueue.Booking> stuck;
+        try {
+            stuck = sides.bookings.book(rest, new Booker(client.within(patience), patience.toNanos()));
+        } catch (final OutcomeUnknownException e) {
+            throw new QueryTimeoutException("the ledger answers too slowly for a short pause", e);
+        }
         if (!stuck.isEmpty()) {
             throw new IllegalStateException("the ledger declines a call: " + stuck.get(0).problem);
         }
@@ -234,7 +240,21 @@ public final class GoLive implements AutoCloseable {
         return comparison.cure(chosen, requireImported());
     }
 
+    /** Wallets that differ or have a stuck call. */
+    private Set<Wallet> faulty(final GoLiveReport report) {
+        final Set<Wallet> all = report.differences().stream().map(Difference::wallet).collect(Collectors.toSet());
+        sides.bookings.forEachStuck(booking -> all.addAll(Funds.changes(booking.movement).keySet()));
+        return all;
+    }
+
+    private static void requireNoTransaction() {
+        if (LedgerWallets.isInTransaction()) {
+            throw new IllegalStateException("GoLive would read old rows inside a transaction, or wait for it; call it outside");
+        }
+    }
+
     private WalletMode requireImported() {
+        requireNoTransaction();
         final WalletMode mode = mode();
         if (mode == WalletMode.DONE) {
             throw new IllegalStateException(IS_DONE);

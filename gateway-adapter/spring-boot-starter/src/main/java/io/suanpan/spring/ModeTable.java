@@ -34,7 +34,12 @@ final class ModeTable {
 
     /** Progress of the import. */
     enum Stage {
-        NEW, IMPORTING, IMPORTED
+        NEW, IMPORTING, CORRECTING, IMPORTED;
+
+        /** Whether all wallets have their openings, so that the queue may be booked. */
+        boolean isOpened() {
+            return this == CORRECTING || this == IMPORTED;
+        }
     }
 
     final boolean isMySql;

@@ -36,7 +36,7 @@ final class ShadowImport {
             table.importer(client).keepUsed(true).run();
         }
         sides.bookings.forEach(booking -> used.addAll(Funds.changes(booking.movement).keySet()));
-        sides.modes.reach(Stage.IMPORTED);
+        sides.modes.reach(Stage.CORRECTING);
         return used;
     }
 

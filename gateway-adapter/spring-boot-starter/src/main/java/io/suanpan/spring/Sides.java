@@ -16,6 +16,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class Sides {
     private static final Logger LOG = LoggerFactory.getLogger(Sides.class);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(Outbox.RETRY_MS);
+    private static final int REST_PER_COUNT = 50;
 
     final DataSource dataSource;
     final Outbox outbox;
@@ -30,6 +31,8 @@ final class Sides {
     private volatile WalletMode noticed;
     /** Only the background thread uses it. */
     private long retriedNs = System.nanoTime();
+    /** Only the background thread uses it. */
+    private long nextCountNs = System.nanoTime();
 
     Sides(final SuanpanClient client, final DataSource dataSource, final SuanpanProperties properties, final Outbox outbox,
         final Counters counters) {
@@ -84,9 +87,7 @@ final class Sides {
                 retryStuck();
             }
         } finally {
-            final long[] counts = bookings.count();
-            counters.waitingRows = counts[0] + changes.count();
-            counters.stuckBookings = counts[1];
+            count();
         }
     }
 
@@ -94,7 +95,7 @@ final class Sides {
     void catchUp() {
         if (notice(modes.mode()) == WalletMode.LEDGER) {
             applyChanges();
-        } else if (!isDone() && modes.stage() == ModeTable.Stage.IMPORTED) {
+        } else if (!isDone() && modes.stage().isOpened()) {
             final Long last = bookings.last();
             boolean hasMore = last != null;
             while (hasMore) {
@@ -116,6 +117,17 @@ final class Sides {
             counters.mode = mode.ordinal();
             outbox.rows.isOff = mode != WalletMode.DONE;
             noticed = mode;
+        }
+    }
+
+    /** The queue can grow for hours, so counting it gets only a small part of the database's time. */
+    private void count() {
+        final long startNs = System.nanoTime();
+        if (startNs - nextCountNs >= 0) {
+            final long[] counts = bookings.count();
+            counters.waitingRows = counts[0] + changes.count();
+            counters.stuckBookings = counts[1];
+            nextCountNs = startNs + REST_PER_COUNT * (System.nanoTime() - startNs);
         }
     }
 

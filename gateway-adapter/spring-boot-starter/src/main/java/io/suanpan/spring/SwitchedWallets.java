@@ -72,6 +72,12 @@ final class SwitchedWallets extends LedgerWallets {
     }
 
     @Override
+    public WalletStatement statement(final Wallet wallet, final long cursor, final int limit) {
+        accounts.open(wallet);
+        return super.statement(wallet, cursor, limit);
+    }
+
+    @Override
     Receipt move(final Movement movement) {
         if (sides.isDone()) {
             open(movement);

@@ -170,6 +170,19 @@ class GoLiveTest extends GoLiveFixture {
     }
 
     @Test
+    void shouldContinueAnImportWhoseCorrectionsHaveFailed() {
+        final Instance app = start("shadow");
+        assertEquals(List.of(), app.wallets().statement(user, 0, 1).lines());
+        app.wallets().credit("A", shop, Amount.minor(50));
+        jdbc.update("UPDATE wallet SET balance = 10 WHERE id = 2"); // old code has spent 40, so the opening would be negative
+        assertThrows(IllegalStateException.class, () -> transaction.execute(status -> app.goLive().importBalances()));
+        new ShadowImport(client, app.goLive().sides).run();
+        assertTrue(refusal("ledger").contains("not imported"));
+        assertTrue(app.goLive().importBalances().isClean());
+        assertBothSides(2, 10, 0);
+    }
+
+    @Test
     void shouldNotLetTablesDecideThatAreOnlyCopies() {
         assertTrue(refusal("ledger").contains("must be shadow at first"));
         jdbc.update("UPDATE wallet SET suanpan_version = 4 WHERE id = 3");

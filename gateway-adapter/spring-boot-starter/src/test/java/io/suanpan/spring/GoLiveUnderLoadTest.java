@@ -142,7 +142,7 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
             calls.incrementAndGet();
             do { // on a busy machine, the load must not outrun the bookings
                 LockSupport.parkNanos(12_000_000);
-            } while (!isEnding && !isLedgerDown && jdbc.queryForObject("SELECT COUNT(*) FROM suanpan_bookings", Integer.class) > 100);
+            } while (!isEnding && !isLedgerDown && jdbc.queryForObject("SELECT COUNT(*) FROM suanpan_bookings", Integer.class) > 40);
         }
     }
 
