@@ -42,7 +42,7 @@ final class BenchOptions {
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
         "--cluster", "--together", "--ipc", "--timeouts", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
-        "--reconcile", "--settle", "--import", "--sql", "--micro");
+        "--reconcile", "--settle", "--import", "--crossing", "--sql", "--micro");
 
     @Option(names = "--scenario", paramLabel = "SCENARIO", defaultValue = "transfer",
         description = "Commands to send: transfer (default), orders (to a real node), hold-capture or double11.")
@@ -211,7 +211,7 @@ final class BenchOptions {
     }
 
     /** Members on one machine share its cores, so their compilers need longer. */
-    private double warmup(final int members) {
+    double warmup(final int members) {
         return Objects.requireNonNullElse(warmup,
             !hasOrders() ? WARMUP_SECONDS : isRival() ? RIVAL_WARMUP_SECONDS : members > 1 ? CLUSTER_WARMUP_SECONDS
                 : ORDERS_WARMUP_SECONDS);

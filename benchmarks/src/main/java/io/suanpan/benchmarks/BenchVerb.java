@@ -8,6 +8,7 @@ import io.suanpan.benchmarks.cluster.LocalTarget;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
+import io.suanpan.benchmarks.remote.CrossingRun;
 import io.suanpan.benchmarks.remote.ImportRun;
 import io.suanpan.benchmarks.remote.NodeTarget;
 import io.suanpan.benchmarks.remote.OrderNodes;
@@ -207,6 +208,10 @@ public final class BenchVerb extends Verb {
         }
         if (parts.wallets != null) {
             return new ImportRun(parts.wallets, directory, progress).run();
+        }
+        if (parts.coordinator != null) {
+            return new CrossingRun(SeataJars.connect(parts.seata, parts.coordinator), directory, progress)
+                .run(options.warmup(0), options.seconds);
         }
         if (parts.merchants != null) {
             return new SettleRun(parts.merchants, directory, progress).run();

@@ -42,6 +42,15 @@ final class PartOptions {
             + "Uses --data.")
     Integer wallets;
 
+    @Option(names = "--crossing", paramLabel = "HOST:PORT", hidden = true,
+        description = "Pays between two real nodes through your Seata coordinator at this address, and compares that with payments "
+            + "inside one node. Uses --seata, --warmup, --seconds and --data.")
+    String coordinator;
+
+    @Option(names = "--seata", paramLabel = "CLASSPATH", hidden = true,
+        description = "With --crossing: jars, or directories of jars, with suanpan-seata, Seata's client and its libraries.")
+    String seata;
+
     @Option(names = "--sql", paramLabel = "POSTINGS", hidden = true,
         description = "Exports a book date with so many postings to Parquet and to CSV, and compares totals by merchant with PostgreSQL. "
             + "Uses --data.")
@@ -53,7 +62,8 @@ final class PartOptions {
 
     /** Whether one of the parts is measured. */
     boolean isAny() {
-        return statements || past != null || rows != null || merchants != null || wallets != null || queried != null || micro != null;
+        return statements || past != null || rows != null || merchants != null || wallets != null || queried != null || micro != null
+            || coordinator != null;
     }
 
     /** Checks the options. Most payments of {@code --past} must leave the memory. */
@@ -63,6 +73,8 @@ final class PartOptions {
         require(past == null || run.history(), "--past", "needs --history");
         require(past == null || (past > 4L * run.retained() && past <= MOST_PAST), "--past",
             "must be more than 4 times --retained, and at most " + MOST_PAST);
+        require((coordinator == null) == (seata == null), "--crossing and --seata", "each needs the other");
+        require(coordinator == null || coordinator.matches("\\S+:[0-9]{1,5}"), "--crossing", "must be HOST:PORT of Seata's coordinator");
         require(rows == null || (rows >= 1 && rows <= MOST_ROWS), "--reconcile", "must be 1 to " + MOST_ROWS);
         require(queried == null || (queried >= 1 && queried <= MOST_PAST), "--sql", "must be 1 to " + MOST_PAST);
         require(wallets == null || (wallets >= 1 && wallets <= MOST_WALLETS), "--import", "must be 1 to " + MOST_WALLETS);

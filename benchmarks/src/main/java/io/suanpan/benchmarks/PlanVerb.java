@@ -6,6 +6,7 @@ import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.plan.Calibration;
 import io.suanpan.benchmarks.plan.Plan;
 import io.suanpan.benchmarks.plan.Wish;
+import io.suanpan.benchmarks.remote.CrossingRun;
 import io.suanpan.benchmarks.report.Environment;
 import io.suanpan.benchmarks.report.Json;
 import io.suanpan.benchmarks.report.Report;
@@ -72,6 +73,14 @@ public final class PlanVerb extends Verb {
         description = "Time of a forced write on the disk that you plan to use (default: as measured).")
     private double forceSeconds;
 
+    @Option(names = "--crossing", paramLabel = "PERCENT", defaultValue = "10",
+        description = "If one cluster is not enough: share of the payments between two clusters (default ${DEFAULT-VALUE}).")
+    private double crossingPercent;
+
+    @Option(names = "--crossing-from", order = Verb.RARE, paramLabel = "DIR",
+        description = "Report folder of your bench --crossing (default: the figures of Suanpan's own run).")
+    private Path crossingFrom;
+
     @Option(names = "--seconds", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "5",
         description = "Duration of each measured period (default ${DEFAULT-VALUE}).")
     private double seconds;
@@ -98,7 +107,8 @@ public final class PlanVerb extends Verb {
         }
         final Wish wish = wish();
         require(!Files.isRegularFile(report), "--report", "must be a directory");
-        final Calibration calibration = from == null ? calibrate(wish) : read("--from", from);
+        final List<Report> crossing = crossingFrom == null ? List.of() : crossingRuns();
+        final Calibration calibration = with(from == null ? calibrate(wish) : read("--from", from), crossing);
         final Report plan = new Plan(wish, calibration).report();
         out().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : ReportText.of(plan))
             .flush();
@@ -117,9 +127,28 @@ public final class PlanVerb extends Verb {
         require(keepSeconds >= DAY_SECONDS, "--keep", "must be at least 1d");
         require(rememberSeconds == 0 || rememberSeconds >= DAY_SECONDS, "--remember", "must be at least 1d");
         require(members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");
+        require(crossingPercent >= 0 && crossingPercent <= 100, "--crossing", "must be 0 to 100");
         require(seconds >= 0.01 && seconds <= 600, "--seconds", "must be 0.01 to 600");
         return new Wish(payments, legs, p99Seconds * 1e6, accounts, daily, keepSeconds / DAY_SECONDS,
-            (rememberSeconds > 0 ? rememberSeconds : keepSeconds) / DAY_SECONDS, members, forceSeconds * 1e6);
+            (rememberSeconds > 0 ? rememberSeconds : keepSeconds) / DAY_SECONDS, members, forceSeconds * 1e6, crossingPercent / 100);
+    }
+
+    private List<Report> crossingRuns() {
+        try {
+            final List<Report> runs = Results.read(crossingFrom).runs().stream()
+                .filter(run -> CrossingRun.SCENARIO.equals(run.text("scenario")) && run.isValid())
+                .map(run -> Report.of(CrossingRun.SCENARIO, run.members())).toList();
+            require(!runs.isEmpty(), "--crossing-from", "has no valid run of bench --crossing");
+            return runs;
+        } catch (final IOException e) {
+            throw VerbException.badInput("--crossing-from: " + e.getMessage());
+        }
+    }
+
+    private static Calibration with(final Calibration calibration, final List<Report> more) {
+        final Results source = calibration.source();
+        return Calibration.of(new Results(source.title(), source.command(), source.environment(),
+            Stream.concat(source.runs().stream(), more.stream()).toList()));
     }
 
     private Calibration calibrate(final Wish wish) throws IOException, InterruptedException {

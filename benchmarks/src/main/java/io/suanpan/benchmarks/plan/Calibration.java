@@ -106,9 +106,15 @@ public record Calibration(Results source, Report engine, Report port, Report clu
         return run.number(run.isSearch() ? "ceiling_per_s" : "tps") * transfersACommand(run);
     }
 
+    /** Run of payments between two ledgers; null = none. */
+    public Report crossing() {
+        return source.runs().stream().filter(run -> "crossing".equals(run.text("scenario")) && run.number("tps") > 0)
+            .reduce((earlier, later) -> later).orElse(null);
+    }
+
     /** The selected runs. */
     public List<Report> reports() {
-        return Stream.of(engine, port, cluster).filter(Objects::nonNull).toList();
+        return Stream.of(engine, port, cluster, crossing()).filter(Objects::nonNull).toList();
     }
 
     /** Number of cores of the measured machine. */

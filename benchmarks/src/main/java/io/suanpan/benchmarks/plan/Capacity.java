@@ -24,15 +24,17 @@ final class Capacity {
     private static final double TENFOLD_ACCOUNTS = 0.78;
     /** Assumed share of the rate that a cluster keeps, for reports without a run on one. */
     private static final double REPLICATED = 0.5;
-    /** Assumption: one transfer in ten goes to another leader, and then takes three commands. */
-    private static final double SPLIT = 1.2;
+    /** Records that a crossing has more than a payment: two holds and a second capture. */
+    private static final double CROSSING_RECORDS = 3;
 
     private final Wish wish;
     private final Calibration calibration;
+    private final Crossings crossings;
 
     Capacity(final Wish wish, final Calibration calibration) {
         this.wish = wish;
         this.calibration = calibration;
+        this.crossings = Crossings.of(calibration.crossing());
     }
 
     double forceUs() {
@@ -75,12 +77,32 @@ final class Capacity {
     long leaders() {
         final double byAccounts = Math.ceil((double) wish.accounts() / LedgerContext.MAX_RECORDS);
         return byAccounts == 1 && wish.transfers() <= leaderRate() ? 1
-            : (long) Math.max(byAccounts, Math.ceil(SPLIT * wish.transfers() / leaderRate()));
+            : (long) Math.max(byAccounts, Math.ceil(split() * wish.transfers() / leaderRate()));
     }
 
-    /** Transfers a second that each leader gets at the peak. */
+    /** Factor by which crossings raise the work of all leaders. */
+    private double split() {
+        return 1 + wish.crossing() * (crossings.nodeCost() - 1);
+    }
+
+    /** Crossings a second at the peak. */
+    double crossingRate() {
+        return leaders() == 1 ? 0 : wish.crossing() * wish.payments();
+    }
+
+    /** Machines like the measured one that carry the crossings. */
+    long coordinators() {
+        return (long) Math.ceil(crossingRate() / (USABLE * crossings.rate()));
+    }
+
+    /** Records that one payment leaves in each leader, on average. */
+    double recordsAPayment() {
+        return (wish.legs() + CROSSING_RECORDS * crossingRate() / wish.payments()) / leaders();
+    }
+
+    /** Work of each leader at the peak, in transfers a second. */
     double load() {
-        return leaders() == 1 ? wish.transfers() : SPLIT * wish.transfers() / leaders();
+        return leaders() == 1 ? wish.transfers() : split() * wish.transfers() / leaders();
     }
 
     /** Periods of the run through a port, with their rates in transfers a second. */
@@ -144,10 +166,25 @@ final class Capacity {
         if (calibration.port() != null) {
             explainPort(section);
         }
-        return section.add("leaders", Long.toString(leaders()), EXTRAPOLATED, (leaders() == 1 ? "Load" : SPLIT + " × load")
+        if (crossingRate() > 0) {
+            explainCrossings(section);
+        }
+        return section.add("leaders", Long.toString(leaders()), EXTRAPOLATED, (leaders() == 1 ? "Load" : number(split()) + " × load")
             + " / one leader, and at most " + number(LedgerContext.MAX_RECORDS) + " accounts for each")
             .add("head-room", number(headRoom()) + " ×", EXTRAPOLATED,
                 (calibration.port() == null ? "One leader" : "The lower of one leader and network port") + " / " + rate(load()));
+    }
+
+    private void explainCrossings(final Section section) {
+        final Section.Basis basis = crossings.isMeasured() ? MEASURED : ASSUMED;
+        final String source = crossings.isMeasured() ? "Your run of bench --crossing: " : "Suanpan's own run of bench --crossing: ";
+        section.add("crossings", rate(crossingRate()), ASSUMED, number(100 * wish.crossing()) + " % of the payments (--crossing)")
+            .add("work of a crossing", number(crossings.nodeCost()) + " payments", basis,
+                source + "CPU time of both nodes / that for a payment inside one")
+            .add("time of a crossing", time(crossings.aloneP50Us()), basis, source + "median, without other load and without replication")
+            .add("crossings of one machine", rate(crossings.rate()), basis, source + "with the coordinator, the application and two nodes")
+            .add("machines for crossings", Long.toString(coordinators()), EXTRAPOLATED, number(crossingRate()) + " / ("
+                + number(crossings.rate()) + " × " + number(USABLE) + "), for Seata's servers and your application");
     }
 
     private void explainPort(final Section section) {

@@ -51,7 +51,7 @@ final class Machine {
         this.accounts = (int) Math.ceil((double) wish.accounts() / capacity.leaders());
         this.tableBytes = (double) new LedgerContext().accounts(accounts).transfers(RETAINED).holds(HOLDS).remembersAll(true).conclude()
             .sizes().bytes();
-        this.dailyTransfers = dailyPayments() * capacity.load() / wish.payments();
+        this.dailyTransfers = dailyPayments() * capacity.recordsAPayment();
     }
 
     double dailyPayments() {

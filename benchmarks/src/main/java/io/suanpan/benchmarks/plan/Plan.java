@@ -51,7 +51,8 @@ public final class Plan {
         }
         final Machine machine = new Machine(wish, calibration, capacity);
         return report.put("unmet", isDisturbed() || capacity.headRoom() < 1).put("answer", answer(machine)).put("remarks", remarks(machine))
-            .put("leaders", capacity.leaders()).put("machines", machines()).put("cores", machine.cores())
+            .put("leaders", capacity.leaders()).put("machines", machines()).put("crossing_machines", capacity.coordinators())
+            .put("cores", machine.cores())
             .put("memory_bytes", machine.memoryGib() << 30).put("disk_bytes", Math.round(machine.diskBytes()))
             .put("archive_bytes", Math.round(machine.archiveBytes())).put("head_room", capacity.headRoom())
             .put("sections", Stream.of(capacity.explain(), machine.explainMachine(), machine.explainDisk(), machine.explainOperation(),
@@ -72,7 +73,8 @@ public final class Plan {
                 + " during the measurement. Repeat it on a quiet machine";
         }
         final String purchase = machines() + (machines() == 1 ? " machine" : " machines") + " of " + machine.cores() + " cores, "
-            + machine.memoryGib() + " GB, " + bytes(machine.diskBytes()) + " of disk that forces in " + time(capacity.forceUs());
+            + machine.memoryGib() + " GB, " + bytes(machine.diskBytes()) + " of disk that forces in " + time(capacity.forceUs())
+            + (capacity.coordinators() == 0 ? "" : ", and " + capacity.coordinators() + " more for crossings");
         if (capacity.headRoom() < 1) {
             return "Not shown on the measured machine. Test " + purchase;
         }
@@ -90,7 +92,9 @@ public final class Plan {
         final List<String> remarks = new ArrayList<>(List.of(question(), measured(), notMeasured(machine)));
         if (capacity.leaders() > 1) {
             remarks.add("One leader is not enough. Your gateway must split the accounts over " + capacity.leaders()
-                + (wish.isCluster() ? " clusters" : " nodes") + ", each with " + rate(capacity.load()) + ".");
+                + (wish.isCluster() ? " clusters" : " nodes") + ", each with " + rate(capacity.load()) + ". The plan assumes that "
+                + number(100 * wish.crossing()) + " % of the payments cross between two of them (--crossing), and does not hold these to "
+                + "the limit of latency. If payers and payees are unrelated, " + number(100 - 100.0 / capacity.leaders()) + " % cross.");
         }
         remarks.add("The disk is for " + number(machine.dailyPayments()) + " payments a day" + (wish.daily() > 0 ? "" : " (assumed)")
             + ". The journal also needs an archive of " + bytes(machine.archiveBytes()) + ".");

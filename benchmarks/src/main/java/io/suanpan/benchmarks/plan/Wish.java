@@ -12,10 +12,11 @@ package io.suanpan.benchmarks.plan;
  * @param rememberDays time for which the history is kept
  * @param members      members of a cluster; 1 = a standalone node
  * @param forceUs      time of a forced write on the planned disk; 0 = as on the measured disk
+ * @param crossing     share of the payments that cross between clusters, if there are several
  */
 public record Wish(
     double payments, int legs, double p99Us, long accounts, double daily, double keepDays, double rememberDays, int members,
-    double forceUs) {
+    double forceUs, double crossing) {
 
     /** Transfers a second at the peak. */
     double transfers() {

@@ -257,6 +257,8 @@ public final class Report {
                 + " % of the rate of payments with a fee, " + Math.round(100 * number("share_of_transfers")) + " % of plain transfers";
             case "import" -> Unit.NONE.text(number("tps")) + " wallets/s checked, booked and compared: "
                 + Math.round(100 * number("share_of_transfers")) + " % of the rate of plain transfers";
+            case "crossing" -> Unit.NONE.text(number("tps")) + " crossings/s, beside " + Unit.NONE.text(number("inside_per_s"))
+                + " payments/s inside one ledger";
             case "failover" -> "answers again " + Unit.MILLISECONDS.text(number("recovery_ms")) + " after the leader was killed";
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));

@@ -21,6 +21,7 @@ class PlanTest {
         .put("force_p50_us", 200).put("cpu_cores", 1.6);
     private final Report port = run("port").put("batch", 3).put("via", "tcp").put("tps", 180_000).put("found_per_s", 180_000)
         .put("ceiling_per_s", 400_000).put(Step.STEPS, List.of(step(60_000, 2_000), step(180_000, 8_000), step(240_000, 30_000)));
+    private final Report crossing = Report.of("crossing", Map.of("valid", true, "scenario", "crossing", "tps", 2_000, "node_cost", 3));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
@@ -36,9 +37,21 @@ class PlanTest {
     })
     void shouldAnswer(final int payments, final int p99Us, final long accounts, final int members, final int forceUs, final boolean isMet,
         final String answer) {
-        final Report plan = new Plan(new Wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs), of(engine, port)).report();
+        final Report plan = new Plan(new Wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs, 0.1),
+            of(engine, port, crossing)).report();
         assertTrue(plan.headline().startsWith(answer), plan::headline);
         assertEquals(isMet, plan.isGood());
+    }
+
+    @Test
+    void shouldPriceCrossingsByTheirRunAndTheirShare() {
+        final Wish half = new Wish(583_000, 3, 10_000, 1_000_000, 0, 100, 10, 3, 0, 0.5);
+        final Report plan = new Plan(half, of(engine, crossing.put("node_cost", 9))).report();
+        assertEquals(18, plan.number("leaders")); // 5 × 1,749,000 / 500,000
+        assertEquals(292, plan.number("crossing_machines")); // 291,500 / 1,000
+        assertTrue(plan.headline().contains("and 292 more for crossings"), plan::headline);
+        assertTrue(ReportText.of(new Plan(half, of(engine)).report()).contains("Suanpan's own run"));
+        assertEquals(0, plan(3, of(engine, crossing)).number("crossing_machines"));
     }
 
     @Test
@@ -83,14 +96,15 @@ class PlanTest {
         final Report cluster = orders("cluster").put("tps", 30_000).put("members", 3).put("durability", "cluster+disk");
         final Report faster = orders("faster").put("tps", 45_000).put("members", 3).put("durability", "cluster");
         final Report ids = orders("ids").put("tps", 200_000).put("ids", "uuidv7");
-        final Report plan = new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0), of(engine, ids, node, faster, cluster))
+        final Report plan = new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1),
+            of(engine, ids, node, faster, cluster))
             .report();
         assertEquals(1.5, plan.number("head_room"), 1e-9); // half of 30,000 orders, for 10,000
         assertTrue(ReportText.of(plan).contains("3,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
 
         final Report single = orders("single").put("batch", 1).put("tps", 1).put("found_per_s", 12_000).put("ceiling_per_s", 20_000)
             .put(Step.STEPS, List.of(step(12_000, 2_000)));
-        assertEquals(1.2, new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0), of(node, single)).report()
+        assertEquals(1.2, new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0, 0.1), of(node, single)).report()
             .number("head_room"), 1e-9);
     }
 
@@ -103,7 +117,7 @@ class PlanTest {
     }
 
     private static Report plan(final int legs, final Calibration calibration) {
-        return new Plan(new Wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0), calibration).report();
+        return new Plan(new Wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1), calibration).report();
     }
 
     private static Calibration of(final Report... runs) {

@@ -1,0 +1,22 @@
+package io.suanpan.benchmarks.plan;
+
+import io.suanpan.benchmarks.report.Report;
+
+/**
+ * Price of a payment between two clusters.
+ *
+ * @param rate       crossings a second that one machine carries, with its coordinator, its application and two nodes
+ * @param nodeCost   CPU time of both nodes for a crossing, in payments inside one cluster
+ * @param aloneP50Us median time of a crossing without other load
+ * @param isMeasured whether the user has measured it
+ */
+record Crossings(double rate, double nodeCost, double aloneP50Us, boolean isMeasured) {
+    /** Figures of the report that {@code docs/performance.md} names. */
+    static final Crossings OURS = new Crossings(1_000, 10, 2_000, false);
+
+    /** Takes the figures of a run; null = there is none. */
+    static Crossings of(final Report run) {
+        return run == null ? OURS
+            : new Crossings(run.number("tps"), Math.max(1, run.number("node_cost")), run.number("alone_p50_us"), true);
+    }
+}
