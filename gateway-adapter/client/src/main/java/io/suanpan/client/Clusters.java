@@ -64,12 +64,20 @@ public final class Clusters {
     }
 
     /**
-     * Refuses a cluster of a set, for a program that knows only one cluster.
+     * Refuses a cluster of a set, for a program that knows only one cluster. A key whose bounds hide the place learns nothing.
      *
      * @throws IllegalStateException if the cluster belongs to a set
      */
     public static void requireAlone(final SuanpanClient client) {
-        final Account place = client.execute(Account.read(Bridges.PLACE));
+        final Account place;
+        try {
+            place = client.execute(Account.read(Bridges.PLACE));
+        } catch (final UnansweredException e) {
+            if (Reason.OUT_OF_BOUNDS.text().equals(e.getMessage())) {
+                return;
+            }
+            throw e;
+        }
         if (place != null && place.ledger() == Bridges.NO_CURRENCY && place.code() == Bridges.CODE) {
             throw new IllegalStateException("clusters: this is cluster " + place.userData64() + " of " + place.userData32()
                 + ", and has only some of the owners; list all clusters, in their order");

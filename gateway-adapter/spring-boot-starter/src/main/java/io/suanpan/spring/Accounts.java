@@ -2,6 +2,7 @@ package io.suanpan.spring;
 
 import io.suanpan.client.Account;
 import io.suanpan.client.Batch;
+import io.suanpan.client.Clusters;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Request;
@@ -94,6 +95,15 @@ final class Accounts {
         final Account frozen = both.get(1);
         return new WalletBalance(main.creditsPosted() - main.debitsPosted(), main.available().orElse(Long.MAX_VALUE),
             frozen.creditsPosted() - frozen.debitsPosted(), main.version() + frozen.version());
+    }
+
+    /** Refuses one cluster of a set. */
+    void requireAlone() {
+        try {
+            Clusters.requireAlone(client);
+        } catch (final UnansweredException e) {
+            throw new OutcomeUnknownException(e.getMessage(), e);
+        }
     }
 
     <T> T read(final Request<T> request) {

@@ -14,14 +14,26 @@ final class HealthCheck {
     final String status;
     final Map<String, Object> details = new HashMap<>();
 
-    /** Asks the ledger. Stuck rows do not change the status: stopping the application would not help them. */
     HealthCheck(final SuanpanClient client, final Counters counters) {
-        final String fault = LedgerCheck.fault(client.within(counters.isShadow ? SHADOW_TIMEOUT : TIMEOUT));
-        if (fault != null) {
-            details.put("error", fault + LedgerCheck.cure(fault).map(cure -> ". " + cure).orElse(""));
+        this(new Ledgers().add(client, counters));
+    }
+
+    /**
+     * Asks the ledgers. Stuck rows do not change the status: stopping the application would not help them. Neither does the fault of one
+     * cluster among several, because the other owners can still pay.
+     */
+    HealthCheck(final Ledgers ledgers) {
+        final int count = ledgers.clients.size();
+        final boolean isShadow = ledgers.counters.get(0).isShadow;
+        for (int i = 0; i < count; i++) {
+            final String fault = LedgerCheck.fault(ledgers.clients.get(i).within(isShadow ? SHADOW_TIMEOUT : TIMEOUT));
+            if (fault != null) {
+                details.put(count == 1 ? "error" : "errorOfCluster" + (i + 1),
+                    fault + LedgerCheck.cure(fault).map(cure -> ". " + cure).orElse(""));
+            }
         }
-        status = fault == null || counters.isShadow ? "UP" : "DOWN";
-        details.put("outboxRows", counters.outboxRows);
-        details.put("stuckRows", counters.stuckRows);
+        status = details.size() < count || isShadow ? "UP" : "DOWN";
+        details.put("outboxRows", ledgers.sum(each -> each.outboxRows));
+        details.put("stuckRows", ledgers.sum(each -> each.stuckRows));
     }
 }

@@ -1,16 +1,17 @@
 package io.suanpan.spring;
 
+import io.suanpan.client.Clusters;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
 import io.suanpan.client.UnansweredException;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,9 @@ final class LedgerCheck {
             }
         }
         try {
+            if (properties.getClusters().isEmpty()) {
+                Clusters.requireAlone(client);
+            }
             client.execute(Transfer.search("suanpan starter"));
         } catch (final IllegalArgumentException | UnansweredException e) {
             LOG.warn("The node cannot search order numbers ({}). Upgrade it, and set history.enabled = true: without a history it forgets"

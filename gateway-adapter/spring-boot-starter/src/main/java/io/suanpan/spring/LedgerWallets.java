@@ -11,6 +11,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 class LedgerWallets implements WalletOperations {
     private static final int MAX_KIND = 0xFFFF;
 
+    /** Whether the ledger is known to be the right one for all owners that come here. */
+    volatile boolean isPlaceChecked;
+
     private final Accounts accounts;
     private final WalletPostings postings;
     /** Null if the application has no database. */
@@ -56,6 +59,10 @@ class LedgerWallets implements WalletOperations {
     @Override
     public Wallet open(final String owner, final int kind, final String currency) {
         final Wallet wallet = wallet(owner, kind, currency);
+        if (!isPlaceChecked) { // the ledger may have been down at the start
+            accounts.requireAlone();
+            isPlaceChecked = true;
+        }
         accounts.open(wallet);
         return wallet;
     }

@@ -21,15 +21,19 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /** Beans of the starter: the client and the wallets; the outbox, health and metrics if the application has their libraries. */
 @AutoConfiguration
 @EnableConfigurationProperties(SuanpanProperties.class)
+@Import(ClustersConfiguration.class)
 public class SuanpanAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
+    @Conditional(ClustersConfiguration.One.class)
     SuanpanClient suanpanClient(final SuanpanProperties properties) throws IOException, NoSuchAlgorithmException {
         return client(properties, properties.getAddresses());
     }
@@ -49,12 +53,19 @@ public class SuanpanAutoConfiguration {
     }
 
     @Bean
+    @Conditional(ClustersConfiguration.One.class)
+    Ledgers suanpanLedgers(final SuanpanClient client, final Counters counters) {
+        return new Ledgers().add(client, counters);
+    }
+
+    @Bean
     Counters suanpanCounters() {
         return new Counters();
     }
 
     @Bean
     @ConditionalOnMissingBean
+    @Conditional(ClustersConfiguration.One.class)
     WalletOperations walletOperations(final SuanpanClient client, final ObjectProvider<Outbox> outbox, final Counters counters,
         final SuanpanProperties properties, final ObjectProvider<WalletBranches> branches, final ObjectProvider<GoLive> goLive) {
         final Outbox found = outbox.getIfAvailable(); // first, because it tells the client which books to expect
@@ -71,6 +82,7 @@ public class SuanpanAutoConfiguration {
     /** Null without a coordinator. It is not lazy, because the branches of an earlier process wait for it. */
     @Bean
     @Lazy(false)
+    @Conditional(ClustersConfiguration.One.class)
     WalletBranches suanpanBranches(final SuanpanClient client, final ObjectProvider<Coordinator> coordinators,
         final ObjectProvider<Outbox> outbox, final SuanpanProperties properties) {
         final Coordinator coordinator = coordinators.getIfAvailable();
@@ -84,6 +96,7 @@ public class SuanpanAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.jdbc.core.JdbcTemplate")
+    @Conditional(ClustersConfiguration.One.class)
     static class Database {
         /** A condition would miss a DataSource that a later auto-configuration defines. So this bean is null without one. */
         @Bean
@@ -121,10 +134,9 @@ public class SuanpanAutoConfiguration {
     static class HealthBeforeBoot4 {
         @Bean
         @ConditionalOnMissingBean(name = "suanpanHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator suanpanHealthIndicator(final SuanpanClient client,
-            final Counters counters) {
+        org.springframework.boot.actuate.health.HealthIndicator suanpanHealthIndicator(final Ledgers ledgers) {
             return () -> {
-                final HealthCheck check = new HealthCheck(client, counters);
+                final HealthCheck check = new HealthCheck(ledgers);
                 return org.springframework.boot.actuate.health.Health.status(check.status).withDetails(check.details).build();
             };
         }
@@ -135,10 +147,9 @@ public class SuanpanAutoConfiguration {
     static class HealthSinceBoot4 {
         @Bean
         @ConditionalOnMissingBean(name = "suanpanHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator suanpanHealthIndicator(final SuanpanClient client,
-            final Counters counters) {
+        org.springframework.boot.health.contributor.HealthIndicator suanpanHealthIndicator(final Ledgers ledgers) {
             return () -> {
-                final HealthCheck check = new HealthCheck(client, counters);
+                final HealthCheck check = new HealthCheck(ledgers);
                 return org.springframework.boot.health.contributor.Health.status(check.status).withDetails(check.details).build();
             };
         }
@@ -148,16 +159,18 @@ public class SuanpanAutoConfiguration {
     @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
     static class Metrics {
         @Bean
-        MeterBinder suanpanMetrics(final SuanpanClient client, final Counters counters, final SuanpanProperties properties) {
+        MeterBinder suanpanMetrics(final Ledgers ledgers, final Counters counters, final SuanpanProperties properties) {
             return registry -> {
                 timer(registry, "succeeded", counters.succeeded);
                 timer(registry, "declined", counters.declined);
                 timer(registry, "unknown", counters.unknown);
                 timer(registry, "failed", counters.failed);
-                Gauge.builder("suanpan.stopped", () -> client.stopReason() == null ? 0 : 1)
+                Gauge.builder("suanpan.stopped", () -> ledgers.hasStopped() ? 1 : 0)
                     .description("1 if the ledger's books are foreign, or have gone back").register(registry);
-                Gauge.builder("suanpan.outbox.rows", () -> counters.outboxRows).description("Rows in suanpan_outbox").register(registry);
-                Gauge.builder("suanpan.outbox.stuck", () -> counters.stuckRows).description("Committed calls that the ledger declines")
+                Gauge.builder("suanpan.outbox.rows", () -> ledgers.sum(each -> each.outboxRows))
+                    .description("Rows in suanpan_outbox").register(registry);
+                Gauge.builder("suanpan.outbox.stuck", () -> ledgers.sum(each -> each.stuckRows))
+                    .description("Committed calls that the ledger declines")
                     .register(registry);
                 if (properties.getMode() != null) {
                     Gauge.builder("suanpan.golive.mode", () -> counters.mode).description("0 = shadow, 1 = ledger, 2 = done")

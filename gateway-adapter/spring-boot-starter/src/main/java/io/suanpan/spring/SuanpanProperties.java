@@ -14,6 +14,8 @@ public final class SuanpanProperties {
 
     /** TCP port of the node as HOST:PORT; of a cluster, of all members. */
     private List<String> addresses = Collections.singletonList("127.0.0.1:8721");
+    /** Several clusters in their order, instead of the addresses. Each entry has the TCP ports of one cluster, with commas. */
+    private List<String> clusters = new ArrayList<>();
     /** Key with the role transact. */
     private String key;
     /** PEM file with the certificate of the nodes, or of their issuer. It turns TLS on. */
@@ -41,6 +43,14 @@ public final class SuanpanProperties {
 
     public void setAddresses(final List<String> value) {
         addresses = value;
+    }
+
+    public List<String> getClusters() {
+        return clusters;
+    }
+
+    public void setClusters(final List<String> value) {
+        clusters = value;
     }
 
     public String getKey() {

@@ -1,0 +1,154 @@
+package io.suanpan.spring;
+
+import io.suanpan.client.Coordinator;
+import io.suanpan.client.Order;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
+import io.suanpan.client.UnansweredException;
+import io.suanpan.spring.Movement.Kind;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Wallet operations on several clusters. A call goes to the cluster of its wallet's owner, or becomes an order between clusters. Wallets
+ * for fees exist in every cluster, so that no payment crosses because of its fee. Thread-safe.
+ */
+final class ClusterWallets extends LedgerWallets {
+    private final ClusterSet set;
+    private final Coordinator coordinator;
+    private final Counters counters;
+
+    ClusterWallets(final ClusterSet set, final Coordinator coordinator, final Counters counters) {
+        super(null, null, counters); // it only turns calls into movements
+        this.set = set;
+        this.coordinator = coordinator;
+        this.counters = counters;
+    }
+
+    @Override
+    public Wallet open(final String owner, final int kind, final String currency) {
+        final Wallet wallet = wallet(owner, kind, currency);
+        places(wallet).forEach(number -> set.wallets(number).open(owner, kind, currency));
+        return wallet;
+    }
+
+    @Override
+    public WalletBalance balance(final Wallet wallet) {
+        return places(wallet).mapToObj(number -> set.wallets(number).balance(wallet))
+            .reduce((one, other) -> new WalletBalance(one.balance() + other.balance(), one.available() + other.available(),
+                one.frozen() + other.frozen(), one.version() + other.version()))
+            .orElseThrow(IllegalStateException::new);
+    }
+
+    @Override
+    public Optional<UUID> resolvePayment(final String number) {
+        for (int cluster = 1; cluster <= set.clusters.size(); cluster++) {
+            final Optional<UUID> crossing = crossing(Movement.checked("number", number), cluster);
+            final Accounts accounts = new Accounts(set.client(cluster));
+            // The hold of a crossing that was rolled back keeps the id of the payment.
+            final Optional<UUID> paid = crossing.isPresent() ? crossing
+                : set.wallets(cluster).resolvePayment(number).filter(id -> !"released".equals(accounts.read(Transfer.read(id)).status()));
+            if (paid.isPresent()) {
+                return paid;
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public WalletStatement statement(final Wallet wallet, final long cursor, final int limit) {
+        return set.wallets(set.number(wallet)).statement(wallet, cursor, limit);
+    }
+
+    @Override
+    Receipt move(final Movement movement) {
+        final int home = set.number(movement.wallet);
+        final boolean crosses = movement.kind == Kind.REFUND ? crossing(movement.paymentNumber, home).isPresent()
+            : movement.shares.stream().anyMatch(share -> set.number(placed(movement, share)) != home);
+        return crosses ? counters.count(() -> cross(movement)) : set.wallets(home).move(movement);
+    }
+
+    private IntStream places(final Wallet wallet) {
+        return wallet.kind() == Wallet.FEES ? IntStream.rangeClosed(1, set.clusters.size()) : IntStream.of(set.number(wallet));
+    }
+
+    /** Wallet whose owner decides the cluster of a share. */
+    private static Wallet placed(final Movement movement, final Share share) {
+        return share.wallet.kind() == Wallet.FEES || share.wallet.kind() == Wallet.OUTSIDE ? movement.wallet : share.wallet;
+    }
+
+    private Optional<UUID> crossing(final String number, final int cluster) {
+        try {
+            return set.clusters.findCrossing(number, cluster);
+        } catch (final UnansweredException e) {
+            throw new OutcomeUnknownException(e.getMessage(), e);
+        }
+    }
+
+    private Receipt cross(final Movement movement) {
+        final boolean joins = coordinator.current() != null;
+        if (!joins) {
+            GlobalTransactions.requireNone(movement);
+        }
+        if (!joins && isInTransaction()) {
+            throw new IllegalStateException(movement + " crosses clusters, so a rollback of the database would not undo it; no money "
+                + "moves. Call it in a global transaction (@GlobalTransactional), or outside the database transaction");
+        }
+        final Outcome outcome = set.clusters.execute(order(movement));
+        if (outcome.status() == Outcome.Status.DECLINED) {
+            throw refusal(movement, outcome);
+        }
+        if (joins && isInTransaction() && outcome.reason() != Reason.EXISTS) {
+            rollBackWithTheDatabase(coordinator.current());
+        }
+        if (outcome.status() != Outcome.Status.SUCCEEDED) {
+            throw new OutcomeUnknownException(outcome.text(), null);
+        }
+        movement.shares.forEach(share -> set.mark(share.wallet));
+        final WalletBalance now = balance(movement.wallet);
+        final boolean isRepeat = outcome.reason() == Reason.EXISTS;
+        return new Receipt(outcome.id(), isRepeat, joins && !isRepeat && !movement.withFees ? movement.forecast(now) : now);
+    }
+
+    /** The application can catch the failure of its database transaction, and commit the global one. */
+    private void rollBackWithTheDatabase(final String xid) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(final int status) {
+                if (status != STATUS_COMMITTED) {
+                    coordinator.rollBack(xid);
+                }
+            }
+        });
+    }
+
+    private static Order order(final Movement movement) {
+        final Order order = movement.kind == Kind.REFUND ? Order.refund(movement.number, movement.paymentNumber)
+            : Order.payment(movement.number).ledger(movement.wallet.currency().getNumericCode()).code(movement.kind.code);
+        order.payer(movement.wallet.owner(), movement.wallet.accountId());
+        if (movement.withFees) {
+            return movement.shares.get(0).amount == Movement.ALL ? order : order.amount(movement.shares.get(0).amount);
+        }
+        movement.shares.forEach(share -> order.payee(placed(movement, share).owner(), share.wallet.accountId(), share.amount));
+        return movement.rule == null ? order : order.rule(movement.rule);
+    }
+
+    private static RuntimeException refusal(final Movement movement, final Outcome outcome) {
+        final Reason reason = outcome.reason();
+        if (reason.text().startsWith("exists_with_different") || reason == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED) {
+            return new NumberReusedException(movement);
+        }
+        final boolean isOfPayer = movement.kind == Kind.PAY ? !reason.text().startsWith("credit_account")
+            : reason == Reason.EXCEEDS_ORIGINAL_AMOUNT;
+        final boolean hasFigure = reason.text().startsWith("exceeds");
+        final Wallet wallet = isOfPayer ? movement.wallet
+            : movement.shares.size() == 1 && !movement.withFees ? movement.shares.get(0).wallet : movement.wallet;
+        return new WalletDeclinedException(movement, reason, wallet,
+            hasFigure ? outcome.amount() : Math.max(0, movement.shares.stream().mapToLong(share -> share.amount).sum()),
+            hasFigure ? outcome.available() : WalletDeclinedException.NO_FIGURE);
+    }
+}
