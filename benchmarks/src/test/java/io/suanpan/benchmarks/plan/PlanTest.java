@@ -9,6 +9,8 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportText;
 import io.suanpan.benchmarks.report.Results;
 import io.suanpan.benchmarks.report.Step;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,14 @@ class PlanTest {
         assertTrue(plan.headline().contains("and 292 more for crossings"), plan::headline);
         assertTrue(ReportText.of(new Plan(half, of(engine)).report()).contains("Suanpan's own run"));
         assertEquals(0, plan(3, of(engine, crossing)).number("crossing_machines"));
+    }
+
+    @Test
+    void shouldAssumeThePublishedPriceOfACrossing() throws IOException {
+        final Crossings published = Crossings.of(Results.read(Path.of("../perf-reports/2026-12-27-crossing")).runs().get(0));
+        assertEquals(published.rate(), Crossings.OURS.rate(), 1);
+        assertEquals(published.nodeCost(), Crossings.OURS.nodeCost(), 0.1);
+        assertEquals(published.aloneP50Us(), Crossings.OURS.aloneP50Us(), 10);
     }
 
     @Test

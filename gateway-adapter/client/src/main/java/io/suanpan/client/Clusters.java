@@ -33,7 +33,7 @@ public final class Clusters {
     /**
      * Makes new clusters a set, in this order and for ever. {@code suanpan bridges --create} does the same. It can be repeated.
      *
-     * @param clients one for each of 2 to 256 clusters, which have no accounts of owners yet
+     * @param clients one for each of 2 to 256 clusters, which have a history, and no accounts of owners yet. Only the command checks that
      * @throws IllegalStateException if a cluster has another place already, or is listed twice
      */
     public static void create(final List<SuanpanClient> clients) {
@@ -132,7 +132,7 @@ public final class Clusters {
     public Optional<UUID> findCrossing(final String number, final int cluster) {
         final Records.Found attempt = OrderCall.attempt(bridges.client(cluster), "entry", Order.checked("number", number));
         if (Crossing.isHold(attempt.record) && attempt.record.isOpen()) {
-            throw new UnansweredException("order " + number + " is under way in a global transaction; suanpan bridges lists it");
+            throw new UnansweredException("order " + number + " is under way in a global transaction; suanpan holds lists it");
         }
         return Crossing.isHold(attempt.record) ? Optional.of(attempt.id) : Optional.empty();
     }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 final class Crossing {
     /** Value of {@code user_data_32} in the holds of a crossing. {@code user_data_128} has the token. */
     static final int MARK = 3002;
+    private static final long CLOCK_SKEW_NS = 60_000_000_000L;
 
     final String number;
     final int home;
@@ -96,6 +97,10 @@ final class Crossing {
         final List<Transfer> holds = new ArrayList<>();
         clusters.forEach(cluster -> holds.add(Records.decided(bridges.client(cluster), cluster == home ? claim : holdId(cluster))));
         if (!holds.stream().allMatch(this::owns)) {
+            final Transfer own = holds.get(peers.size());
+            if (owns(own) && own.isOpen()) {
+                peers.forEach(peer -> requireMemory(bridges.client(peer), peer, own));
+            }
             cancel(bridges);
             return;
         }
@@ -119,6 +124,15 @@ final class Crossing {
                 reverse(client, home, turn);
             }
             reverse(client, home, claim);
+        }
+    }
+
+    /** A cluster that has forgotten its capture looks like one that the try has never reached. A cancel would then make money. */
+    private void requireMemory(final SuanpanClient client, final int cluster, final Transfer own) {
+        final Statement.Page page = client.execute(Statement.of(Bridges.account(own.ledger(), home)).limit(1));
+        if (page != null && page.truncatedAtNs() > own.timestampNs() - CLOCK_SKEW_NS) {
+            throw new IllegalStateException("order " + number + " is committed, but cluster " + cluster + " may have forgotten its part; "
+                + "compare the balances of the bridge, and finish the order by hand");
         }
     }
 

@@ -111,7 +111,7 @@ final class OrderCall {
                 return isHeld(record) ? Outcome.succeeded(Reason.EXISTS, attempt.id)
                     : Outcome.missing(true, "this global transaction has tried order " + order.number + " already; end it first");
             }
-            return again("order " + order.number + " is under way in a global transaction; suanpan bridges lists it");
+            return again("order " + order.number + " is under way in a global transaction; suanpan holds lists it");
         }
         if (record.kind().equals("transfer") && !order.isRefund() && isLocal()) {
             return client.execute(direct(attempt.id, attempt.previous)); // the id exists, so the ledger only compares
@@ -178,7 +178,7 @@ final class OrderCall {
         final Records.Found turn = Records.first(client, number -> DerivedIds.of("crossing turn", payment.id.toString(), number),
             record -> record.result() != Reason.NOT_FOUND && !record.isOpen());
         if (turn.record.isOpen()) {
-            return again("another refund of " + order.paymentNumber + " is under way; suanpan bridges lists it");
+            return again("another refund of " + order.paymentNumber + " is under way; suanpan holds lists it");
         }
         final Refund plan = new Refund(bridges, home, order, client.execute(Transfer.read(payment.id)));
         if (plan.decline != null) {
@@ -225,6 +225,9 @@ final class OrderCall {
             }
             coordinator.run("suanpan " + order.number, work);
         } catch (final RuntimeException e) {
+            if (token == null && e instanceof IllegalArgumentException) {
+                throw e;
+            }
             if (tried == null) {
                 return Outcome.missing(token != null, (token == null ? "the coordinator has failed: " : "") + e.getMessage());
             }

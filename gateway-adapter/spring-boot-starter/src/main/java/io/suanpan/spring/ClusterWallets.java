@@ -47,11 +47,10 @@ final class ClusterWallets extends LedgerWallets {
     @Override
     public Optional<UUID> resolvePayment(final String number) {
         for (int cluster = 1; cluster <= set.clusters.size(); cluster++) {
-            final Optional<UUID> crossing = crossing(Movement.checked("number", number), cluster);
-            final Accounts accounts = new Accounts(set.client(cluster));
-            // The hold of a crossing that was rolled back keeps the id of the payment.
-            final Optional<UUID> paid = crossing.isPresent() ? crossing
-                : set.wallets(cluster).resolvePayment(number).filter(id -> !"released".equals(accounts.read(Transfer.read(id)).status()));
+            Optional<UUID> paid = set.wallets(cluster).resolvePayment(number);
+            if (paid.isPresent() && new Accounts(set.client(cluster)).read(Transfer.read(paid.get())).kind().equals("hold")) {
+                paid = crossing(number, cluster); // the hold of a crossing has the payment's id, whatever becomes of it
+            }
             if (paid.isPresent()) {
                 return paid;
             }

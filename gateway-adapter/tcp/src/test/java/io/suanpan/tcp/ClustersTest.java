@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.Account;
+import io.suanpan.client.Batch;
 import io.suanpan.client.BridgeReport;
 import io.suanpan.client.Clusters;
 import io.suanpan.client.Command;
@@ -184,6 +185,23 @@ class ClustersTest {
         assertEquals(Reason.OK, reason(refund("R", "A")));
         assertEquals(List.of(FUNDS, 0L, 0L), balances(two));
         assertAtRest(10_000, 10_000);
+    }
+
+    @Test
+    void shouldNotReleaseThePayerWhenThePayeesClusterHasForgottenItsCapture() {
+        final String branch = coordinator.tryOnly(() -> reason(crossing("A", 500))).get(0);
+        one.client.execute(Command.hold().debitAccountId(WALLET).creditAccountId(CHANNEL).ledger(CNY).code(1).id(77)
+            .flags(Flag.CLOSING_DEBIT));
+        assertRefused("cluster 1 declines it", () -> coordinator.participant.confirm(branch));
+        for (int round = 0; round < 5; round++) {
+            final Batch batch = new Batch();
+            for (int i = 1; i <= 5_000; i++) {
+                batch.add(Bank.pay(CHANNEL, WALLET, 0).id(5_000L * round + i));
+            }
+            two.client.execute(batch);
+        }
+        assertRefused("may have forgotten its part", () -> coordinator.participant.confirm(branch));
+        assertEquals(500, one.client.execute(Account.read(WALLET)).debitsPending());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.suanpan.node.cli.bridges;
 import io.suanpan.client.BridgeReport;
 import io.suanpan.client.Clusters;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
 import io.suanpan.client.TrialBalance;
 import io.suanpan.client.UnansweredException;
 import io.suanpan.node.cli.ExitCode;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Exit codes: 0 the bridges mirror each other and no order is overdue, 1 otherwise, 2 wrong usage or a wrong list."})
 public final class BridgesVerb extends Verb {
     private static final int BRIDGE_CODE = 3002;
+    private static final int PLACE_LEDGER = 999;
     private static final int MOST_LINES = 100;
 
     @Option(names = "--cluster", paramLabel = "HOST:PORT,…", required = true,
@@ -82,9 +84,15 @@ public final class BridgesVerb extends Verb {
     private static void create(final List<SuanpanClient> clients) {
         for (int i = 0; i < clients.size(); i++) {
             final List<TrialBalance> groups = clients.get(i).execute(TrialBalance.read());
-            if (!groups.isEmpty() && groups.stream().noneMatch(group -> group.code() == BRIDGE_CODE)) {
+            if (!groups.isEmpty() && groups.stream().noneMatch(group -> group.code() == BRIDGE_CODE && group.ledger() == PLACE_LEDGER)) {
                 throw VerbException.badInput("--cluster: entry " + (i + 1) + " of the list has accounts already; "
                     + "create the set of empty clusters, and import the balances");
+            }
+            try {
+                clients.get(i).execute(Transfer.search("suanpan bridges"));
+            } catch (final IllegalArgumentException e) {
+                throw VerbException
+                    .badInput("--cluster: entry " + (i + 1) + " of the list needs history.enabled = true: " + e.getMessage());
             }
         }
         Clusters.create(clients);
