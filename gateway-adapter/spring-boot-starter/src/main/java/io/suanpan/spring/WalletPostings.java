@@ -169,12 +169,14 @@ final class WalletPostings {
         return attempt.isMade ? Optional.of(attempt.id) : Optional.empty();
     }
 
-    /** Seals an attempt and throws its decline. Returns a repeat if it is too late: the attempt was made. */
+    /** Seals an attempt and throws its decline. Returns a repeat if it is too late, also because of a sender that takes no lock. */
     Attempt decline(final Movement movement, final Attempt attempt, final WalletDeclinedException decline) {
-        if (seal(attempt.lock)) {
+        final boolean isSealed = seal(attempt.lock);
+        final Attempt now = new Attempts(accounts, movement.number).find(movement);
+        if (isSealed && !now.isMade) {
             throw decline;
         }
-        return repeat(movement, new Attempts(accounts, movement.number).find(movement));
+        return repeat(movement, now);
     }
 
     /** Compares a movement with the attempt that was made. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -337,6 +338,17 @@ class OutboxTest extends WalletFixture {
             commit(call);
         }
         assertMoney(79, 1);
+    }
+
+    @Test
+    void shouldNotDeclineAnOrderThatAnotherSenderHasJustPaid() {
+        network.losesAnswer = () -> {
+            ledger.client().execute(Command.transfer().debitAccountId(user.accountId()).creditAccountId(shop.accountId()).amount(60)
+                .ledger(156).code(1).reference("A"));
+            return false;
+        };
+        commit(() -> assertTrue(pay("A", 60).isRepeat()));
+        assertMoney(40, 60);
     }
 
     @Test
