@@ -131,12 +131,14 @@ final class Reservations {
             if (canSearch) {
                 return accounts.read(Transfer.search(movement.number));
             }
-        } catch (final IllegalArgumentException e) {
-            canSearch = false;
+        } catch (final IllegalArgumentException | OutcomeUnknownException e) {
+            // The node has no history, or one that has lost references. If it is down, the statements throw too.
         }
-        return movement.legs().stream().map(leg -> leg.from).distinct()
+        final List<StatementRow> debits = movement.legs().stream().map(leg -> leg.from).distinct()
             .flatMap(account -> accounts.read(Statement.of(account).debitsOnly().newestFirst().limit(NEWEST_DEBITS)).rows().stream())
             .collect(Collectors.toList());
+        canSearch = false;
+        return debits;
     }
 
     /** The holds of release 0a681893 do not name their row. */

@@ -340,6 +340,21 @@ class OutboxTest extends WalletFixture {
         assertMoney(79, 1);
     }
 
+    /** A node whose history has lost references takes payments, but answers no search. That is the third request here. */
+    @Test
+    void shouldPayAndDeclineAlthoughTheSearchFails() {
+        loseAnswer(3);
+        assertDeclined(Reason.EXCEEDS_CREDITS, () -> commit(() -> pay("A", 101)));
+        restart();
+        commit(() -> {
+            pay("B", 1);
+            loseAnswer(3);
+            pay("C", 2);
+        });
+        assertEquals(2, network.lost.get());
+        assertMoney(97, 3);
+    }
+
     @Test
     void shouldNotDeclineAnOrderThatAnotherSenderHasJustPaid() {
         network.losesAnswer = () -> {
