@@ -6,6 +6,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Currency;
 import java.util.HashSet;
 import java.util.List;
@@ -179,11 +180,19 @@ final class Movement {
         final Kind kind = Kind.valueOf(call[0]);
         final Currency currency = Currency.getInstance(call[5]);
         final boolean isPriced = call.length > 6;
-        final Share[] shares = lines.stream().skip(1)
-            .map(share -> new Share(new Wallet(share[0], Integer.parseInt(share[1]), currency), Long.parseLong(share[2])))
-            .toArray(Share[]::new);
+        final Wallet wallet = new Wallet(call[3], Integer.parseInt(call[4]), currency);
+        final Set<Wallet> seen = new HashSet<>(Collections.singleton(wallet));
+        final Share[] shares = new Share[lines.size() - 1];
+        for (int i = 0; i < shares.length; i++) {
+            final String[] share = lines.get(i + 1);
+            final Wallet named = new Wallet(share[0], Integer.parseInt(share[1]), currency);
+            // A character set can turn two owners into the same text. Then only the reservation knows the account.
+            final boolean isDamaged = !seen.add(named) && (kind == Kind.PAY || kind == Kind.REFUND);
+            shares[i] = new Share(isDamaged ? new Wallet(named.owner(), named.kind(), currency, UUID.randomUUID()) : named,
+                Long.parseLong(share[2]));
+        }
         return new Movement(kind, call[1], call[2], isPriced && kind == Kind.PAY ? call[6] : null, isPriced && kind == Kind.REFUND,
-            new Wallet(call[3], Integer.parseInt(call[4]), currency), shares);
+            wallet, shares);
     }
 
     @Override

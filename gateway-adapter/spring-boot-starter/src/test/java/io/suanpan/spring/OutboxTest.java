@@ -367,6 +367,16 @@ class OutboxTest extends WalletFixture {
     }
 
     @Test
+    void shouldDeliverARowWhoseOwnersWereDamagedIntoTheSameText() {
+        final Wallet other = wallets.open("茶馆", Wallet.MERCHANT, "CNY");
+        commitAndCrash(() -> wallets.pay("A", user, share(shop, 10), share(other, 20)));
+        jdbc.update("UPDATE suanpan_outbox SET movement = ?", "PAY\tA\tA\t7\t2004\tCNY\n??\t2002\t10\n??\t2002\t20");
+        sweep();
+        assertMoney(70, 10);
+        ledger.assertBalance(other.accountId(), 20);
+    }
+
+    @Test
     void shouldKeepTheReservationOfAnotherOperationWithTheSameNumber() {
         commitAndCrash(() -> wallets.freeze("A", user, Amount.minor(60)));
         assertDeclined(Reason.EXCEEDS_CREDITS, () -> commit(() -> pay("A", 60)));
