@@ -27,7 +27,7 @@ final class PortCheck {
 
     private PortCheck() {}
 
-    /** Returns whether anything accepts connections there. Throws with the cure if that does not fit the settings. */
+    /** Returns whether anything accepts connections there. Throws with the cure if that does not fit the starter's client. */
     static boolean isOpen(final String address, final SuanpanProperties properties) {
         final int colon = address.lastIndexOf(':');
         final InetSocketAddress target = new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
@@ -37,6 +37,9 @@ final class PortCheck {
             answer = ask(plain);
         } catch (final IOException e) {
             return false;
+        }
+        if (!properties.hasClient) {
+            return true;
         }
         if ("SPTP".equals(answer) && hasTls) {
             throw wrong(address, "has no TLS. Remove suanpan.certificate and suanpan.tls, or give the node a certificate");

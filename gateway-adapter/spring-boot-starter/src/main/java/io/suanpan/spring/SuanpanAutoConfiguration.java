@@ -40,6 +40,7 @@ public class SuanpanAutoConfiguration {
 
     static SuanpanClient client(final SuanpanProperties properties, final List<String> addresses)
         throws IOException, NoSuchAlgorithmException {
+        properties.hasClient = true;
         final ClientBuilder builder = SuanpanClient.at(addresses.toArray(new String[0]));
         if (properties.getKey() != null) {
             builder.key(properties.getKey());

@@ -12,6 +12,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public final class SuanpanProperties {
     private static final Duration LONGEST = Duration.ofDays(365);
 
+    /** Whether the starter has made a client of these settings. A client bean of the application may have others. */
+    boolean hasClient;
     /** TCP port of the node as HOST:PORT; of a cluster, of all members. */
     private List<String> addresses = Collections.singletonList("127.0.0.1:8721");
     /** Several clusters in their order, instead of the addresses. Each entry has the TCP ports of one cluster, with commas. */
