@@ -178,12 +178,13 @@ final class Capacity {
     private void explainCrossings(final Section section) {
         final Section.Basis basis = crossings.isMeasured() ? MEASURED : ASSUMED;
         final String source = crossings.isMeasured() ? "Your run of bench --crossing: " : "Suanpan's own run of bench --crossing: ";
-        section.add("crossings", rate(crossingRate()), ASSUMED, number(100 * wish.crossing()) + " % of the payments (--crossing)")
+        section.add("crossings", number(crossingRate()) + "/s", ASSUMED, number(100 * wish.crossing()) + " % of the payments (--crossing)")
             .add("work of a crossing", number(crossings.nodeCost()) + " payments", basis,
                 source + "CPU time of both nodes / that for a payment inside one")
             .add("time of a crossing", time(crossings.aloneP50Us()), basis, source + "median, without other load and without replication")
-            .add("crossings of one machine", rate(crossings.rate()), basis, source + "with the coordinator, the application and two nodes")
-            .add("machines for crossings", Long.toString(coordinators()), EXTRAPOLATED, number(crossingRate()) + " / ("
+            .add("one machine crosses", number(crossings.rate()) + "/s", basis,
+                source + "with the coordinator, the application and two nodes")
+            .add("crossing machines", Long.toString(coordinators()), EXTRAPOLATED, number(crossingRate()) + " / ("
                 + number(crossings.rate()) + " × " + number(USABLE) + "), for Seata's servers and your application");
     }
 

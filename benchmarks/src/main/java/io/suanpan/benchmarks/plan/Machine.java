@@ -157,8 +157,8 @@ final class Machine {
                 + " bytes, and one such machine as standby, for each leader"
                 + (wish.isCluster() ? "; " + wish.members() + " machines to take over" : ". A standby needs a cluster"))
             .add("one more leader", "+" + wish.members() + (wish.isCluster() ? " machines" : " machine"), ASSUMED,
-                "Your gateway must split the accounts; Suanpan does not. A transfer between two leaders takes three commands (hold, "
-                    + "transfer, capture) and is not atomic. The plan assumes one such transfer in ten");
+                "The client splits the owners over a set of clusters, whose number cannot change later. A payment between two "
+                    + "of them is one global transaction on Seata");
     }
 
     private String bits(final int bytesATransfer) {

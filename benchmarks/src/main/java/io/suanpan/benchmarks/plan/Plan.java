@@ -91,7 +91,7 @@ public final class Plan {
     private List<String> remarks(final Machine machine) {
         final List<String> remarks = new ArrayList<>(List.of(question(), measured(), notMeasured(machine)));
         if (capacity.leaders() > 1) {
-            remarks.add("One leader is not enough. Your gateway must split the accounts over " + capacity.leaders()
+            remarks.add("One leader is not enough. Split the owners over " + capacity.leaders()
                 + (wish.isCluster() ? " clusters" : " nodes") + ", each with " + rate(capacity.load()) + ". The plan assumes that "
                 + number(100 * wish.crossing()) + " % of the payments cross between two of them (--crossing), and does not hold these to "
                 + "the limit of latency. If payers and payees are unrelated, " + number(100 - 100.0 / capacity.leaders()) + " % cross.");
