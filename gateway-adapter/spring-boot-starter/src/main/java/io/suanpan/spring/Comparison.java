@@ -77,7 +77,8 @@ final class Comparison {
     /** Describes the committed calls that the ledger declines. Needs the turn. */
     List<String> stuck() {
         final List<String> lines = new ArrayList<>();
-        sides.outbox.deliverAll().values().forEach(problem -> lines.add("suanpan_outbox: " + problem));
+        sides.outbox.deliverAll().forEach((movement, problem) -> lines.add(
+            "suanpan_outbox " + movement.lock() + ", suanpan_numbers " + NumberTable.key(movement.kind, movement.number) + ": " + problem));
         final List<BookingQueue.Booking> declined = new ArrayList<>();
         sides.bookings.forEachStuck(declined::add);
         sides.bookings.book(declined).forEach(booking -> lines.add("suanpan_bookings " + booking.seq + ": " + booking.problem));

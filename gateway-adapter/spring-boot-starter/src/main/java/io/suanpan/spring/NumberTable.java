@@ -67,14 +67,15 @@ final class NumberTable {
         }
     }
 
+    /** Id of the row of a call. */
+    static String key(final Kind kind, final String number) {
+        return kind.id(number, 1).toString();
+    }
+
     /** Amount of another operation with the number and the wallet of a movement; -1 = there was none. */
     private long amount(final Kind kind, final Movement movement) {
         final Call call = lock(kind, movement.number);
         return call != null && call.movement.wallet.equals(movement.wallet) ? call.movement.shares.get(0).amount : -1;
-    }
-
-    private static String key(final Kind kind, final String number) {
-        return kind.id(number, 1).toString();
     }
 
     /** Call that was made. One thread. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.ring.Await;
@@ -15,6 +16,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -180,6 +183,25 @@ class GoLiveTest extends GoLiveFixture {
         assertTrue(refusal("ledger").contains("not imported"));
         assertTrue(app.goLive().importBalances().isClean());
         assertBothSides(2, 10, 0);
+    }
+
+    @Test
+    void shouldNameTheRowsThatCancelAStuckCallOfLedgerMode() {
+        start("shadow").goLive().importBalances();
+        final Instance app = start("ledger");
+        transaction.executeWithoutResult(status -> {
+            app.wallets().pay("A", user, share(shop, 60));
+            ledger.client().execute(Command.freeze(shop.accountId(), Command.Side.CREDIT));
+        });
+        final String line = app.goLive().report().stuck().get(0);
+        final Matcher rows = Pattern.compile("(suanpan_[a-z]+) ([-0-9a-f]{36})").matcher(line);
+        assertEquals(List.of(1, 1),
+            rows.results().map(row -> jdbc.update("DELETE FROM " + row.group(1) + " WHERE id = ?", row.group(2))).toList(), line);
+        assertEquals(2, app.goLive().cureAll().size());
+        start("shadow");
+        assertEquals("100 20", row(1));
+        assertDeclined(Reason.ORIGINAL_NOT_FOUND, () -> app.wallets().refund("R", "A", user, share(shop, 60)));
+        assertFalse(app.wallets().pay("A", user, share(shop, 60)).isRepeat());
     }
 
     @Test
