@@ -38,7 +38,9 @@ final class Comparison {
         final GoLiveReport report = new GoLiveReport();
         final List<Wallet> suspects = new ArrayList<>();
         sides.requireLedger();
-        sides.catchUp(); // each page reads the whole queue
+        if (sides.bookings.count()[0] > BookingQueue.PAGE) { // each page reads the whole queue
+            sides.catchUp();
+        }
         for (final WalletTable table : sides.tables) {
             table.scan(page -> {
                 report.wallets += page.size();
