@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Set of clusters that share the owners among them. Thread-safe. {@code docs/integrate/several-clusters.md} is the guide.
@@ -48,11 +49,26 @@ public final class Clusters {
      * @throws UnansweredException   if a cluster does not answer
      */
     public static Clusters of(final Coordinator coordinator, final List<SuanpanClient> clients) {
+        return of(coordinator, clients, null);
+    }
+
+    /**
+     * As {@link #of(Coordinator, List)}, for a program that keeps a copy of balances.
+     *
+     * @param onConfirmed gets the holds and postings of each order that this process has confirmed, leg by leg and with the number of the
+     *                    cluster, at least once; null = none. If it throws, the coordinator repeats the confirm
+     */
+    public static Clusters of(final Coordinator coordinator, final List<SuanpanClient> clients,
+        final ObjIntConsumer<Transfer> onConfirmed) {
         final Bridges bridges = new Bridges(clients);
         coordinator.serve(OrderCall.resource(bridges), new Coordinator.Participant() {
             @Override
             public void confirm(final String branch) {
-                Crossing.decode(branch).confirm(bridges);
+                final Crossing crossing = Crossing.decode(branch);
+                crossing.confirm(bridges);
+                if (onConfirmed != null) {
+                    crossing.readLegs(bridges, onConfirmed);
+                }
             }
 
             @Override

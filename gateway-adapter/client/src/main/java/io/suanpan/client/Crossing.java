@@ -6,6 +6,7 @@ import java.util.NavigableSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -110,6 +111,16 @@ final class Crossing {
         for (int i = 0; i < clusters.size(); i++) {
             post(bridges.client(clusters.get(i)), clusters.get(i), holds.get(i));
         }
+    }
+
+    /** Reads the legs in all clusters. Only a posting has the fees, and only the holds have all payees of a refund. */
+    void readLegs(final Bridges bridges, final ObjIntConsumer<Transfer> reader) {
+        Stream.concat(peers.stream(), Stream.of(home)).forEach(cluster -> {
+            final SuanpanClient client = bridges.client(cluster);
+            Stream.of(client.execute(Transfer.read(holdId(cluster))), posting(client, token, cluster).record)
+                .filter(record -> record.result() == Reason.OK).flatMap(record -> Records.legs(record).stream())
+                .forEach(leg -> reader.accept(leg, cluster));
+        });
     }
 
     /** Reverses the holds. One that has not arrived gets a tombstone, or its id is burnt. */

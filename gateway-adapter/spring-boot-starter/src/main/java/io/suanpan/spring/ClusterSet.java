@@ -3,11 +3,13 @@ package io.suanpan.spring;
 import io.suanpan.client.Clusters;
 import io.suanpan.client.Coordinator;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 
@@ -17,7 +19,7 @@ final class ClusterSet implements AutoCloseable {
     final Clusters clusters;
     private final List<LedgerWallets> wallets = new ArrayList<>();
     /** Empty if the application has no database. */
-    private final List<Outbox> outboxes = new ArrayList<>();
+    private final List<Outbox> outboxes = new CopyOnWriteArrayList<>();
 
     /**
      * Checks the list before an outbox delivers anything.
@@ -35,7 +37,8 @@ final class ClusterSet implements AutoCloseable {
                 ledgers.add(SuanpanAutoConfiguration.client(properties, addresses), new Counters());
                 LedgerCheck.atStart(client(ledgers.clients.size()), properties, addresses);
             }
-            clusters = Clusters.of(coordinator, ledgers.clients).within(properties.getTimeout());
+            final boolean hasRows = dataSource != null && !properties.getRows().isEmpty();
+            clusters = Clusters.of(coordinator, ledgers.clients, hasRows ? this::mark : null).within(properties.getTimeout());
             for (int number = 1; number <= clusters.size(); number++) {
                 wallets.add(open(number, properties, coordinator, dataSource, counters));
             }
@@ -69,6 +72,13 @@ final class ClusterSet implements AutoCloseable {
     public void close() {
         outboxes.forEach(Outbox::close);
         ledgers.clients.forEach(SuanpanClient::close);
+    }
+
+    private void mark(final Transfer leg, final int number) {
+        if (outboxes.size() < number) {
+            throw new IllegalStateException("the application is still starting; the coordinator will repeat the confirm");
+        }
+        outboxes.get(number - 1).rows.mark(leg);
     }
 
     /** No table or resource has the name that it has with one cluster: those belong to other books. */

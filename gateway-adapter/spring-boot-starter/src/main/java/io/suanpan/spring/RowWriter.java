@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Currency;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -38,6 +40,8 @@ final class RowWriter {
     private final Set<Wallet> marked = ConcurrentHashMap.newKeySet();
     /** Movements whose other wallets only the ledger knows. */
     private final Queue<Movement> priced = new LinkedBlockingQueue<>(MAX_MARKED);
+    /** Legs of crossings, whose wallets only the ledger knows. */
+    private final Queue<Transfer> crossed = new LinkedBlockingQueue<>(MAX_MARKED);
     private boolean isFailing;
     private boolean hasWarnedOfOwner;
 
@@ -59,6 +63,10 @@ final class RowWriter {
         }
     }
 
+    void mark(final Transfer leg) {
+        crossed.offer(leg);
+    }
+
     void mark(final Wallet wallet) {
         if (!isOff && targets.stream().anyMatch(target -> target.has(wallet)) && wallet.isExact() && marked.size() < MAX_MARKED) {
             marked.add(wallet);
@@ -75,6 +83,7 @@ final class RowWriter {
             }
             priced.remove();
         }
+        markCrossed();
         boolean hasFailed = false;
         for (final Wallet wallet : new ArrayList<>(marked)) {
             marked.remove(wallet);
@@ -100,6 +109,18 @@ final class RowWriter {
             if (target.has(wallet)) {
                 transaction.executeWithoutResult(status -> target.write(wallet, balance));
             }
+        }
+    }
+
+    /** Looks each account up once, however many legs have it. */
+    private void markCrossed() {
+        final Set<Long> seen = new HashSet<>();
+        for (int left = crossed.size(); left > 0; left--) {
+            final Transfer leg = crossed.element();
+            targets.stream().map(target -> target.currency).filter(currency -> currency.getNumericCode() == leg.ledger()).findFirst()
+                .ifPresent(currency -> LongStream.of(leg.debitAccountId(), leg.creditAccountId()).filter(seen::add)
+                    .forEach(account -> accounts.wallet(account, currency).ifPresent(this::mark)));
+            crossed.remove();
         }
     }
 

@@ -15,6 +15,7 @@ import io.suanpan.client.Coordinator;
 import io.suanpan.client.Fee;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.testkit.TestLedger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -109,6 +111,34 @@ class ClusterWalletsTest {
             assertTrue(BridgeReport.read(clients).mirrors());
             assertEquals("UP", new HealthCheck(spring.getBean(Ledgers.class)).status);
         }
+    }
+
+    @Test
+    void shouldCopyTheBalancesAfterTheConfirmOfACrossing() {
+        final Map<String, Object> properties = new HashMap<>(list(one, two));
+        properties.putAll(Map.of("suanpan.rows[0].table", "wallet", "suanpan.rows[0].currency", "CNY"));
+        try (HikariDataSource pool = WalletFixture.pool(WalletFixture.h2())) {
+            final JdbcTemplate jdbc = new JdbcTemplate(pool);
+            jdbc.execute("CREATE TABLE wallet (id VARCHAR(20) PRIMARY KEY, balance BIGINT, frozen BIGINT, suanpan_version BIGINT)");
+            jdbc.update("INSERT INTO wallet VALUES ('alice', 0, 0, 0), ('bob', 0, 0, 0), ('shop', 0, 0, 0)");
+            try (AnnotationConfigApplicationContext spring = start(pool, properties)) {
+                final WalletOperations wallets = spring.getBean(WalletOperations.class);
+                final Wallet agent = wallets.open("alice", Wallet.USER, "CNY");
+                final Wallet bob = wallets.open("bob", Wallet.USER, "CNY");
+                final Wallet shop = wallets.open("shop", Wallet.USER, "CNY");
+                two.client().execute(Command.setRule("tenth", Fee.to(agent.accountId(), 2).ratePpm(100_000)));
+                wallets.credit("T", bob, Amount.minor(1_000));
+                coordinator.run("pays", () -> wallets.payByRule("A", bob, shop, Amount.minor(600), "tenth"));
+                awaitRows(jdbc, 60L, 400L, 540L);
+                coordinator.run("refunds", () -> wallets.refundWithFees("R", "A", bob, Amount.minor(100)));
+                awaitRows(jdbc, 50L, 500L, 450L);
+            }
+        }
+    }
+
+    private static void awaitRows(final JdbcTemplate jdbc, final Long... balances) {
+        Await.until("the rows have " + List.of(balances),
+            () -> jdbc.queryForList("SELECT balance FROM wallet ORDER BY id", Long.class).equals(List.of(balances)));
     }
 
     private static Map<String, Object> list(final TestLedger first, final TestLedger second) {
