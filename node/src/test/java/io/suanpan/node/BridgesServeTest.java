@@ -56,6 +56,18 @@ class BridgesServeTest {
         }
     }
 
+    @Test
+    void shouldNotCreateASetOfALedgerThatForgetsOrIsInUse() throws IOException {
+        try (ServingNode forgetful = new ServingNode(home, home.resolve("data"),
+            ServingNode.SETTINGS + "tcp.port = 0\nhistory.enabled = false\n");
+            SuanpanClient client = SuanpanClient.connect(address(forgetful)).within(Duration.ofMinutes(1))) {
+            final String options = "--create --cluster " + address(forgetful) + " --cluster " + address(forgetful);
+            assertSays(2, "entry 1 of the list needs history.enabled = true", options);
+            client.execute(Command.openAccount(30020001).ledger(156).code(3002));
+            assertSays(2, "entry 1 of the list has accounts already", options);
+        }
+    }
+
     private ServingNode node(final String name) throws IOException {
         final Path directory = Files.createDirectory(home.resolve(name));
         return new ServingNode(directory, directory.resolve("data"), ServingNode.SETTINGS + "tcp.port = 0\n");
