@@ -307,6 +307,20 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
     }
 
     @Test
+    void shouldRollBackGloballyWhenTheClientIsClosedBeforeTheDatabaseRollsBack() {
+        final TransactionTemplate local = new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource(h2())));
+        tryOnly("A", () -> local.executeWithoutResult(status -> {
+            pay("1", 10);
+            status.setRollbackOnly();
+            network.client.close();
+        }));
+        assertEquals(List.of("A"), rolledBack);
+        WalletBranches.serve(ledger.client(), this, WalletBranches.RESOURCE, Duration.ZERO, movement -> {});
+        cancel("A");
+        ledger.assertAvailable(user.accountId(), 100);
+    }
+
+    @Test
     void shouldRefuseALedgerThatCouldNotConfirm() throws IOException {
         try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(16).transfers(128).holds(16))
             .state(empty -> empty.rules(RulesVersion.V2)));
