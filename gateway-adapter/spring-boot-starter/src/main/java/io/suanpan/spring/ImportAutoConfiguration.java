@@ -5,6 +5,7 @@ import io.suanpan.client.ImportReport;
 import io.suanpan.client.SuanpanClient;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -18,15 +19,21 @@ import org.springframework.core.env.Environment;
 @ConditionalOnProperty("suanpan.import.query")
 @EnableConfigurationProperties(ImportProperties.class)
 public class ImportAutoConfiguration {
+    /** Runs before all other beans, because these would set the mode for all instances. */
     @Bean
-    @Lazy(false)
-    @DependsOnDatabaseInitialization
-    ImportReport suanpanImport(final ObjectProvider<SuanpanClient> clients, final ObjectProvider<DataSource> dataSources,
-        final ImportProperties properties, final Environment environment) {
+    static BeanFactoryPostProcessor suanpanImportCheck(final Environment environment) {
         if (environment.containsProperty("suanpan.mode")) {
             throw new IllegalStateException(
                 "suanpan.import.query: cannot stand beside suanpan.mode. Remove it, and let shadow mode import");
         }
+        return beans -> {};
+    }
+
+    @Bean
+    @Lazy(false)
+    @DependsOnDatabaseInitialization
+    ImportReport suanpanImport(final ObjectProvider<SuanpanClient> clients, final ObjectProvider<DataSource> dataSources,
+        final ImportProperties properties) {
         final SuanpanClient client = clients.getIfUnique();
         final DataSource dataSource = dataSources.getIfUnique();
         if (client == null || dataSource == null) {
