@@ -174,7 +174,7 @@ public final class QueryImport {
         Wallet wallet = null;
         final OpeningBalance opening;
         try {
-            wallet = new Wallet(rows.getString(columns[0]), kind, currency);
+            wallet = new Wallet(Tables.owner(rows, columns[0]), kind, currency);
             final BigDecimal frozen = columns[2] == 0 ? null : rows.getBigDecimal(columns[2]);
             opening = opening(row, wallet, minor("balance", rows.getBigDecimal(columns[1])), frozen == null ? 0 : minor("frozen", frozen));
         } catch (final IllegalArgumentException e) {
@@ -212,8 +212,8 @@ public final class QueryImport {
         }
 
         @Override
-        public void onProgress(final Step step, final long done, final long all) {
-            tell(step == Step.BOOKING ? "booking" : "comparing", done, all);
+        public void onProgress(final ImportListener.Step step, final long done, final long all) {
+            tell(step == ImportListener.Step.BOOKING ? "booking" : "comparing", done, all);
         }
 
         /** Logs every few seconds. The number of all wallets is 0 while it is not known. */

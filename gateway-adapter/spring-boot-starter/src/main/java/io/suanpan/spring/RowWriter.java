@@ -4,7 +4,6 @@ import io.suanpan.client.Transfer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -166,9 +165,7 @@ final class RowWriter {
                 balance.version(), isOwnerText ? wallet.owner() : Long.valueOf(wallet.owner()), balance.version()));
             // A collation can ignore case, accents and spaces, and a character set can turn letters into question marks.
             final List<Boolean> matches = similar == null ? Collections.emptyList() : jdbc.query(similar,
-                (row, index) -> wallet.owner().equals(row.getMetaData().getColumnType(1) == Types.CHAR
-                    ? row.getString(1).replaceAll(" +$", "") : row.getString(1)),
-                wallet.owner());
+                (row, index) -> wallet.owner().equals(Tables.owner(row, 1)), wallet.owner());
             if (!matches.contains(false)) {
                 jdbc.update(update, values.toArray());
             } else if (matches.contains(true) && exact != null) {

@@ -1,5 +1,9 @@
 package io.suanpan.spring;
 
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -63,6 +67,28 @@ final class Tables {
         }
         return !"PostgreSQL".equals(product(jdbc)) ? Collections.emptyList() : jdbc.queryForList(
             "SELECT relname FROM pg_class WHERE relkind = 'r' AND relpersistence = 'u' AND pg_table_is_visible(oid)", String.class);
+    }
+
+    /** Reads an owner as the application names it: without the spaces or zeros with which its column pads it. Null for NULL. */
+    static String owner(final ResultSet row, final int column) throws SQLException {
+        final String text = row.getString(column);
+        if (text == null) {
+            return null;
+        }
+        switch (row.getMetaData().getColumnType(column)) {
+            case Types.CHAR :
+            case Types.NCHAR :
+                return text.replaceAll(" +$", "");
+            case Types.TINYINT :
+            case Types.SMALLINT :
+            case Types.INTEGER :
+            case Types.BIGINT :
+            case Types.DECIMAL :
+            case Types.NUMERIC :
+                return new BigDecimal(text).stripTrailingZeros().toPlainString();
+            default :
+                return text;
+        }
     }
 
     private static boolean exists(final JdbcTemplate jdbc, final String name) {

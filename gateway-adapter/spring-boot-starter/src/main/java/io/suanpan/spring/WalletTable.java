@@ -115,7 +115,7 @@ final class WalletTable {
     }
 
     private void put(final Map<Wallet, Funds> found, final ResultSet row) throws SQLException {
-        final Wallet wallet = new Wallet(row.getString("owner"), rows.getKind(), currency);
+        final Wallet wallet = new Wallet(Tables.owner(row, 1), rows.getKind(), currency);
         if (found.put(wallet, new Funds(minorUnits(wallet, row.getBigDecimal("balance")),
             minorUnits(wallet, row.getBigDecimal("frozen")))) != null) {
             throw new IllegalStateException(rows.getTable() + " has several rows for the wallet " + wallet + "; keep one");

@@ -85,6 +85,16 @@ class QueryImportTest extends WalletFixture {
     }
 
     @Test
+    void shouldReadOwnersWithoutThePaddingOfTheirColumn() {
+        jdbc.execute("CREATE TABLE padded (name CHAR(9), id DECIMAL(9, 2), balance BIGINT)");
+        jdbc.execute("INSERT INTO padded VALUES ('alice', 10, 5)");
+        importer("SELECT name AS owner, balance FROM padded").run();
+        importer("SELECT id AS owner, balance FROM padded").run();
+        assertEquals(5, wallets.balance(wallets.open("alice", Wallet.USER, "CNY")).balance());
+        assertEquals(5, wallets.balance(wallets.open("10", Wallet.USER, "CNY")).balance());
+    }
+
+    @Test
     void shouldLetTheFirstOpeningWin() {
         assertTrue(QueryImport.importOne(ledger.client(), wallet("1"), 570, 0));
         assertFalse(QueryImport.importOne(ledger.client(), wallet("1"), 9, 9));
