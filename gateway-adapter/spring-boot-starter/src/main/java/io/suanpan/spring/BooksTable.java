@@ -33,6 +33,16 @@ final class BooksTable {
         this.transaction = transaction;
     }
 
+    /** Whether the row was deleted, as operators do after a restore. Ask before {@link #load} inserts it again. */
+    static boolean isEmptied(final JdbcTemplate jdbc) {
+        return Tables.exists(jdbc, "suanpan_books") && jdbc.queryForList(SELECT).isEmpty();
+    }
+
+    /** Whether any instance has had a command judged by the ledger. */
+    static boolean hasSeenAny(final JdbcTemplate jdbc) {
+        return Tables.exists(jdbc, "suanpan_books") && !jdbc.queryForList(SELECT + " AND last_sequence > 0").isEmpty();
+    }
+
     /** Creates the table if it is missing, and tells the client what it has. A database user may lack the right to create it. */
     void load() {
         DataAccessException failure = null;

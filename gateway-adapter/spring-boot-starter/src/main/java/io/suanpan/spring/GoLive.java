@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionException;
 
 /**
@@ -36,6 +37,9 @@ import org.springframework.transaction.TransactionException;
  */
 public final class GoLive implements AutoCloseable {
     static final String IS_DONE = "the mode is done: the tables are only for display, so there is nothing to compare and no way back";
+    static final String AFTER_LOSS = "If the ledger has lost payments, the wallet tables are the complete side. Start an instance with "
+        + "suanpan.mode=shadow and suanpan.switch-back-unchecked=true. Then empty suanpan_books, restart all instances, and call "
+        + "GoLive.cureAll()";
     private static final Logger LOG = LoggerFactory.getLogger(GoLive.class);
     private static final long WORK_MS = 200;
     private static final int PAUSE_TRIES = 5;
@@ -68,6 +72,23 @@ public final class GoLive implements AutoCloseable {
     /** Whether the property or the database asks for this class. An instance without the property follows the others. */
     static boolean isWanted(final DataSource dataSource, final SuanpanProperties properties) {
         return properties.getMode() != null || new ModeTable(dataSource).exists();
+    }
+
+    /** Refuses a start that would let the side with old balances decide. It runs before the outbox writes {@code suanpan_books}. */
+    static void checkBooks(final DataSource dataSource, final SuanpanProperties properties) {
+        final JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        final ModeTable modes = new ModeTable(dataSource);
+        final boolean wantsShadow = properties.getMode() == WalletMode.SHADOW;
+        if (wantsShadow && BooksTable.hasSeenAny(jdbc) && !modes.exists()) { // in this order, because another instance may just begin
+            throw new IllegalStateException("suanpan.mode: this application has already used the ledger, so its tables may be old and "
+                + "cannot decide; remove the setting. Only if the tables have all the money, run DELETE FROM suanpan_books");
+        }
+        if (properties.isRememberBooks() && modes.exists() && modes.mode() == WalletMode.LEDGER && BooksTable.isEmptied(jdbc)) {
+            if (!wantsShadow || !properties.isSwitchBackUnchecked()) {
+                throw new IllegalStateException("suanpan_books was emptied in ledger mode, so the ledger cannot be trusted. " + AFTER_LOSS);
+            }
+            properties.setRememberBooks(false); // the table must stay empty if the switch fails
+        }
     }
 
     /** Repeats a transaction that takes the pause. A long transaction of the application, or a deadlock with one, can end it. */

@@ -48,6 +48,7 @@ public final class QueryImport {
     private boolean isDecimal;
     private boolean keepsUsed;
     private boolean isDry;
+    private boolean allowsEmpty;
 
     /**
      * Prepares an import.
@@ -85,10 +86,16 @@ public final class QueryImport {
         return this;
     }
 
+    /** Accepts a query without rows. */
+    QueryImport allowEmpty() {
+        allowsEmpty = true;
+        return this;
+    }
+
     /**
      * Checks all rows, books the wallets that are due, and compares all. It logs its progress and every fault.
      *
-     * @throws ImportException with the first faults or differences, or if the database or the node fails
+     * @throws ImportException with the first faults or differences, if the query returns no rows, or if the database or the node fails
      */
     public ImportReport run() {
         final Log log = new Log();
@@ -134,9 +141,15 @@ public final class QueryImport {
                 statement.setFetchSize(connection.getMetaData().getDriverName().startsWith("MySQL") ? Integer.MIN_VALUE : FETCHED_ROWS);
                 try (ResultSet rows = statement.executeQuery(query)) {
                     final int[] columns = columns(rows.getMetaData());
-                    for (long row = 1; rows.next(); row++) {
+                    long row = 0;
+                    while (rows.next()) {
+                        row++;
                         add(wallets, rows, row, columns, takesNames);
                         log.tell("checking", row, 0);
+                    }
+                    if (row == 0 && !allowsEmpty) {
+                        throw new ImportException("the query of the import returns no rows; check its conditions, and that this is the "
+                            + "right database", null);
                     }
                 }
             } finally {

@@ -27,6 +27,7 @@ final class Sides {
     final BookingQueue bookings;
     final ChangeQueue changes;
     final Accounts accounts;
+    private final SuanpanClient client;
     private final Counters counters;
     private volatile WalletMode noticed;
     /** Only the background thread uses it. */
@@ -36,6 +37,7 @@ final class Sides {
 
     Sides(final SuanpanClient client, final DataSource dataSource, final SuanpanProperties properties, final Outbox outbox,
         final Counters counters) {
+        this.client = client;
         this.dataSource = dataSource;
         this.outbox = outbox;
         this.counters = counters;
@@ -107,7 +109,12 @@ final class Sides {
 
     /** Asks the ledger, so that a caller does not wait for a dead one with a connection of the application's pool. */
     void requireLedger() {
-        accounts.read(Account.read(1));
+        try {
+            accounts.read(Account.read(1));
+        } catch (final OutcomeUnknownException e) {
+            throw client.stopReason() != null && noticed == WalletMode.LEDGER
+                ? new OutcomeUnknownException(e.getMessage() + ". " + GoLive.AFTER_LOSS, e) : e;
+        }
     }
 
     private synchronized void change(final WalletMode mode) {

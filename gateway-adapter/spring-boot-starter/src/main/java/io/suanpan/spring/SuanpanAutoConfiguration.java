@@ -109,6 +109,9 @@ public class SuanpanAutoConfiguration {
             if (dataSource == null) {
                 return null;
             }
+            if (GoLive.isWanted(dataSource, properties)) {
+                GoLive.checkBooks(dataSource, properties);
+            }
             final Outbox outbox = new Outbox(client, dataSource, properties, counters, System::currentTimeMillis);
             outbox.rows.isOff = GoLive.isWanted(dataSource, properties);
             outbox.start();

@@ -91,7 +91,7 @@ final class Tables {
         }
     }
 
-    private static boolean exists(final JdbcTemplate jdbc, final String name) {
+    static boolean exists(final JdbcTemplate jdbc, final String name) {
         try {
             jdbc.queryForList("SELECT 1 FROM " + name + " WHERE 1 = 0");
             return true;

@@ -63,7 +63,8 @@ final class WalletTable {
     }
 
     QueryImport importer(final SuanpanClient client) {
-        return new QueryImport(client, dataSource, currency.getCurrencyCode(), select).kind(rows.getKind()).decimal(rows.isDecimal());
+        return new QueryImport(client, dataSource, currency.getCurrencyCode(), select).kind(rows.getKind()).decimal(rows.isDecimal())
+            .allowEmpty();
     }
 
     /** Reads a row; null = there is none. A row whose owner only the database calls equal ("a" and "A") is another wallet's. */

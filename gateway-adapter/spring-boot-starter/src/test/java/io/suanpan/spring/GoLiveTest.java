@@ -11,6 +11,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.testkit.TestLedger;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -202,6 +203,53 @@ class GoLiveTest extends GoLiveFixture {
         assertEquals("100 20", row(1));
         assertDeclined(Reason.ORIGINAL_NOT_FOUND, () -> app.wallets().refund("R", "A", user, share(shop, 60)));
         assertFalse(app.wallets().pay("A", user, share(shop, 60)).isRepeat());
+    }
+
+    @Test
+    void shouldKeepTheTablesWhenTheLedgerHasLostPayments() {
+        final Instance first = start("shadow");
+        first.goLive().importBalances();
+        final Instance second = start("ledger");
+        second.wallets().pay("A", user, share(shop, 60));
+        assertBothSides(1, 40, 20);
+        first.stop();
+        second.stop();
+        ledger.close();
+        ledger = TestLedger.open();
+        try (SuanpanClient stopping = SuanpanClient.connect(ledger.address())) {
+            client = stopping;
+            final Instance stopped = start("ledger");
+            final String cureAll = assertThrows(OutcomeUnknownException.class, stopped.goLive()::cureAll).getMessage();
+            final String cure = assertThrows(OutcomeUnknownException.class, () -> stopped.goLive().cure(user)).getMessage();
+            final String checked = refusal("shadow");
+            stopped.stop();
+            jdbc.update("DELETE FROM suanpan_books");
+            client = ledger.client();
+            for (final String text : List.of(refusal("shadow"), refusal("ledger"), refusal(null), cureAll, cure, checked)) {
+                assertTrue(text.contains(GoLive.AFTER_LOSS), text);
+            }
+        }
+        assertEquals("40 20", row(1));
+        start("shadow", "suanpan.switch-back-unchecked").goLive().cureAll();
+        assertBothSides(1, 40, 20);
+        start("ledger");
+        assertTrue(start("ledger").goLive().report().isClean());
+    }
+
+    @Test
+    void shouldNotLetTablesDecideForAnApplicationThatIsOnTheLedger() {
+        final Outbox outbox = new Outbox(client, pool, new SuanpanProperties(), new Counters(), System::currentTimeMillis);
+        final WalletOperations wallets = new LedgerWallets(client, outbox, new Counters());
+        wallets.credit("A", wallets.open("1", Wallet.USER, "CNY"), Amount.minor(7));
+        outbox.close();
+        assertTrue(refusal("shadow").contains("has already used the ledger"));
+        assertFalse(new ModeTable(pool).exists());
+    }
+
+    @Test
+    void shouldGoLiveWithEmptyTables() {
+        jdbc.update("DELETE FROM wallet");
+        assertTrue(start("shadow").goLive().importBalances().isClean());
     }
 
     @Test

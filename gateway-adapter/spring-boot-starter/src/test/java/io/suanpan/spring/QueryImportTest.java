@@ -72,6 +72,7 @@ class QueryImportTest extends WalletFixture {
         assertRefused(importer("SELECT id AS owner, balance, freeze_price FROM old_wallet")::run, "It has freeze_price");
         assertRefused(importer("SELECT id AS owner, yuan AS balance FROM old_wallet")::run, "decimal = true");
         assertRefused(importer("SELECT id FROM nowhere")::run, "the query of the import fails");
+        assertRefused(importer("SELECT id AS owner, balance FROM old_wallet WHERE id < 0")::run, "returns no rows");
     }
 
     @Test
