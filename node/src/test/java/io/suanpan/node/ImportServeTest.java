@@ -74,6 +74,9 @@ class ImportServeTest {
         Files.writeString(home.resolve("wallets.csv"), blocks[1] + "20040001,1,0,\n20040009,12.50,0,\n");
         assertEquals("2 " + blocks[5], run().replace(home + "/", ""));
         assertSays(2, "{\"line\":5,\"fault\":\"account 20040001 is also in line 2", "--format", "json");
+        Files.writeString(home.resolve("wallets.csv"), "account_id,balance,备注\n7,九,\n");
+        assertSays(2, "\\u4e5d", "--format", "json");
+        assertSays(2, "\"ignored_columns\":[\"\\u5907\\u6ce8\"]", "--format", "json");
         Files.writeString(home.resolve("wallets.csv"), blocks[1]);
         assertSays(2, "has 2, not 3", "--decimals", "3");
         assertSays(0, "would book 3", "--dry-run");

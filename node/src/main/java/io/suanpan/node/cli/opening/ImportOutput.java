@@ -46,7 +46,7 @@ final class ImportOutput implements ImportListener, AutoCloseable {
     @Override
     public void onFault(final long line, final String text) {
         if (isJson) {
-            out.println(new JsonBytes(256).startObject().name("line").plain(line).name("fault").text(text).endObject());
+            out.println(new JsonBytes(256).startObject().name("line").plain(line).name("fault").escaped(text).endObject());
         } else {
             err.println(file + ": " + (line == 0 ? "" : place(line) + ": ") + text);
         }
@@ -76,7 +76,7 @@ final class ImportOutput implements ImportListener, AutoCloseable {
             .name("due_total").plain(report.dueTotal()).name("booked").plain(report.booked()).name("booked_total")
             .plain(report.bookedTotal()).name("equal").plain(report.equal()).name("moved").plain(report.moved())
             .name("kept").plain(report.kept()).name("differences").plain(report.differences()).name("ignored_columns").startArray();
-        ignored.forEach(json::text);
+        ignored.forEach(json::escaped);
         out.println(json.endArray().endObject());
     }
 }
