@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 /** Check that a backup or standby continues the copy in its directory: the cluster has the same identity, and was not restored since. */
 public final class SourceBooks {
     private static final Duration LIMIT = Duration.ofSeconds(2);
+    /** For a busy machine, where silence would let the copy of other books continue. */
+    private static final Duration SECOND_LIMIT = Duration.ofSeconds(20);
 
     private final List<URI> nodes;
     private final Path directory;
@@ -39,10 +41,9 @@ public final class SourceBooks {
      * @throws StateException if the directory has other books
      */
     public Lineage require() {
-        final Lineage cluster = nodes.stream().map(node -> client.get(node, BooksResource.PATH, LIMIT).thenApply(SourceBooks::read)
-            .exceptionally(failure -> Lineage.NONE)).toList().stream().map(CompletableFuture::join)
-            .filter(lineage -> lineage.identity() != 0).max(Comparator.comparingLong(Lineage::epoch)).orElse(Lineage.NONE);
         final Lineage own = LineageNote.ofData(directory);
+        final Lineage soon = ask(LIMIT);
+        final Lineage cluster = soon.identity() == 0 && own.identity() != 0 ? ask(SECOND_LIMIT) : soon;
         final String foreign = own.foreignTo(directory.toString(), cluster);
         if (foreign != null) {
             throw new StateException(foreign + ". Correct --from and --nodes, or name another directory");
@@ -52,6 +53,12 @@ public final class SourceBooks {
                 + ". Keep it, because it can have payments that the cluster has lost. Name another directory");
         }
         return cluster;
+    }
+
+    private Lineage ask(final Duration limit) {
+        return nodes.stream().map(node -> client.get(node, BooksResource.PATH, limit).thenApply(SourceBooks::read)
+            .exceptionally(failure -> Lineage.NONE)).toList().stream().map(CompletableFuture::join)
+            .filter(lineage -> lineage.identity() != 0).max(Comparator.comparingLong(Lineage::epoch)).orElse(Lineage.NONE);
     }
 
     private static Lineage read(final HttpResponse<String> answer) {
