@@ -13,6 +13,7 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Payment;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.process.ChildJvm;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
@@ -63,7 +64,7 @@ class KafkaTest {
 
     @BeforeAll
     static void startBroker() throws Exception {
-        final int port = Members.freePorts(13_000, 3);
+        final int port = FreePorts.take(3);
         securePort = port + 2;
         final X509Bundle tls = new CertificateBuilder().subject("CN=broker").ecp256().setIsCertificateAuthority(true)
             .addSanIpAddress("127.0.0.1").buildSelfSigned();

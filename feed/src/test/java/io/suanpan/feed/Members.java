@@ -4,15 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.process.ChildJvm;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.node.Main;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,24 +35,9 @@ final class Members implements AutoCloseable {
     /** Starts the members, without waiting for them. */
     Members(final Path home) throws IOException {
         this.home = home;
-        base = freePorts(13_100, processes.length * STEP);
+        base = FreePorts.take(processes.length * STEP);
         for (int id = 0; id < processes.length; id++) {
             start(id);
-        }
-    }
-
-    /** First of some ports that are free for UDP and TCP. */
-    static int freePorts(final int from, final int count) {
-        return IntStream.iterate(from, first -> first + count < 14_000, first -> first + count)
-            .filter(first -> IntStream.range(first, first + count).allMatch(Members::isFree)).findFirst().orElseThrow();
-    }
-
-    private static boolean isFree(final int port) {
-        try (DatagramSocket udp = new DatagramSocket(port, InetAddress.getLoopbackAddress());
-            ServerSocket tcp = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return udp.isBound() && tcp.isBound();
-        } catch (final IOException e) {
-            return false;
         }
     }
 

@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.File;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -41,23 +39,13 @@ final class MixedCluster implements AutoCloseable {
     private static final int LAST_LINES = 8;
 
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final int basePort = IntStream.iterate(18_200 + (int) (ProcessHandle.current().pid() % 40) * PORTS, first -> first + PORTS)
-        .filter(first -> IntStream.range(first, first + PORTS).allMatch(MixedCluster::isFree)).findFirst().orElseThrow();
+    private final int basePort = FreePorts.take(PORTS);
     private final Process[] processes = new Process[STANDBY + 1];
     private final Path[] logs = new Path[STANDBY + 1];
     private final Path home;
 
     MixedCluster(final Path home) {
         this.home = home;
-    }
-
-    private static boolean isFree(final int port) {
-        try (DatagramSocket udp = new DatagramSocket(port, InetAddress.getLoopbackAddress());
-            ServerSocket tcp = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return udp.isBound() && tcp.isBound();
-        } catch (final IOException e) {
-            return false;
-        }
     }
 
     /** Starts a member or the standby, and does not wait. */

@@ -7,10 +7,10 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ class TcpServeTest {
 
     @Test
     void shouldMakeEachPaymentOnceAlthoughTheNodeIsKilled() throws IOException {
-        final int port = freePort();
+        final int port = FreePorts.take(1);
         final Path data = home.resolve("data");
         final String settings = ServingNode.SETTINGS + "tcp.port = " + port + "\n";
         try (SuanpanClient connected = SuanpanClient.connect("127.0.0.1:" + port)) {
@@ -66,17 +66,6 @@ class TcpServeTest {
                 Command.transfer().id(id).debitAccountId(1).creditAccountId(2).amount(1).ledger(156).code(1));
             if (outcome.status() == Outcome.Status.SUCCEEDED) {
                 paid.incrementAndGet();
-            }
-        }
-    }
-
-    /** A port that the operating system gives to nobody, so that no client can take it while the node is down. */
-    private static int freePort() {
-        for (int port = 20_000 + (int) (ProcessHandle.current().pid() % 10_000);; port++) {
-            try (ServerSocket socket = new ServerSocket(port)) {
-                return socket.getLocalPort();
-            } catch (final IOException e) {
-                // It is in use.
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.suanpan.node;
 
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.File;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 
 /** Cluster of three {@link ServingNode}s on free ports. The data directory of each is {@code member-N/data}. */
@@ -40,16 +39,7 @@ final class ThreeMembers implements AutoCloseable {
     }
 
     static int freePorts() {
-        return IntStream.iterate(14_000 + (int) (ProcessHandle.current().pid() % 100) * PORTS, first -> first + PORTS)
-            .filter(first -> IntStream.range(first, first + PORTS).allMatch(ThreeMembers::isFree)).findFirst().orElseThrow();
-    }
-
-    private static boolean isFree(final int port) {
-        try (DatagramSocket socket = new DatagramSocket(port)) {
-            return socket.isBound();
-        } catch (final IOException e) {
-            return false;
-        }
+        return FreePorts.take(PORTS);
     }
 
     List<ServingNode> nodes() {

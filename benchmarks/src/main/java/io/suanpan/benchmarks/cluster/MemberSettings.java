@@ -13,13 +13,18 @@ import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.service.LedgerServiceContext;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /**
  * Settings of the cluster members on this machine.
@@ -39,9 +44,25 @@ public record MemberSettings(
     private static final int PLACES = 50;
     private static final int PORTS = 5 * MemberAddress.PORTS;
 
-    /** Base port of the first member. Two programs on this machine are unlikely to choose the same one. */
-    public static int anyBasePort() {
-        return FIRST_PORT + (int) (ProcessHandle.current().pid() % PLACES) * PORTS;
+    /** Keeps the last port of this program's place bound, so that no other program chooses the place. */
+    private static Socket placeholder;
+
+    /** Base port of the first member, the same at each call. No other benchmark on this machine has it. */
+    public static synchronized int anyBasePort() {
+        for (int place = 0; placeholder == null; place++) {
+            final Socket socket = new Socket();
+            try {
+                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(),
+                    FIRST_PORT + (int) ((ProcessHandle.current().pid() + place) % PLACES + 1) * PORTS - 1));
+                placeholder = socket;
+            } catch (final IOException e) {
+                CloseHelper.quietClose(socket);
+                if (place == PLACES) {
+                    throw new UncheckedIOException("no ports are free from " + FIRST_PORT + " on: end another benchmark", e);
+                }
+            }
+        }
+        return placeholder.getLocalPort() + 1 - PORTS;
     }
 
     /** Addresses of the members. */

@@ -1,19 +1,19 @@
 package io.suanpan.benchmarks.released;
 
 import io.suanpan.engine.process.ChildJvm;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 
 /**
@@ -48,7 +47,7 @@ final class Survey implements AutoCloseable {
     private final List<String> skipped = new ArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, Process> servers = new HashMap<>();
-    private final int basePort = freePorts();
+    private final int basePort = FreePorts.take(2 * PORTS_OF_A_MEMBER);
     private final Path home;
 
     /**
@@ -213,20 +212,6 @@ final class Survey implements AutoCloseable {
                 surface.add(subject, range + '=' + HexFormat.of().formatHex(socket.getInputStream().readNBytes(ends[1] - ends[0])));
                 read = ends[1];
             }
-        }
-    }
-
-    private static int freePorts() {
-        final int ports = 2 * PORTS_OF_A_MEMBER;
-        return IntStream.iterate(29_000 + (int) (ProcessHandle.current().pid() % 100) * ports, first -> first + ports)
-            .filter(first -> IntStream.range(first, first + ports).allMatch(Survey::isFree)).findFirst().orElseThrow();
-    }
-
-    private static boolean isFree(final int port) {
-        try (DatagramSocket socket = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (final IOException e) {
-            return false;
         }
     }
 

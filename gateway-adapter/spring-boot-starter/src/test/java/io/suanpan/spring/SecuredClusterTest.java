@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.suanpan.access.KeyFile;
-import io.suanpan.engine.command.Bounds;
 import io.suanpan.access.Role;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.command.Bounds;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import java.nio.file.Path;
@@ -59,12 +60,13 @@ class SecuredClusterTest {
         readKey = keys.create("reader", Role.READ);
         final Map<String, String> environment = Map.of("SUANPAN_KEY", keys.create("member", Role.OPERATE), "SUANPAN_CERTIFICATE",
             certificate);
+        final int port = FreePorts.take(30);
         for (int id = 0; id < 3; id++) {
             MEMBERS.add(new NodeProcess(home.resolve("member-" + id), """
                 tls { certificate = "%1$s/node.pem", private-key = "%1$s/node.key" }
                 keys.file = "%1$s/keys"
-                cluster { members = ["127.0.0.1:12900", "127.0.0.1:12910", "127.0.0.1:12920"], member-id = %2$d, timeouts = patient }
-                """.formatted(home, id), null, environment));
+                cluster { members = ["127.0.0.1:%3$d", "127.0.0.1:%4$d", "127.0.0.1:%5$d"], member-id = %2$d, timeouts = patient }
+                """.formatted(home, id, port, port + 10, port + 20), null, environment));
         }
     }
 

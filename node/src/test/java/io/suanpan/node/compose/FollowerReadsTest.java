@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.http.HttpDoor;
@@ -13,7 +14,6 @@ import io.suanpan.node.cluster.MemberView;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.replication.member.ClusterMemberContext;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,9 +52,7 @@ class FollowerReadsTest {
 
     private void start() throws IOException {
         for (int id = 0; id < MEMBERS; id++) {
-            try (ServerSocket free = new ServerSocket(0)) {
-                ports[id] = free.getLocalPort();
-            }
+            ports[id] = FreePorts.take(1);
         }
         for (int id = 0; id < MEMBERS; id++) {
             final NodeSettings settings = settings(id);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.http.HttpContext;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.serve.Server;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -58,7 +58,7 @@ class RecoveringPortTest {
         try (NodeEngine engine = new EngineOpening(settings).keptIn(data, Durability.DISK).open()) {
             engine.engine().execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1).build());
         }
-        final int port = freePort();
+        final int port = FreePorts.take(1);
         final ProgressReport progress = new ProgressReport("recovering", System.err, false, () -> {
             throw new Seen(get(port, "/health/ready"), get(port, "/health/live"), get(port, "/metrics").body());
         });
@@ -70,12 +70,6 @@ class RecoveringPortTest {
         assertEquals(200, seen.live.statusCode());
         assertEquals(List.of("suanpan_ready", "suanpan_recovery_progress_ratio"),
             seen.metrics.lines().filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 2)[0]).toList());
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     private static HttpResponse<String> get(final int port, final String path) {
