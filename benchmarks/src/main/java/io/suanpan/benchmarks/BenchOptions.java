@@ -41,7 +41,7 @@ final class BenchOptions {
     private static final double CLUSTER_WARMUP_SECONDS = 50;
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
-        "--cluster", "--together", "--ipc", "--timeouts", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
+        "--cluster", "--together", "--ipc", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
         "--reconcile", "--settle", "--import", "--crossing", "--sql", "--micro");
 
     @Option(names = "--scenario", paramLabel = "SCENARIO", defaultValue = "transfer",

@@ -218,7 +218,7 @@ public final class BenchVerb extends Verb {
         }
         if (options.hasOrders()) {
             final RunSettings run = options.settings(directory, cluster.members);
-            return new OrderRun(run, progress).run(run.isRival() ? openRival(directory) : OrderNodes.start(run),
+            return new OrderRun(run, progress).run(run.isRival() ? openRival(directory) : OrderNodes.start(run, cluster.patience),
                 (same, logs) -> new EchoCluster(same));
         }
         if (cluster.isLocal()) {

@@ -39,7 +39,7 @@ final class ClusterOptions {
 
     @Option(names = "--timeouts", paramLabel = "default|fast|patient", defaultValue = "default", hidden = true,
         description = "With --members or --failover-drill: timeouts between members (default ${DEFAULT-VALUE}).")
-    private TimeoutsName patience;
+    TimeoutsName patience;
 
     @Option(names = "--failover-drill", hidden = true,
         description = "Starts three members, kills the leader under load (20000 commands a second, or --rate), measures the interruption, "

@@ -264,8 +264,8 @@ class BenchVerbTest {
 
     @Test
     void shouldSummariseTheSuiteOfOrders() throws IOException {
-        assertEquals(0, run(SHORT + "--scenario orders --suite --only standalone,standalone-uuidv7,cluster --format json --report "
-            + directory + " --data " + directory.resolve("data")), () -> out + "\n" + err);
+        assertEquals(0, run(SHORT + "--scenario orders --suite --only standalone,standalone-uuidv7,cluster --timeouts patient "
+            + "--format json --report " + directory + " --data " + directory.resolve("data")), () -> out + "\n" + err);
         try (Stream<Path> folders = Files.list(directory)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
             final List<Report> runs = Results.read(folder).runs();

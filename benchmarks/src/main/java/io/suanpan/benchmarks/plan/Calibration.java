@@ -48,8 +48,8 @@ public record Calibration(Results source, Report engine, Report port, Report clu
             + Math.max(LEAST_PAYMENTS, wish.payments()) + " " + all + " --warmup " + 5 * seconds
             + (wish.p99Us() >= ROOMY_P99_US ? " --entry-interval 1ms" : "");
         final Map<String, List<String>> runs = new TreeMap<>(Map.of("engine", words(all), "port", words(search)));
-        if (wish.isCluster()) {
-            runs.put("cluster", words(all + " --members " + wish.members() + " --warmup " + 5 * seconds));
+        if (wish.isCluster()) { // members that share busy cores must not take a pause for the death of their leader
+            runs.put("cluster", words(all + " --members " + wish.members() + " --timeouts patient --warmup " + 5 * seconds));
         }
         return runs;
     }

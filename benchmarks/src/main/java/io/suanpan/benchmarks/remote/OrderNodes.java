@@ -14,6 +14,7 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.MemberReport;
+import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -52,12 +53,12 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     }
 
     /** Starts the nodes of a run, and waits until they take commands. */
-    public static OrderNodes start(final RunSettings settings) throws IOException {
+    public static OrderNodes start(final RunSettings settings, final TimeoutsName patience) throws IOException {
         final List<NodeProcess> nodes = new ArrayList<>();
         try {
             final Path program = settings.orders().program();
             for (int id = 0; id < Math.max(1, settings.members()); id++) {
-                final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"), config(settings, id));
+                final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"), config(settings, id, patience));
                 nodes.add(new NodeProcess(program == null ? JavaCommand.shipped() : List.of(program.toString()), file, null));
             }
             for (final NodeProcess node : nodes) {
@@ -74,7 +75,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         }
     }
 
-    private static String config(final RunSettings settings, final int id) {
+    private static String config(final RunSettings settings, final int id, final TimeoutsName patience) {
         final OrderSettings orders = settings.orders();
         final List<String> lines = new ArrayList<>();
         if (orders.config() != null) {
@@ -87,6 +88,9 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         }
         if (settings.intervalNs() > 0) {
             lines.add("node.entry-interval = " + settings.intervalNs() + " ns");
+        }
+        if (patience != TimeoutsName.DEFAULT) {
+            lines.add("cluster.timeouts = " + patience);
         }
         if (settings.members() == 0) {
             lines.add("node.durability = " + settings.promise());
