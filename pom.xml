@@ -53,9 +53,14 @@
         <house>${maven.multiModuleProjectDirectory}</house>
         <jvm.flags>"@${house}/config/jvm.flags"</jvm.flags>
         <test.heap>-Xms512m -Xmx4g -Xmn96m</test.heap>
-        <!-- Modules whose campaigns calculate for long set test.campaign-jit to 4, the optimising compiler. -->
-        <test.jit>1</test.jit>
-        <test.campaign-jit>1</test.campaign-jit>
+        <!-- Compilers of the tests' JVMs. The quick one is best for short tests. Where tests calculate for long, the hottest methods are
+             worth optimising; without escape analysis, each allocation stays visible. -->
+        <test.quick-jit>-XX:TieredStopAtLevel=1</test.quick-jit>
+        <test.full-jit>-XX:TieredStopAtLevel=4</test.full-jit>
+        <test.late-jit>${test.full-jit} "@${house}/config/jvm-late.flags" -XX:-DoEscapeAnalysis</test.late-jit>
+        <test.default-jit>${test.quick-jit}</test.default-jit>
+        <test.campaign-jit>${test.late-jit}</test.campaign-jit>
+        <test.jit>${test.default-jit}</test.jit>
         <test.default-forks>1</test.default-forks>
         <test.forks>${test.default-forks}</test.forks>
         <test.groups/>
@@ -514,7 +519,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
-                        <argLine>${jvm.flags} "@${house}/config/jvm-tests.flags" ${test.heap} -XX:TieredStopAtLevel=${test.jit}</argLine>
+                        <argLine>${jvm.flags} "@${house}/config/jvm-tests.flags" ${test.heap} ${test.jit}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
                         <forkCount>${test.forks}</forkCount>
@@ -739,7 +744,21 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>
+                        <!-- As a part of the plugin, Error Prone is loaded once, and not for each directory of sources. -->
+                        <dependencies>
+                            <dependency>
+                                <groupId>org.codehaus.plexus</groupId>
+                                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                                <version>2.15.0</version>
+                            </dependency>
+                            <dependency>
+                                <groupId>com.google.errorprone</groupId>
+                                <artifactId>error_prone_core</artifactId>
+                                <version>${errorprone.version}</version>
+                            </dependency>
+                        </dependencies>
                         <configuration>
+                            <compilerId>javac-with-errorprone</compilerId>
                             <compilerArgs>
                                 <arg>-Xlint:all</arg>
                                 <!-- An annotation that no processor claims is no mistake. -->
@@ -754,15 +773,13 @@
                                      library that nothing else here needs; EnumOrdinal, because bit sets and tables by ordinal are what fixed
                                      layouts are made of (a number that is kept or sent has a code of its own); ThreadPriorityCheck, because a thread
                                      that waits for a ring may well yield. -->
-                                <arg>-Xplugin:ErrorProne -Xep:DoNotCallSuggester:OFF -Xep:InlineMeSuggester:OFF -Xep:EnumOrdinal:OFF -Xep:ThreadPriorityCheck:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
+                                <arg>-Xep:DoNotCallSuggester:OFF</arg>
+                                <arg>-Xep:InlineMeSuggester:OFF</arg>
+                                <arg>-Xep:EnumOrdinal:OFF</arg>
+                                <arg>-Xep:ThreadPriorityCheck:OFF</arg>
+                                <arg>-XepDisableWarningsInGeneratedCode</arg>
+                                <arg>-XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
                             </compilerArgs>
-                            <annotationProcessorPaths>
-                                <path>
-                                    <groupId>com.google.errorprone</groupId>
-                                    <artifactId>error_prone_core</artifactId>
-                                    <version>${errorprone.version}</version>
-                                </path>
-                            </annotationProcessorPaths>
                         </configuration>
                     </plugin>
                     <plugin>

@@ -14,6 +14,7 @@
     <description>JMH micro-benchmarks and the load rig behind the verb bench.</description>
 
     <properties>
+        <test.campaign-jit>${test.quick-jit}</test.campaign-jit>
         <test.default-forks>2</test.default-forks>
     </properties>
 

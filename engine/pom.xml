@@ -14,7 +14,7 @@
     <description>The pure core: command codec, ledger, state tables, digest, the ring and its stages.</description>
 
     <properties>
-        <test.campaign-jit>4</test.campaign-jit>
+        <test.campaign-jit>${test.full-jit}</test.campaign-jit>
         <test.default-forks>2</test.default-forks>
         <sbe.schema>${project.basedir}/src/main/resources/io/suanpan/engine/suanpan-sbe.xml</sbe.schema>
         <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>

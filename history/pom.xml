@@ -14,7 +14,7 @@
     <description>Every record that the ledger has made, on disk, found by id.</description>
 
     <properties>
-        <test.campaign-jit>4</test.campaign-jit>
+        <test.campaign-jit>${test.full-jit}</test.campaign-jit>
     </properties>
 
     <dependencies>

@@ -14,6 +14,7 @@
     <description>The composer: configuration, recovery, the command line, metrics.</description>
 
     <properties>
+        <test.default-jit>${test.late-jit}</test.default-jit>
         <test.default-forks>3</test.default-forks>
         <!-- What is said outside a git clone; inside one the plugin below overrides both. -->
         <git.commit.id.abbrev>unknown</git.commit.id.abbrev>

@@ -14,7 +14,7 @@
     <description>State at a sequence, written while commands keep flowing; loading it back.</description>
 
     <properties>
-        <test.campaign-jit>4</test.campaign-jit>
+        <test.campaign-jit>${test.full-jit}</test.campaign-jit>
     </properties>
 
     <dependencies>
