@@ -3,7 +3,6 @@ package io.suanpan.replication.driver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
  * Idle strategy of the threads through which a cluster's commands pass. While there are commands or reads, it behaves
@@ -13,13 +12,16 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * is idle. Commands and reads do, for all threads of the process at once. The first command after a rest finds each
  * thread on its way asleep, and takes some milliseconds longer.
  *
- * <p>With {@code SUANPAN_CLUSTER_SLEEPS=true} in the environment, a thread without work always sleeps for {@value #NAP_MS} ms or more.
- * This is for tests that run several clusters on two cores, where polling would take most of the CPU time.
+ * <p>With {@code SUANPAN_CLUSTER_SLEEPS=true} in the environment, a thread without work always sleeps: {@value #NAP_MS} ms at a time, and
+ * {@value #LONG_NAP_MS} ms if it has had none for half a second. This is for tests that run several clusters on two cores, where polling
+ * would take most of the CPU time.
  */
 public final class RestingIdleStrategy implements IdleStrategy {
     private static final long REST_MS = 5;
     /** An election takes many steps between threads. With much longer sleeps, it does not end within its timeouts. */
-    private static final long NAP_MS = 2;
+    private static final long NAP_MS = 4;
+    private static final long LONG_NAP_MS = 16;
+    private static final long SHORT_NAPS = 500 / NAP_MS;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(REST_MS);
     private static final boolean SLEEPS = Boolean.parseBoolean(System.getenv("SUANPAN_CLUSTER_SLEEPS"));
     private static final long AWAKE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -27,6 +29,8 @@ public final class RestingIdleStrategy implements IdleStrategy {
     private static volatile long wokenNs = System.nanoTime();
 
     private final IdleStrategy awake;
+    /** Naps since this thread's last work. */
+    private long naps;
 
     /**
      * Creates a strategy for one thread.
@@ -34,7 +38,7 @@ public final class RestingIdleStrategy implements IdleStrategy {
      * @param awake strategy while there are commands
      */
     public RestingIdleStrategy(final IdleStrategy awake) {
-        this.awake = SLEEPS ? new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(NAP_MS)) : awake;
+        this.awake = awake;
     }
 
     /** Wakes all threads of this process, because a command or a read has arrived. Any thread. */
@@ -45,7 +49,7 @@ public final class RestingIdleStrategy implements IdleStrategy {
     @Override
     public void idle(final int workCount) {
         if (workCount > 0) {
-            awake.reset();
+            reset();
         } else {
             idle();
         }
@@ -53,7 +57,9 @@ public final class RestingIdleStrategy implements IdleStrategy {
 
     @Override
     public void idle() {
-        if (System.nanoTime() - wokenNs < AWAKE_NS) {
+        if (SLEEPS) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(naps++ < SHORT_NAPS ? NAP_MS : LONG_NAP_MS));
+        } else if (System.nanoTime() - wokenNs < AWAKE_NS) {
             awake.idle();
         } else {
             LockSupport.parkNanos(REST_NS);
@@ -62,6 +68,7 @@ public final class RestingIdleStrategy implements IdleStrategy {
 
     @Override
     public void reset() {
+        naps = 0;
         awake.reset();
     }
 }
