@@ -33,7 +33,7 @@ record Build(Path home) {
     ProcessBuilder java(final Class<?> main, final String more, final String... args) {
         final ProcessBuilder builder = ChildJvm.of(List.of("-Xmx256m"), main, args);
         final List<String> command = builder.command();
-        command.removeIf(option -> option.matches("-(XX:SharedArchiveFile|XX:DumpLoadedClassList|Djava.library.path)=.*")); // of this build
+        command.removeIf(option -> option.matches("-(XX:SharedArchiveFile|Djava.library.path)=.*")); // of this build
         command.set(command.indexOf("-cp") + 1, home.resolve(".build/program") + "/*" + (more.isEmpty() ? "" : ":" + more));
         return builder;
     }

@@ -33,7 +33,7 @@ final class NodeProcess implements AutoCloseable {
             file.toString(), "--data", home.resolve("data").toString(), "--http", "0");
         if (released != null) {
             final List<String> command = builder.command();
-            command.removeIf(option -> option.matches("-(XX:SharedArchiveFile|XX:DumpLoadedClassList|Djava.library.path)=.*"));
+            command.removeIf(option -> option.matches("-(XX:SharedArchiveFile|Djava.library.path)=.*"));
             command.set(command.indexOf("-cp") + 1, released.resolve(".build/program") + "/*");
         }
         builder.environment().putAll(environment);
