@@ -4,6 +4,7 @@ import io.suanpan.client.Coordinator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.seata.common.exception.FrameworkException;
 import org.apache.seata.config.ConfigurationFactory;
 import org.apache.seata.core.context.RootContext;
 import org.apache.seata.core.exception.TransactionException;
@@ -81,19 +82,15 @@ public final class SeataCoordinator implements Coordinator {
     @Override
     public void run(final String name, final Runnable work) {
         final GlobalTransaction transaction = GlobalTransactionContext.createNew();
+        ask("begun the global transaction " + name, () -> transaction.begin(ConfigurationFactory.getInstance()
+            .getInt("client.tm.defaultGlobalTransactionTimeout", DEFAULT_TIMEOUT_MS), name));
         try {
-            transaction.begin(ConfigurationFactory.getInstance()
-                .getInt("client.tm.defaultGlobalTransactionTimeout", DEFAULT_TIMEOUT_MS), name);
-            try {
-                work.run();
-            } catch (final RuntimeException | Error e) {
-                rollBack(transaction, e);
-                throw e;
-            }
-            transaction.commit();
-        } catch (final TransactionException e) {
-            throw new IllegalStateException("Seata has not finished the global transaction " + name + ": " + e.getMessage(), e);
+            work.run();
+        } catch (final RuntimeException | Error e) {
+            rollBack(transaction, e);
+            throw e;
         }
+        ask("finished the global transaction " + name, transaction::commit);
         final GlobalStatus status = transaction.getLocalStatus();
         if (status != GlobalStatus.Committed && status != GlobalStatus.Committing && status != GlobalStatus.CommitRetrying
             && status != GlobalStatus.AsyncCommitting) { // "Finished" also stands for one that was rolled back and forgotten
@@ -108,20 +105,13 @@ public final class SeataCoordinator implements Coordinator {
             throw new IllegalStateException("a branch of " + resource + " needs a global transaction, and a call of serve before it");
         }
         final String data = SecondPhase.data(branch);
-        try {
-            DefaultResourceManager.get().branchRegister(BranchType.TCC, resource, null, xid, data, null);
-        } catch (final TransactionException e) {
-            throw new IllegalStateException("Seata has not accepted a branch of " + xid + ": " + e.getMessage(), e);
-        }
+        ask("accepted a branch of " + xid,
+            () -> DefaultResourceManager.get().branchRegister(BranchType.TCC, resource, null, xid, data, null));
     }
 
     @Override
     public void rollBack(final String transaction) {
-        try {
-            TransactionManagerHolder.get().rollback(transaction);
-        } catch (final TransactionException e) {
-            throw new IllegalStateException("Seata has not rolled " + transaction + " back: " + e.getMessage(), e);
-        }
+        ask("rolled " + transaction + " back", () -> TransactionManagerHolder.get().rollback(transaction));
     }
 
     /** {@inheritDoc} A later participant of a resource replaces the earlier one. */
@@ -133,6 +123,20 @@ public final class SeataCoordinator implements Coordinator {
         synchronized (SeataCoordinator.class) {
             final SecondPhase phase = RESOURCES.computeIfAbsent(resource, name -> new SecondPhase());
             DefaultResourceManager.get().registerResource(phase.resource(resource, participant));
+        }
+    }
+
+    /** Request to Seata's server. */
+    private interface Request {
+        void send() throws TransactionException;
+    }
+
+    /** Seata throws a {@link FrameworkException} if it cannot connect. Callers get one kind of exception for all its failures. */
+    private static void ask(final String what, final Request request) {
+        try {
+            request.send();
+        } catch (final TransactionException | FrameworkException e) {
+            throw new IllegalStateException("Seata has not " + what + ": " + e.getMessage(), e);
         }
     }
 

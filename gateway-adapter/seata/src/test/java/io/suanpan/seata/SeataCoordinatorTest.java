@@ -75,6 +75,17 @@ class SeataCoordinatorTest implements Coordinator.Participant {
     }
 
     @Test
+    void shouldThrowItsOwnExceptionWhileTheServerIsDown() {
+        CoordinatorProcess.shared().kill();
+        for (int call = 0; call < 2; call++) { // the first may still find the old connection
+            assertThrows(IllegalStateException.class, () -> coordinator.run("test", () -> calls.add("work")));
+            assertThrows(IllegalStateException.class, () -> coordinator.rollBack("127.0.0.1:8091:1"));
+        }
+        assertNull(coordinator.current());
+        assertEquals(Set.of(), calls);
+    }
+
+    @Test
     void shouldRefuseWhatItCannotFinish() {
         assertThrows(IllegalStateException.class, () -> coordinator.enlist("contract", BRANCH));
         assertThrows(IllegalStateException.class, () -> coordinator.run("test", () -> coordinator.enlist("not served", BRANCH)));
