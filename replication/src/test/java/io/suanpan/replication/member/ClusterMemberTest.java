@@ -120,12 +120,10 @@ class ClusterMemberTest {
                 many.add(transfer(id));
             }
             assertEquals(8_000, codes(client.ask(many)).size());
-            // A leader that lags behind its timer sends a third checkpoint, so this repeats until it keeps up.
-            ClusterRig.await("an idle cluster that writes two checkpoints and nothing more", () -> {
-                final long last = client.askOne(Command.of(Operation.LOOKUP_ACCOUNT).id(1).build()).firstSequence();
-                ClusterRig.await("a checkpoint everywhere", () -> rig.hasCheckpointSince(last + 2));
-                return rig.awaitEqual(last).sequence() == last + 2;
-            });
+            rig.awaitEqual(8_000); // the cluster is not idle while a member catches up
+            final EgressMessage last = client.askOne(Command.of(Operation.LOOKUP_ACCOUNT).id(1).build());
+            ClusterRig.await("a checkpoint everywhere", () -> rig.hasCheckpointSince(last.firstSequence() + 2));
+            assertEquals(last.firstSequence() + 2, rig.awaitEqual(last.firstSequence()).sequence(), "an idle cluster writes nothing more");
             assertEquals(List.of(), rig.faults());
             assertThrows(DirectoryInUseException.class, () -> ClusterMember.launch(rig.context(second)));
         }
