@@ -136,7 +136,7 @@ class BenchVerbTest {
         assertEquals(0,
             run(SHORT + "--snapshot --durability process --data " + directory.resolve("data") + " --repeat 1 --report " + reports),
             err::toString);
-        assertTrue(out.toString().contains("ledger thread without"), out::toString);
+        assertTrue(words().contains("ledger thread without"), out::toString);
         try (Stream<Path> folders = Files.list(reports)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
             final String page = Files.readString(folder.resolve("report.md"));
@@ -151,7 +151,7 @@ class BenchVerbTest {
         final Path reports = directory.resolve("reports");
         assertEquals(0, run("bench --reconcile 2000 --data " + directory.resolve("data") + " --repeat 1 --report " + reports),
             err::toString);
-        assertTrue(out.toString().contains(" rows/s reconciled"), out::toString);
+        assertTrue(words().contains(" rows/s reconciled"), out::toString);
         try (Stream<Path> folders = Files.list(reports)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
             final String page = Files.readString(folder.resolve("report.md"));
@@ -201,15 +201,15 @@ class BenchVerbTest {
         final String few = "bench --accounts 500 --retained 2000 --seconds 0.05 --warmup 0 --durability memory --in-flight 1 --batch 1";
         assertEquals(1, run(few + " --rate 2000000"), err::toString);
         assertTrue(out.toString().startsWith("2,000,000/s offered, "), out::toString);
-        assertFalse(out.toString().contains("FAILED"), out::toString);
+        assertFalse(words().contains("FAILED"), out::toString);
     }
 
     @Test
     void shouldPrintAHeadlineForPeople() {
         assertEquals(0, run(SHORT + "--durability memory"), err::toString);
-        assertTrue(out.toString().contains(" commands/s, p99 "), out::toString);
-        assertTrue(out.toString().contains("debits = credits in ledger 156"), out::toString);
-        assertFalse(out.toString().contains("INVALID"), out::toString);
+        assertTrue(words().contains(" commands/s, p99 "), out::toString);
+        assertTrue(words().contains("debits = credits in ledger 156"), out::toString);
+        assertFalse(words().contains("INVALID"), out::toString);
     }
 
     @Test
@@ -259,7 +259,7 @@ class BenchVerbTest {
     void shouldRepeatAScenarioFile() throws IOException {
         final Path file = Files.writeString(directory.resolve("own.args"), "# legs\n--legs 2 --durability memory\n");
         assertEquals(0, run(SHORT + "@" + file + " --legs 3 --repeat 2"), err::toString);
-        assertTrue(out.toString().contains("payments/s of 3 legs") && out.toString().contains("Medians of 2 runs"), out::toString);
+        assertTrue(words().contains("payments/s of 3 legs") && words().contains("Medians of 2 runs"), out::toString);
     }
 
     @Test
@@ -281,7 +281,7 @@ class BenchVerbTest {
     @Test
     void shouldMeasureAFeed() {
         assertEquals(0, run(SHORT + "--scenario orders --feed --data " + directory.resolve("data")), () -> out + "\n" + err);
-        assertTrue(out.toString().contains("The feed catches up at") && out.toString().contains("from answer to event"), out::toString);
+        assertTrue(words().contains("The feed catches up at") && words().contains("from answer to event"), out::toString);
     }
 
     /** The verdict depends on the speed of the machine; the checks of the runs and the arithmetic do not. */
@@ -290,13 +290,18 @@ class BenchVerbTest {
         final String plan = "plan --payments 10 --legs 3 --accounts 500 --p99 30s --report " + directory;
         final int exitCode = run(plan + " --seconds 0.1");
         final String first = out.toString();
-        assertTrue(first.contains("a standalone node through its TCP port"), err::toString);
+        assertTrue(words().contains("a standalone node through its TCP port"), () -> out + "\n" + err);
         try (Stream<Path> folders = Files.list(directory)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
             assertEquals(exitCode, run(plan + " --from " + folder));
             assertEquals(first + first, out.toString());
             assertTrue(Files.readString(folder.resolve("report.html")).contains("Load and latency"));
         }
+    }
+
+    /** The output on one line. Where its lines break depends on the figures, and on the name of the processor. */
+    private String words() {
+        return out.toString().replaceAll("\\s+", " ");
     }
 
     private int run(final String line) {
