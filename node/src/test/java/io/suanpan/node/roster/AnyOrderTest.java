@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,8 @@ class AnyOrderTest {
     private static final List<MemberAddress> ADDRESSES = MemberAddress.local(7, 9_100);
     private static final int MOVES = 160;
     private static final int MOVES_FOR_A_MISTAKE = 15;
+    private static final Pattern SEED_AGAIN = Pattern
+        .compile("the new member (\\d) at \\S+ votes already\\. Empty its directory, seed it .*");
 
     private final List<Machine> machines = new ArrayList<>();
     private Random random;
@@ -57,10 +61,12 @@ class AnyOrderTest {
         random = new Random(seed);
         from = list(before);
         to = list(after);
-        begin();
-        for (int move = 0; move == 0 || !isComplete(); move++) {
-            assertTrue(move < 1_000 * MOVES, "the change never completes");
-            move(false);
+        for (int order = 0; order < Campaign.size(5, 100); order++) {
+            begin();
+            for (int move = 0; move == 0 || !isComplete(); move++) {
+                assertTrue(move < 1_000 * MOVES, "the change never completes");
+                move(false);
+            }
         }
         for (int order = 0; order < Campaign.size(30, 200); order++) {
             begin();
@@ -191,12 +197,30 @@ class AnyOrderTest {
         final List<Roster> next = new ArrayList<>(List.of(Admission.whileVoting(self, others, marks)));
         for (final List<MemberAddress> target : List.of(from, to)) {
             final ListChange change = new ListChange(self, target, answers);
-            if (!target.equals(own.members()) && target.equals(to) == own.members().equals(from) && own.base().equals(from)
-                && change.obstacle() == null && change.orderObstacle() == null) {
-                next.add(change.roster());
+            if (!target.equals(own.members()) && target.equals(to) == own.members().equals(from) && own.base().equals(from)) {
+                if (change.obstacle() != null) {
+                    followAdvice(change.obstacle(), target);
+                } else if (change.orderObstacle() == null) {
+                    next.add(change.roster());
+                }
             }
         }
         return next;
+    }
+
+    /** A change from one member can be taken back while the second votes and is cut off. The next change demands a new seed for it. */
+    private void followAdvice(final String obstacle, final List<MemberAddress> target) {
+        final Matcher advice = SEED_AGAIN.matcher(obstacle);
+        if (advice.matches()) {
+            seedAgain(ADDRESSES.indexOf(target.get(Integer.parseInt(advice.group(1)))));
+        }
+    }
+
+    private void seedAgain(final int index) {
+        final Machine machine = machines.get(index);
+        final Roster seeded = Roster.first(machine.settings().member(), State.SEEDED, random.nextLong(), machine.stored().members(),
+            List.of());
+        machines.set(index, new Machine(seeded, seeded, false));
     }
 
     /** The operator writes the other list into the settings, or a disk is lost while a majority of the others works. */
@@ -205,8 +229,7 @@ class AnyOrderTest {
         final Roster settings = machine.settings();
         final List<MemberAddress> other = settings.members().equals(from) ? to : from;
         if (isSpare && random.nextBoolean()) {
-            final Roster seeded = Roster.first(settings.member(), State.SEEDED, random.nextLong(), machine.stored().members(), List.of());
-            machines.set(index, new Machine(seeded, seeded, false));
+            seedAgain(index);
         } else if (other.contains(settings.address()) && (other.size() > 1 || machine.stored().votes())) { // a seed alone is a restore
             machines.set(index, new Machine(machine.stored(),
                 Roster.first(settings.member(), settings.state(), settings.incarnation(), other, List.of()), machine.hasAll()));
