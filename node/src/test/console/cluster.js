@@ -1,32 +1,22 @@
 // A cluster of three under load: its leader steps down, and the next one is killed.
-const { once } = require('node:events');
 const fs = require('node:fs');
-const net = require('node:net');
 const { click, confirm, fact, panel, photograph, run, search, see, signIn } = require('./browser');
 const { CHANNEL, MERCHANT, call, home, load, move, openAccounts, send, serve, suanpan, until } = require('./nodes');
 
 const IDS = [0, 1, 2];
-/** No other test uses these UDP ports. */
+/** No other test uses these ports, for UDP or TCP. */
 const BASE_PORT = 27900;
 const WALLETS = 1000;
 const memory = fs.mkdtempSync('/dev/shm/suanpan-console-');
 process.on('exit', () => fs.rmSync(memory, { recursive: true }));
 let members, watched;
 
-async function freePorts() {
-  const servers = IDS.map(() => net.createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map(server => once(server, 'listening')));
-  const ports = servers.map(server => server.address().port);
-  servers.forEach(server => server.close());
-  return ports;
-}
-
 const leader = () => until('a leader', () =>
   Promise.any(members.map(member => call(member, '/health/leader').then(() => member))).catch(() => null));
 
 async function start(page) {
   const key = await suanpan('keys', 'create', 'alice', '--role', 'operate', '--data', home);
-  const ports = await freePorts();
+  const ports = IDS.map(id => BASE_PORT + 10 * id);
   members = await Promise.all(IDS.map(id => serve(`member-${id}`, `
     ledger { accounts = 10000, transfers = 200000, holds = 1000 }
     keys.file = "${home}/keys"

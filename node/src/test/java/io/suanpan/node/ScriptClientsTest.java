@@ -2,12 +2,11 @@ package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.process.UnsteadyNetwork;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,18 +79,12 @@ class ScriptClientsTest {
         }
         final long seed = Long.getLong("suanpan.seed", System.nanoTime());
         System.out.println("ScriptClientsTest: -Dsuanpan.seed=" + seed);
-        final UnsteadyNetwork network = new UnsteadyNetwork(closedPort(), seed);
+        final UnsteadyNetwork network = new UnsteadyNetwork(FreePorts.take(1), seed);
         final Path out = home.resolve(language);
         scripts.add(new Script(new ProcessBuilder(language, "../clients/" + TESTS.get(language), "http://127.0.0.1:" + port,
             "http://" + network.address(), "" + (scripts.size() + 1)).redirectErrorStream(true).redirectOutput(out.toFile()).start(),
             network,
             out));
-    }
-
-    private static int closedPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private void awaitAll(final String what, final Predicate<Script> condition) {

@@ -2,10 +2,9 @@ package io.suanpan.spring;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.suanpan.engine.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -64,10 +63,7 @@ public final class MariaDb {
         Assumptions.assumeTrue(Files.isExecutable(PROGRAM), "needs the package mariadb-server");
         final Path home = Files.createTempDirectory("mariadb");
         final Path log = home.resolve("server.log");
-        final int free;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            free = socket.getLocalPort();
-        }
+        final int free = FreePorts.take(1);
         final Process server = new ProcessBuilder("sh", "-c", WATCH, "sh", PROGRAM.toString(), "--no-defaults",
             "--user=" + System.getProperty("user.name"), "--datadir=" + Files.createDirectory(home.resolve("data")),
             "--socket=" + home.resolve("socket"), "--tmpdir=" + home, "--secure-file-priv=" + home, "--bind-address=127.0.0.1",

@@ -2,8 +2,8 @@ package io.suanpan.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.process.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,9 +30,7 @@ final class Postgres implements AutoCloseable {
             Files.setOwner(home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         run("init", "-o", "-A trust -U test -E UTF8 --locale=C --no-sync");
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.take(1);
         run("start", "-l", "server.log", "-o", "-F -p " + port + " -c unix_socket_directories=");
     }
 
