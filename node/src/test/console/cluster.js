@@ -16,7 +16,7 @@ const leader = () => until('a leader', () =>
 
 async function start(page) {
   const key = await suanpan('keys', 'create', 'alice', '--role', 'operate', '--data', home);
-  const ports = IDS.map(id => BASE_PORT + 10 * id);
+  const ports = IDS.map(id => BASE_PORT + id); // the TCP ports are ten higher
   members = await Promise.all(IDS.map(id => serve(`member-${id}`, `
     ledger { accounts = 10000, transfers = 200000, holds = 1000 }
     keys.file = "${home}/keys"
