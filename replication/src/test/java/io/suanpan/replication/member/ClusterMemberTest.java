@@ -97,7 +97,7 @@ class ClusterMemberTest {
 
     @Test
     void shouldGoOnWithoutItsLeaderAndTakeItBack() {
-        try (ClusterRig rig = new ClusterRig(directory, 3).withCheckpoints(1_000).startAll();
+        try (ClusterRig rig = new ClusterRig(directory, 3).withCheckpoints().startAll();
             PlainClient client = new PlainClient(rig.addresses())) {
             assertEquals(List.of(0, 0), codes(client.ask(List.of(open(1), open(2)))));
             for (int id = 1; id <= 50; id++) {

@@ -78,12 +78,7 @@ final class ClusterRig implements AutoCloseable {
 
     /** Without it there are none, so that sequences are the test's own. */
     ClusterRig withCheckpoints() {
-        return withCheckpoints(200);
-    }
-
-    /** A leader that lags by more than the interval sends a checkpoint twice. */
-    ClusterRig withCheckpoints(final int intervalMs) {
-        checkpointIntervalNs = ms(intervalMs);
+        checkpointIntervalNs = ms(200);
         return this;
     }
 
