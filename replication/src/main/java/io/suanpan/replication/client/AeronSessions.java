@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -53,7 +52,6 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new RestingIdleStrategy(new BackoffIdleStrategy()))
-            .asyncExecutorIdleStrategy(new RestingIdleStrategy(new SleepingMillisIdleStrategy(1)))
             .imageLivenessTimeoutNs(SILENCE_NS)
             .termBufferSparseFile(true)
             .initialWindowLength(context.windowBytes())

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -53,6 +54,7 @@ public record DriverClock(NanoClock nanoClock, EpochClock epochClock, long silen
     public MediaDriver.Context driver() {
         return new MediaDriver.Context()
             .nameResolver(LastAddresses.OF_THIS_PROCESS)
+            .asyncExecutorIdleStrategy(new RestingIdleStrategy(new SleepingMillisIdleStrategy(1))) // no command passes this thread
             .nanoClock(nanoClock)
             .epochClock(epochClock)
             .clientLivenessTimeoutNs(silenceNs)

@@ -97,7 +97,6 @@ public final class MemberParts {
             .senderIdleStrategy(network.idleStrategy().get())
             .receiverIdleStrategy(network.idleStrategy().get())
             .conductorIdleStrategy(network.idleStrategy().get())
-            .asyncExecutorIdleStrategy(network.idleStrategy().get())
             .sharedThreadFactory(this::thread)
             .sharedNetworkThreadFactory(this::thread)
             .senderThreadFactory(this::thread)
