@@ -9,6 +9,8 @@ package io.suanpan.history;
 final class CommonFilter {
     /** Ids that are added together, so that the processor waits for many lines of memory at once. */
     private static final int TOGETHER = 64;
+    /** A large array begins at a cache line, with a header of two words. So many more let no line of the filter cross one. */
+    private static final int PADDING = 2;
 
     private final long[] words;
     /** Number of ids that still find room, which is one byte for each. */
@@ -16,7 +18,7 @@ final class CommonFilter {
     private long touched;
 
     CommonFilter(final long ids) {
-        words = new long[IdFilter.words(ids / 2)];
+        words = new long[PADDING + IdFilter.words(ids / 2)];
         room = ids;
     }
 
@@ -30,7 +32,7 @@ final class CommonFilter {
     }
 
     long bytes() {
-        return (long) words.length * Long.BYTES;
+        return (long) (words.length - PADDING) * Long.BYTES;
     }
 
     void add(final Entries entries) {
@@ -60,6 +62,6 @@ final class CommonFilter {
     }
 
     private int line(final long hash) {
-        return IdFilter.line(IdFilter.place(hash, 1), words.length);
+        return PADDING + IdFilter.line(IdFilter.place(hash, 1), words.length - PADDING);
     }
 }

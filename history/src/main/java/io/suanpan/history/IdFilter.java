@@ -98,12 +98,12 @@ final class IdFilter implements RunFilter {
     }
 
     static boolean mayHave(final long[] words, final int line, final long hash) {
-        for (int i = 0; i < LINE; i++) {
-            if (!hasBits(words[line + i], i, hash)) {
-                return false;
-            }
+        final long bits = bits(hash);
+        long missing = 0;
+        for (int i = 0; i < LINE; i++) { // no branch, because a processor cannot predict which word lacks a bit
+            missing |= ~words[line + i] & mask(bits >>> (12 * i));
         }
-        return true;
+        return missing == 0;
     }
 
     /** Whether a word has the bits that a hash sets at an index of its line. */

@@ -115,7 +115,7 @@ final class RunMerge implements AutoCloseable {
         final Source source = sources.get(number);
         long key = source.advance() ? source.hash << SOURCE_BITS | number : ENDED;
         int at = sources.size() + number;
-        for (; at > 1; at /= 2) {
+        for (; at > 1; at >>= 1) {
             keys[at] = key;
             key = Math.min(key, keys[at ^ 1]);
         }
@@ -147,7 +147,7 @@ final class RunMerge implements AutoCloseable {
     /** Reads the entries of a run that still count. */
     private static final class Source {
         /** Entries that are unpacked at once: so few that those of all sources stay in the processor's cache. */
-        private static final int UNPACKED = 32;
+        private static final int UNPACKED = 128;
 
         private final Run run;
         private final BlockFiles files;
