@@ -15,7 +15,7 @@ final class ReferencePacker {
     static final int MOST_BYTES = 512 + ReferenceBlock.MOST * (ReferenceFrames.MAX_BYTES + 6 * 10);
 
     private final ReferenceRing ring;
-    private final ReferenceHasher derived = new ReferenceHasher();
+    private final DerivedOperations derived;
     private final ByteBuffer block = ByteBuffer.allocate(MOST_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private final int[] lengths = new int[ReferenceBlock.MOST];
     private final boolean[] isUsed = new boolean[BYTE_VALUES];
@@ -34,6 +34,7 @@ final class ReferencePacker {
 
     ReferencePacker(final ReferenceRing ring) {
         this.ring = ring;
+        this.derived = new DerivedOperations(ring);
     }
 
     /** Packs from 1 to {@link ReferenceBlock#MOST} references, beginning at a number. */
@@ -92,7 +93,7 @@ final class ReferencePacker {
     }
 
     private void putReferences(final long first, final int count) {
-        final byte[] texts = ring.texts();
+        final int[] operations = derived.find(first, count);
         long timestamp = ring.timestamp(first);
         long distanceNs = 0;
         long shape = 0;
@@ -100,20 +101,31 @@ final class ReferencePacker {
         long ownHi = 0;
         for (int i = 0; i < count; i++) {
             final long number = first + i;
-            final int at = ring.textAt(number);
             distanceNs = putChanged(ring.timestamp(number) - timestamp, distanceNs);
             timestamp = ring.timestamp(number);
             shape = putChanged(ReferenceBlock.shape(ring.stepNs(number), ring.legs(number)), shape);
-            operation = putChanged(derived.firstAttempt(texts, at, lengths[i], ring.idLo(number), ring.idHi(number)), operation);
+            operation = putChanged(operations[i], operation);
             if (operation == ReferenceHasher.NOT_DERIVED) {
                 putChanged(ring.idHi(number) ^ ownHi, 0);
                 ownHi = ring.idHi(number);
                 putWide(ring.idLo(number), Long.SIZE);
             }
             put(lengths[i] - shortest, ReferenceBlock.width(longest - shortest));
-            for (int position = 0; position < lengths[i]; position++) {
-                put(ranks[Byte.toUnsignedInt(texts[at + position])] - least[position], widths[position]);
+            putText(ring.textAt(number), lengths[i]);
+        }
+    }
+
+    /** Collects the bits in a local word, because a byte takes only a few. */
+    private void putText(final int at, final int length) {
+        final byte[] texts = ring.texts();
+        for (int from = 0; from < length; from += Long.BYTES) {
+            long word = 0;
+            int bits = 0;
+            for (int position = from; position < Math.min(length, from + Long.BYTES); position++) {
+                word |= (long) (ranks[Byte.toUnsignedInt(texts[at + position])] - least[position]) << bits;
+                bits += widths[position];
             }
+            putWide(word, bits);
         }
     }
 

@@ -174,6 +174,11 @@ final class ReferenceRing {
         return slots.byteArray();
     }
 
+    /** The same memory as a buffer. */
+    UnsafeBuffer buffer() {
+        return slots;
+    }
+
     /** Index of a text in {@link #texts}. */
     int textAt(final long number) {
         return slot(number) + TEXT;

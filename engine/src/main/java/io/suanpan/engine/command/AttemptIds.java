@@ -20,8 +20,6 @@ public final class AttemptIds {
     public static final int COUNT = 3;
     /** The id that {@link #earlier} has calculated last. */
     public static final int EARLIER = COUNT;
-    /** Words that {@link #save} writes. */
-    public static final int SAVED = 4;
 
     private static final int ENTRY = ReferenceHasher.ENTRY;
     private static final int TRANSFER = ReferenceHasher.TRANSFER;
@@ -81,17 +79,18 @@ public final class AttemptIds {
         }
     }
 
-    /** Whether a command is a payment that names no attempt before it, as nearly all are. */
-    public static boolean isFirstPayment(final UnsafeBuffer buffer, final int command) {
-        return CommandFrame.isPayment(buffer, command) && !CommandFrame.namesOther(buffer, command);
+    /** Whether a command is a payment that names no attempt before it, as nearly all are, with an id that may follow from a reference. */
+    public static boolean isGuessed(final UnsafeBuffer buffer, final int command) {
+        return CommandFrame.isPayment(buffer, command) && !CommandFrame.namesOther(buffer, command)
+            && ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, command), CommandFrame.idLo(buffer, command));
     }
 
     /**
-     * As {@link #derive}, but trusts that the id of a {@linkplain #isFirstPayment first payment} follows from its reference. That saves
-     * one hash of three. If the id does not, {@link #derive} has no ids where this method has some.
+     * As {@link #derive}, but trusts that the id of {@linkplain #isGuessed a first payment} follows from its reference. That saves one
+     * hash of three. If the id does not, {@link #derive} has no ids where this method has some.
      */
     public void guess(final UnsafeBuffer buffer, final int command, final int reference) {
-        if (!isFirstPayment(buffer, command)) {
+        if (!isGuessed(buffer, command)) {
             derive(buffer, command, reference);
         } else if (begin(buffer, command, reference)) {
             keep(OTHER_FORM, TRANSFER, 1);
@@ -113,23 +112,6 @@ public final class AttemptIds {
         keep(EARLIER, earlierOperation == BOTH_FORMS ? form : earlierOperation, 1 + index % earlierAttempts);
     }
 
-    /** Writes the ids of a first payment as {@link #SAVED} words. */
-    public void save(final long[] words, final int at) {
-        words[at] = los[OTHER_FORM];
-        words[at + 1] = his[OTHER_FORM];
-        words[at + 2] = los[NEXT];
-        words[at + 3] = his[NEXT];
-    }
-
-    /** Takes the ids that {@link #save} has written. */
-    public void restore(final long[] words, final int at) {
-        clear();
-        los[OTHER_FORM] = words[at];
-        his[OTHER_FORM] = words[at + 1];
-        los[NEXT] = words[at + 2];
-        his[NEXT] = words[at + 3];
-    }
-
     /** Low half of one of the ids; both halves 0 = the command has no such id. */
     public long lo(final int which) {
         return los[which];
@@ -148,7 +130,7 @@ public final class AttemptIds {
             || !Operation.namesRecord(operation) || Operation.isRead(operation)) {
             return false;
         }
-        hasher.reference(buffer, reference);
+        hasher.text(buffer, reference + ReferenceFrames.TEXT);
         return true;
     }
 

@@ -54,10 +54,15 @@ public final class ReferenceHasher {
         return isFound ? usual : NOT_DERIVED;
     }
 
-    /** Takes the text of a reference's frame, for the next calculations. */
-    void reference(final UnsafeBuffer buffer, final int frame) {
-        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, frame + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
-        buffer.getBytes(frame + ReferenceFrames.TEXT, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
+    /** First line of the ids of an operation. Do not change it. */
+    static byte[] name(final int operation) {
+        return NAMES[operation];
+    }
+
+    /** Takes the text of a reference, for the next calculations. */
+    void text(final UnsafeBuffer buffer, final int at) {
+        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, at, ReferenceFrames.MAX_BYTES);
+        buffer.getBytes(at, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
     }
 
     /** Calculates an id, and compares it with another. */

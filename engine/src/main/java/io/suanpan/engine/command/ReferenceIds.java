@@ -1,5 +1,6 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -42,7 +43,8 @@ public final class ReferenceIds {
     }
 
     /** Whether an id has the version and the variant of the derived ones. */
-    static boolean mayBeDerived(final long idHi, final long idLo) {
+    @Internal
+    public static boolean mayBeDerived(final long idHi, final long idLo) {
         return hi(idHi) == idHi && lo(idLo) == idLo;
     }
 

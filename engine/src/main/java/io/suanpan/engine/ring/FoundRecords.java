@@ -1,6 +1,5 @@
 package io.suanpan.engine.ring;
 
-import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
@@ -9,13 +8,13 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.rules.FrameGuesses;
+import io.suanpan.engine.ledger.rules.GuessedIds;
 import io.suanpan.engine.ledger.rules.NamedRecords;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.agrona.collections.LongArrayList;
 
 /**
  * Records that a history has for the ids of one batch. It searches what the newest rules need, because an {@code upgrade} can pass
@@ -28,6 +27,7 @@ public final class FoundRecords {
     /** Most records by which a first leg, which leads to the others, can follow them. A refund gives it back last. */
     private static final int FIRST_LEG_AFTER = 1 << 12;
     private static final ThreadLocal<NamedRecords> NAMED = ThreadLocal.withInitial(NamedRecords::new);
+    private static final ThreadLocal<GuessedIds> GUESSER = ThreadLocal.withInitial(GuessedIds::new);
 
     private final RecordHistory history;
     private final long upTo;
@@ -89,23 +89,17 @@ public final class FoundRecords {
 
     /** Derives the ids that references lead to before it searches any, so that the processor waits for all their filters at once. */
     private void findAttempts(final NamedRecords named, final FrameWindow commands, final int firstReference) {
-        final LongArrayList ids = new LongArrayList(AttemptIds.SAVED * (commands.count() - firstReference), 0);
-        final IdsAhead ahead = IdsAhead.OF_THREAD.get();
+        final int references = commands.count() - firstReference;
+        if (references > 0) {
+            GUESSER.get().guess(commands, firstReference, commands.count(), guesses);
+            IdsAhead.OF_THREAD.get().addGuesses(history, guesses, references);
+        }
         named.begin(RulesVersion.NEWEST, (idLo, idHi) -> {
-            ahead.add(history, idLo, idHi);
-            ids.addLong(idLo);
-            ids.addLong(idHi);
+            find(idLo, idHi);
             return RecordRows.LAST;
         });
-        for (int i = firstReference; i < commands.count(); i++) { // a batch with a reference elsewhere is refused
-            named.visit(commands, i);
-            if (named.firstPayment() != null) {
-                guesses.put(i - firstReference, named.firstPayment());
-            }
-        }
-        ahead.flush(history);
-        for (int at = 0; at < ids.size(); at += 2) {
-            find(ids.getLong(at), ids.getLong(at + 1));
+        for (int place = 0; place < references; place++) { // a batch with a reference elsewhere is refused
+            named.visit(commands, firstReference + place, guesses, place);
         }
     }
 

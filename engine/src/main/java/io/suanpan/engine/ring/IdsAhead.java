@@ -3,6 +3,7 @@ package io.suanpan.engine.ring;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.ledger.books.Retention;
+import io.suanpan.engine.ledger.rules.FrameGuesses;
 import io.suanpan.engine.log.RecordHistory;
 
 /** Ids that a thread will search in a history. It {@linkplain RecordHistory#touch reads their memory} in groups. Allocates nothing. */
@@ -27,7 +28,17 @@ final class IdsAhead {
         flush(history);
     }
 
-    void add(final RecordHistory history, final long idLo, final long idHi) {
+    /** Reads for the guessed ids of some places. */
+    void addGuesses(final RecordHistory history, final FrameGuesses guesses, final int places) {
+        for (int place = 0; place < places; place++) {
+            for (int which = 0; which < FrameGuesses.IDS && guesses.has(place); which++) {
+                add(history, guesses.lo(place, which), guesses.hi(place, which));
+            }
+        }
+        flush(history);
+    }
+
+    private void add(final RecordHistory history, final long idLo, final long idHi) {
         ids[words++] = idLo;
         ids[words++] = idHi;
         if (words == ids.length) {
@@ -36,7 +47,7 @@ final class IdsAhead {
     }
 
     /** Reads for the last group. */
-    void flush(final RecordHistory history) {
+    private void flush(final RecordHistory history) {
         final int count = words;
         words = 0;
         ids[0] = history.touch(ids, count); // stored, so that the compiler does not remove the reads

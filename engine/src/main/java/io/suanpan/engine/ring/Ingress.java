@@ -67,7 +67,7 @@ final class Ingress {
             }
             write(batch, first + countBefore);
             if (batch.references() > 0) {
-                memory.guesses.replace(memory.place(last + 1 - batch.references()), batch.references(), guesses);
+                memory.guesses.replace(memory.place(last + 1 - batch.references()), batch.references(), guesses, 0);
             }
             CommandFrame.control(memory.commands, memory.commandOffset(last), CommandFrame.END_OF_BATCH);
             final CommandSlot slot = memory.slot(first);

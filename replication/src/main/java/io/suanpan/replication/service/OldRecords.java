@@ -7,6 +7,8 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.rules.FrameGuesses;
+import io.suanpan.engine.ledger.rules.GuessedIds;
 import io.suanpan.engine.ledger.rules.NamedRecords;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.log.RecordHistory;
@@ -35,6 +37,8 @@ final class OldRecords {
 
     /** The largest batch, and the command {@code recall} before it. */
     private static final int ROOM = IngressMessage.MAX_COMMANDS + 1;
+    /** Frames whose ids are read ahead together. Their memory stays in the first-level cache until they are searched. */
+    private static final int GROUP = 64;
     private static final int NOBODY = -1;
     private static final int NEEDED = ResultCode.RECALL_NEEDED.number();
 
@@ -47,18 +51,22 @@ final class OldRecords {
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
     private final long[] record = new long[RecordHistory.ROW];
-    private final NamedRecords named;
+    private final NamedRecords named = new NamedRecords();
+    private final GuessedIds guesser = new GuessedIds();
+    private final FrameGuesses messageGuesses = new FrameGuesses(IngressMessage.MAX_COMMANDS);
+    private final FrameGuesses entryGuesses = new FrameGuesses(ROOM);
     private final NamedRecords.Visitor probe = this::probe;
     private final NamedRecords.Visitor reader = this::addRecord;
     private final FrameWindow message = new FrameWindow(CommandFrame.BYTES);
 
     private UnsafeBuffer results;
     private boolean isNeeded;
+    private boolean isGuessed;
 
     OldRecords(final Recalls recalls, final EntryHandler handler) {
         this.recalls = recalls;
-        this.named = recalls.newList();
         this.handler = handler;
+        recalls.guessesOf(entry.buffer(), entryGuesses);
         entry.clear();
         Arrays.fill(origins, NOBODY);
     }
@@ -76,7 +84,7 @@ final class OldRecords {
 
     private int probe(final long idLo, final long idHi) {
         isNeeded |= recalls.mayBeNeeded(idLo, idHi);
-        return recalls.link(idLo, idHi);
+        return recalls.link();
     }
 
     /**
@@ -88,6 +96,8 @@ final class OldRecords {
      */
     void apply(final UnsafeBuffer commands, final int count, final boolean isNew, final UnsafeBuffer target) {
         results = target;
+        isGuessed = false;
+        message.wrap(commands, count);
         boolean isFirst = isNew;
         boolean isComplete = false;
         while (!isComplete) {
@@ -116,16 +126,23 @@ final class OldRecords {
     }
 
     private void add(final UnsafeBuffer commands, final int first, final int end, final long upTo) {
+        if (!isGuessed) {
+            isGuessed = true;
+            guesser.guess(message, 0, message.count(), messageGuesses);
+        }
         isNeeded = false;
-        recalls.readAhead(message.wrap(commands, end), first, end);
         named.begin(recalls.rules(), reader);
         for (int i = first; i < end; i++) {
-            named.visit(message, i);
+            if ((i - first) % GROUP == 0) {
+                recalls.readAhead(message, i, Math.min(end, i + GROUP), messageGuesses);
+            }
+            named.visit(message, i, messageGuesses, i);
         }
         reserve(end - first + 1);
         if (isNeeded || named.areLegsMissing()) {
             entry.lookup(Operation.RECALL).idLo(upTo).idHi(named.areLegsMissing() ? 1 : 0);
         }
+        entryGuesses.replace(entry.count(), end - first, messageGuesses, first);
         for (int i = first; i < end; i++) {
             origins[entry.count()] = i;
             entry.add(commands, i << CommandFrame.SHIFT);
@@ -137,7 +154,7 @@ final class OldRecords {
     /** Adds the record of an id as a separate batch, if the history has one. */
     private int addRecord(final long idLo, final long idHi) {
         if (!recalls.mayBeNeeded(idLo, idHi)) {
-            return recalls.link(idLo, idHi);
+            return recalls.link();
         }
         isNeeded = true;
         if (!recalls.find(idLo, idHi, record)) {

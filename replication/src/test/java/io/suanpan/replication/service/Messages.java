@@ -20,18 +20,28 @@ final class Messages {
 
     /** One message of several batches. */
     static UnsafeBuffer of(final long correlationId, final List<List<Command>> batches) {
-        final int count = batches.stream().mapToInt(List::size).sum();
+        final List<CommandBatch> encoded = batches.stream().map(Messages::batch).toList();
+        final int count = encoded.stream().mapToInt(CommandBatch::count).sum();
         final UnsafeBuffer message = new UnsafeBuffer(new byte[IngressMessage.bytes(count)]);
         IngressMessage.putCommandsHeader(message, 0, correlationId, count);
         int offset = IngressMessage.HEADER_BYTES;
-        for (final List<Command> commands : batches) {
-            final CommandBatch batch = new CommandBatch(commands.size());
-            commands.forEach(command -> command.encode(batch));
-            CommandFrame.control(batch.buffer(), (commands.size() - 1) * CommandFrame.BYTES, CommandFrame.END_OF_BATCH);
-            message.putBytes(offset, batch.buffer(), 0, commands.size() * CommandFrame.BYTES);
-            offset += commands.size() * CommandFrame.BYTES;
+        for (final CommandBatch batch : encoded) {
+            CommandFrame.control(batch.buffer(), (batch.count() - 1) * CommandFrame.BYTES, CommandFrame.END_OF_BATCH);
+            message.putBytes(offset, batch.buffer(), 0, batch.count() * CommandFrame.BYTES);
+            offset += batch.count() * CommandFrame.BYTES;
         }
         return message;
+    }
+
+    private static CommandBatch batch(final List<Command> commands) {
+        final CommandBatch batch = new CommandBatch(Math.min(CommandBatch.MAX_COMMANDS, 2 * commands.size()));
+        commands.forEach(command -> command.encode(batch));
+        for (int i = 0; i < commands.size(); i++) {
+            if (!commands.get(i).merchantReference().isEmpty()) {
+                batch.reference(i, commands.get(i).merchantReference());
+            }
+        }
+        return batch;
     }
 
     static UnsafeBuffer checkpoint(final long correlationId, final long sequence, final long digest) {

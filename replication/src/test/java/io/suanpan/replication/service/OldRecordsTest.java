@@ -14,6 +14,7 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
@@ -28,7 +29,9 @@ import io.suanpan.engine.state.StateException;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -122,6 +125,36 @@ class OldRecordsTest {
             codes(send(
                 List.of(List.of(refund(8, 7, 3)), List.of(refund(11, 7, 3)), List.of(refund(12, 7, 2)), List.of(transfer(2_000_000))))));
         assertEquals(one.ledger.digest(), other.ledger.digest());
+    }
+
+    /** The records of old orders come between the batches of a message, so each batch stands elsewhere than its guessed ids did. */
+    @Test
+    void shouldPayEachNumberOnceInEitherFormAmongManyNewOnes() {
+        send(List.of(List.of(open(1), open(2))));
+        send(List.of(IntStream.range(0, 1_000).filter(number -> number % 7 == 0).mapToObj(number -> order(number, false)).toList()));
+        payOthers(1_000_000);
+        final List<List<Command>> batches = new ArrayList<>();
+        int first = 0;
+        for (final int end : new int[] {1, 300, 303, 1_000}) {
+            batches.add(IntStream.range(first, end).mapToObj(number -> order(number, true)).toList());
+            first = end;
+        }
+        batches.add(List.of(order(1_000, true), order(999, false), order(1_000, false)));
+        final List<ResultCode> expected = new ArrayList<>();
+        int number = 0;
+        for (final List<Command> batch : batches) {
+            for (final int end = number + batch.size(); number < end; number++) {
+                expected.add(number % 7 == 0 || number > 1_000 ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS : ResultCode.OK);
+            }
+            expected.addAll(Collections.nCopies(batch.size(), ResultCode.OK)); // of the references
+        }
+        assertEquals(expected, codes(send(batches)));
+        assertEquals(one.ledger.digest(), other.ledger.digest());
+    }
+
+    private static Command order(final int number, final boolean isOtherForm) {
+        return transfer(0).toBuilder().id(ReferenceIds.id((number % 3 == 0) == isOtherForm ? "transfer" : "entry", "N-" + number, 1))
+            .merchantReference("N-" + number).build();
     }
 
     @Test

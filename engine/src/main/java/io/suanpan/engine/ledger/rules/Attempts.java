@@ -50,7 +50,7 @@ public final class Attempts {
         this.recalls = recalls;
         this.confinement = confinement;
         this.ruling = ruling;
-        this.firstPayments = new FirstPayments(books.ids, batch, recalls.guesses);
+        this.firstPayments = new FirstPayments(books.ids, batch, recalls);
     }
 
     /** Begins an entry. */
@@ -75,7 +75,7 @@ public final class Attempts {
         final int reference = batch.reference(offset);
         if (reference == OpenBatch.NONE) {
             derived.clear();
-        } else if (AttemptIds.isFirstPayment(buffer, offset) && firstPayments.isAlone(buffer, reference)) {
+        } else if (AttemptIds.isGuessed(buffer, offset) && firstPayments.isAlone(buffer, reference)) {
             return ResultCode.OK;
         } else {
             derived.derive(buffer, offset, reference);

@@ -2,7 +2,8 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.ReferenceLanes;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,26 +13,30 @@ import org.agrona.concurrent.UnsafeBuffer;
  * prepares a group of payments, so that their searches wait for the memory together. It never changes a result.
  */
 final class FirstPayments {
-    private static final int GROUP = 64;
-    private static final int IDS = 2;
+    private static final int GROUP = ReferenceLanes.MOST;
+    private static final int IDS = FrameGuesses.IDS;
+    /** Payments whose memory is read together: so few that it is still in the nearest caches when they are judged. */
+    private static final int AHEAD = 32;
 
     private final IdIndex index;
     private final OpenBatch batch;
-    private final GuessedIds guesses;
+    private final Recalls recalls;
+    private final GuessedIds guesser = new GuessedIds();
+    private final FrameGuesses guesses = new FrameGuesses(GROUP);
     private final long[] hashes = new long[IDS * GROUP];
-    private final long[] los = new long[IDS * GROUP];
-    private final long[] his = new long[IDS * GROUP];
 
     /** Sequence of the first reference of the group. */
     private long first;
     private int count;
+    /** Place after the last one whose memory was read. */
+    private int touched;
     /** Receives the values of the reads, so that the compiler does not remove them. */
     long sink;
 
-    FirstPayments(final IdIndex index, final OpenBatch batch, final GuessedIds guesses) {
+    FirstPayments(final IdIndex index, final OpenBatch batch, final Recalls recalls) {
         this.index = index;
         this.batch = batch;
-        this.guesses = guesses;
+        this.recalls = recalls;
     }
 
     /** Forgets the group, before a new entry. */
@@ -39,42 +44,48 @@ final class FirstPayments {
         count = 0;
     }
 
-    /** Whether the reference of a {@linkplain AttemptIds#isFirstPayment first payment} leads to no other record. */
+    /** Whether the reference of a payment whose ids {@linkplain AttemptIds#isGuessed are guessed} certainly leads to no other record. */
     boolean isAlone(final UnsafeBuffer buffer, final int reference) {
         final long sequence = CommandFrame.sequence(buffer, reference);
         if (sequence < first || sequence >= first + count) {
             first = sequence;
-            prepare(buffer, reference);
+            prepare(reference);
         }
-        final int at = IDS * (int) (sequence - first);
-        return isUnknown(at) && isUnknown(at + 1);
+        final int place = (int) (sequence - first);
+        if (place >= touched) {
+            touch(place);
+        }
+        return guesses.has(place) && isUnknown(place, AttemptIds.OTHER_FORM) && isUnknown(place, AttemptIds.NEXT);
     }
 
-    private void prepare(final UnsafeBuffer buffer, final int reference) {
-        count = 0;
-        for (int frame = reference; frame != OpenBatch.NONE && count < GROUP; frame = batch.next(frame)) {
-            final int command = batch.command(frame);
-            if (DetailFrames.kind(buffer, frame) == 0 && AttemptIds.isFirstPayment(buffer, command)) {
-                final AttemptIds attempts = guesses.of(buffer, command, frame);
-                keep(IDS * count, attempts, AttemptIds.OTHER_FORM);
-                keep(IDS * count + 1, attempts, AttemptIds.NEXT);
+    private void prepare(final int reference) {
+        final FrameWindow entry = batch.entry();
+        final int from = batch.index(reference);
+        final FrameGuesses given = recalls.guessesOf(entry.buffer());
+        count = Math.min(GROUP, batch.end(reference) - from);
+        if (given != null && given.has(reference >> CommandFrame.SHIFT)) {
+            for (int place = 0; place < count; place++) {
+                guesses.copy(place, given, entry.offset(from + place) >> CommandFrame.SHIFT);
             }
-            count++;
+        } else {
+            guesser.guess(entry, from, from + count, guesses);
         }
-        long seen = 0;
         for (int at = 0; at < IDS * count; at++) {
+            hashes[at] = Mixing.mix(guesses.lo(at / IDS, at % IDS), guesses.hi(at / IDS, at % IDS));
+        }
+        touched = 0;
+    }
+
+    private void touch(final int from) {
+        touched = Math.min(count, from + AHEAD);
+        long seen = 0;
+        for (int at = IDS * from; at < IDS * touched; at++) {
             seen += index.touch(hashes[at]);
         }
         sink += seen;
     }
 
-    private void keep(final int at, final AttemptIds attempts, final int which) {
-        los[at] = attempts.lo(which);
-        his[at] = attempts.hi(which);
-        hashes[at] = Mixing.mix(los[at], his[at]);
-    }
-
-    private boolean isUnknown(final int at) {
-        return (los[at] | his[at]) == 0 || index.find(hashes[at], los[at], his[at]) == IdIndex.NONE;
+    private boolean isUnknown(final int place, final int which) {
+        return index.find(hashes[IDS * place + which], guesses.lo(place, which), guesses.hi(place, which)) == IdIndex.NONE;
     }
 }

@@ -5,12 +5,15 @@ import java.util.Arrays;
 
 /**
  * {@linkplain AttemptIds#guess Guessed ids} of first payments, each at the place of its reference among some frames. They travel beside
- * a batch, so that the ledger's thread need not hash what the submitting thread has hashed. An empty place only costs that time.
+ * a batch, so that the rules need not hash what the search of the history has hashed. An empty place only costs that time.
  *
  * <p>The owner of a frame owns its place. Allocates nothing after construction.
  */
 public final class FrameGuesses {
-    private static final int WORDS = AttemptIds.SAVED;
+    /** Ids of a place: {@link AttemptIds#OTHER_FORM} and {@link AttemptIds#NEXT}. */
+    public static final int IDS = 2;
+
+    private static final int WORDS = 2 * IDS;
 
     private final long[] words;
 
@@ -22,9 +25,10 @@ public final class FrameGuesses {
     /**
      * Replaces a number of places, and continues at the first one after the last.
      *
-     * @param source has what they get, from its first place; null = they become empty
+     * @param source has what they get; null = they become empty
+     * @param from   its first place that is taken
      */
-    public void replace(final int first, final int count, final FrameGuesses source) {
+    public void replace(final int first, final int count, final FrameGuesses source, final int from) {
         final int at = WORDS * first;
         final int untilEnd = Math.min(WORDS * count, words.length - at);
         final int rest = WORDS * count - untilEnd;
@@ -32,22 +36,34 @@ public final class FrameGuesses {
             Arrays.fill(words, at, at + untilEnd, 0);
             Arrays.fill(words, 0, rest, 0);
         } else {
-            System.arraycopy(source.words, 0, words, at, untilEnd);
-            System.arraycopy(source.words, untilEnd, words, 0, rest);
+            System.arraycopy(source.words, WORDS * from, words, at, untilEnd);
+            System.arraycopy(source.words, WORDS * from + untilEnd, words, 0, rest);
         }
     }
 
-    /** Notes the ids of a first payment. */
-    public void put(final int place, final AttemptIds ids) {
-        ids.save(words, WORDS * place);
+    /** Whether a place has ids. */
+    public boolean has(final int place) {
+        return words[WORDS * place] != 0; // a derived id has the bits of its variant there
     }
 
-    /** Gives the ids of a place to an object. Returns false if the place is empty. */
-    boolean restore(final int place, final AttemptIds ids) {
-        if (words[WORDS * place] == 0) { // a derived id has the bits of its variant there
-            return false;
+    /** Low half of one of a place's ids. */
+    public long lo(final int place, final int which) {
+        return words[WORDS * place + 2 * which];
+    }
+
+    /** High half of one of a place's ids. */
+    public long hi(final int place, final int which) {
+        return words[WORDS * place + 2 * which + 1];
+    }
+
+    void copy(final int place, final FrameGuesses source, final int from) {
+        for (int word = 0; word < WORDS; word++) {
+            words[WORDS * place + word] = source.words[WORDS * from + word];
         }
-        ids.restore(words, WORDS * place);
-        return true;
+    }
+
+    void put(final int place, final int which, final long lo, final long hi) {
+        words[WORDS * place + 2 * which] = lo;
+        words[WORDS * place + 2 * which + 1] = hi;
     }
 }

@@ -2,90 +2,73 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DetailFrames;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.command.ReferenceLanes;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Source of {@link AttemptIds#guess guessed ids} that hashes each reference once. A ring brings them {@linkplain FrameGuesses with its
- * frames}. A member needs them twice on one thread, for its search of the history and for the rules, so it has a cache. The cache compares
- * id and reference, so it never changes a result. Allocates only in {@link #beginCache}.
- */
-final class GuessedIds {
-    private static final int ENTRIES = 1 << 10;
-    private static final int PLACES = 16 * ENTRIES;
-    private static final int TEXT_WORDS = (ReferenceFrames.MAX_BYTES + Long.BYTES - 1) / Long.BYTES;
-    /** Words of an entry: the payment's id, its other form, its next attempt, and the reference. */
-    private static final int TEXT = 2 + AttemptIds.SAVED;
-    private static final int ENTRY = TEXT + TEXT_WORDS;
+/** Calculator of the {@link AttemptIds#guess guessed ids} of many first payments at once. One thread; allocates only when it is created. */
+public final class GuessedIds {
+    private static final int REFERENCE = Operation.REFERENCE.number();
+    private static final int TRANSFER = Operation.TRANSFER.number();
+    private static final int ENTRY = Operation.PAY.number();
 
-    private final AttemptIds attempts = new AttemptIds();
+    private final ReferenceLanes lanes = new ReferenceLanes();
+    // For each lane: the place of its reference, and the offset of its payment.
+    private final int[] places = new int[ReferenceLanes.MOST];
+    private final int[] payments = new int[ReferenceLanes.MOST];
+    /** Lanes of payments that have the form {@code transfer}. */
+    private final int[] transfers = new int[ReferenceLanes.MOST];
 
-    /** Memory of a ring's frames, and their ids; null = there is no ring. */
-    private UnsafeBuffer frames;
-    private FrameGuesses ofFrames;
-    private long[] entries;
-    /** Newest entry for the low bits of an id. */
-    private short[] places;
-    private int next;
-
-    /** Takes the ids for the references in a ring's memory from the places beside them. */
-    void ring(final UnsafeBuffer memory, final FrameGuesses guesses) {
-        frames = memory;
-        ofFrames = guesses;
-    }
-
-    /** Allocates the cache. */
-    void beginCache() {
-        entries = new long[ENTRIES * ENTRY];
-        places = new short[PLACES];
-    }
-
-    /** Guesses the ids for a command. They are valid until the next call. */
-    @SuppressWarnings("ReferenceEquality") // the places belong to one memory, not to equal bytes
-    AttemptIds of(final UnsafeBuffer buffer, final int command, final int reference) {
-        final boolean isKnown = AttemptIds.isFirstPayment(buffer, command)
-            && (buffer == frames ? ofFrames.restore(reference >> CommandFrame.SHIFT, attempts) : restore(buffer, command, reference));
-        if (!isKnown) {
-            attempts.guess(buffer, command, reference);
+    /** Gives each of some frames its place, from the first one on. The frames need not be checked yet. */
+    public void guess(final FrameWindow commands, final int from, final int to, final FrameGuesses target) {
+        final UnsafeBuffer buffer = commands.buffer();
+        target.replace(0, to - from, null, 0);
+        lanes.begin(buffer);
+        for (int i = from; i < to; i++) {
+            final int offset = commands.offset(i);
+            if (CommandFrame.operation(buffer, offset) != REFERENCE || DetailFrames.kind(buffer, offset) != 0) {
+                continue;
+            }
+            final int command = i - ReferenceFrames.distance(buffer, offset);
+            if (command >= 0 && AttemptIds.isGuessed(buffer, commands.offset(command))) {
+                final int lane = lanes.add(offset + ReferenceFrames.TEXT);
+                places[lane] = i - from;
+                payments[lane] = commands.offset(command);
+                if (lanes.size() == ReferenceLanes.MOST) {
+                    flush(buffer, target);
+                }
+            }
         }
-        return attempts;
+        flush(buffer, target);
+        lanes.begin(null); // the thread must not keep the batch
     }
 
-    /** As {@link #of}, for a {@linkplain AttemptIds#isFirstPayment first payment} whose ids will be needed again soon. Needs the cache. */
-    AttemptIds keep(final UnsafeBuffer buffer, final int command, final int reference) {
-        attempts.guess(buffer, command, reference);
-        final int at = ENTRY * next;
-        entries[at] = CommandFrame.idLo(buffer, command);
-        entries[at + 1] = CommandFrame.idHi(buffer, command);
-        attempts.save(entries, at + 2);
-        for (int word = 0; word < TEXT_WORDS; word++) {
-            entries[at + TEXT + word] = word(buffer, reference, word);
+    private void flush(final UnsafeBuffer buffer, final FrameGuesses target) {
+        final int size = lanes.size();
+        int found = 0;
+        lanes.choose(TRANSFER, 1, size);
+        for (int lane = 0; lane < size; lane++) {
+            put(lane, AttemptIds.OTHER_FORM, target);
+            if (lanes.lo() == CommandFrame.idLo(buffer, payments[lane]) && lanes.hi() == CommandFrame.idHi(buffer, payments[lane])) {
+                transfers[found++] = lane;
+            }
         }
-        places[(int) entries[at] & (PLACES - 1)] = (short) next;
-        next = (next + 1) % ENTRIES;
-        return attempts;
-    }
-
-    private boolean restore(final UnsafeBuffer buffer, final int command, final int reference) {
-        final long idLo = CommandFrame.idLo(buffer, command);
-        final int at = entries == null ? -1 : ENTRY * places[(int) idLo & (PLACES - 1)];
-        if (at < 0 || entries[at] != idLo || entries[at + 1] != CommandFrame.idHi(buffer, command) || !hasText(at, buffer, reference)) {
-            return false;
+        lanes.choose(ENTRY, 1, found);
+        for (int i = 0; i < found; i++) {
+            put(transfers[i], AttemptIds.OTHER_FORM, target);
         }
-        attempts.restore(entries, at + 2);
-        return true;
-    }
-
-    private boolean hasText(final int at, final UnsafeBuffer buffer, final int reference) {
-        long differences = 0;
-        for (int word = 0; word < TEXT_WORDS; word++) {
-            differences |= entries[at + TEXT + word] ^ word(buffer, reference, word);
+        lanes.choose(ENTRY, 2, size);
+        for (int lane = 0; lane < size; lane++) {
+            put(lane, AttemptIds.NEXT, target);
         }
-        return differences == 0;
+        lanes.begin(buffer);
     }
 
-    /** The last word overlaps the one before it, so that it ends with the text. */
-    private static long word(final UnsafeBuffer buffer, final int reference, final int word) {
-        return buffer.getLong(reference + ReferenceFrames.TEXT + Math.min(word * Long.BYTES, ReferenceFrames.MAX_BYTES - Long.BYTES));
+    private void put(final int lane, final int which, final FrameGuesses target) {
+        lanes.calculate(lane);
+        target.put(places[lane], which, lanes.lo(), lanes.hi());
     }
 }

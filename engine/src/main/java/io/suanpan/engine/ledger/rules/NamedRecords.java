@@ -30,21 +30,11 @@ public final class NamedRecords {
         int visit(long idLo, long idHi);
     }
 
-    private final GuessedIds guesses;
+    private final AttemptIds attempts = new AttemptIds();
 
     private Visitor visitor;
-    private AttemptIds firstPayment;
     private boolean hasOrders;
     private int legs;
-
-    /** Creates a list for any thread. */
-    public NamedRecords() {
-        this(new GuessedIds());
-    }
-
-    NamedRecords(final GuessedIds guesses) {
-        this.guesses = guesses;
-    }
 
     /** Begins a batch. */
     public void begin(final RulesVersion rules, final Visitor target) {
@@ -58,7 +48,6 @@ public final class NamedRecords {
         final UnsafeBuffer buffer = commands.buffer();
         final int offset = commands.offset(index);
         final int operation = CommandFrame.operation(buffer, offset);
-        firstPayment = null;
         if (Operation.namesRecord(operation)) {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset),
                 operation == LOOKUP ? RecordRows.CHAINED : RecordRows.MADE);
@@ -69,9 +58,14 @@ public final class NamedRecords {
         }
     }
 
-    /** Ids that the last frame has led to, until the next visit; null = it was no reference of a first payment. */
-    public AttemptIds firstPayment() {
-        return firstPayment;
+    /** As {@link #visit(FrameWindow, int)}, with the ids that were guessed for the frame at a place, if it has some. */
+    public void visit(final FrameWindow commands, final int index, final FrameGuesses guesses, final int place) {
+        if (!guesses.has(place)) {
+            visit(commands, index);
+        } else if (hasOrders) {
+            visitor.visit(guesses.lo(place, AttemptIds.OTHER_FORM), guesses.hi(place, AttemptIds.OTHER_FORM));
+            visitor.visit(guesses.lo(place, AttemptIds.NEXT), guesses.hi(place, AttemptIds.NEXT));
+        }
     }
 
     /** Whether the batch names too many legs and earlier attempts, so that some were left out. */
@@ -87,8 +81,7 @@ public final class NamedRecords {
         if (kind == DetailFrames.PREVIOUS) {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), Integer.MAX_VALUE);
         } else if (kind == 0 && command >= 0) { // the batch may not be checked yet
-            final AttemptIds attempts = guesses.of(buffer, commands.offset(command), offset);
-            firstPayment = AttemptIds.isFirstPayment(buffer, commands.offset(command)) ? attempts : null;
+            attempts.guess(buffer, commands.offset(command), offset);
             for (int which = 0; which < AttemptIds.COUNT; which++) {
                 visit(attempts.lo(which), attempts.hi(which), Integer.MAX_VALUE);
             }

@@ -57,11 +57,6 @@ public final class OpenBatch {
         return offset(details, command);
     }
 
-    /** Offset of the command that a reference or a detail belongs to. */
-    int command(final int frame) {
-        return commands.offset(index(frame) - ReferenceFrames.distance(commands.buffer(), frame));
-    }
-
     /** Offset of the frame after another one in the same batch, or {@link #NONE}. */
     int next(final int frame) {
         return isLast(frame) ? NONE : commands.offset(index(frame) + 1);
@@ -116,7 +111,8 @@ public final class OpenBatch {
         return (CommandFrame.control(commands.buffer(), frame) & CommandFrame.END_OF_BATCH) != 0;
     }
 
-    private int index(final int frame) {
+    /** Index of a frame in the entry. */
+    int index(final int frame) {
         return (int) (CommandFrame.sequence(commands.buffer(), frame) - CommandFrame.sequence(commands.buffer(), commands.offset(0)));
     }
 }

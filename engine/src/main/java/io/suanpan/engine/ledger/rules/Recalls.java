@@ -2,11 +2,9 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.DetailFrames;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RecordFrames;
-import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.Books;
@@ -35,13 +33,17 @@ public final class Recalls {
     /** Ids whose memory is read together. */
     private static final int AHEAD = 128;
 
-    final GuessedIds guesses = new GuessedIds();
     private final Books books;
     private final long[] record = new long[RecordHistory.ROW];
-    private final NamedRecords named = new NamedRecords(guesses);
+    private final NamedRecords named = new NamedRecords();
     private final NamedRecords.Visitor guard = this::guard;
 
     private RecordHistory history;
+    /** Memory of frames that bring their guessed ids, and those; null = there is none. */
+    private UnsafeBuffer frames;
+    private FrameGuesses ofFrames;
+    /** Record in memory of the id that {@link #mayBeNeeded} was last asked for; {@link IdIndex#NONE} = none, or it is of no interest. */
+    private int asked;
     private long pastNs;
     private boolean isNeeded;
     private boolean areLegsMissing;
@@ -58,9 +60,16 @@ public final class Recalls {
         history = value;
     }
 
-    /** Lets the ledger take the guessed ids of a ring's references from the places beside them. */
-    public void guessesOf(final UnsafeBuffer ring, final FrameGuesses places) {
-        guesses.ring(ring, places);
+    /** Lets the ledger take the guessed ids for the references in some memory from the places beside them. */
+    public void guessesOf(final UnsafeBuffer memory, final FrameGuesses places) {
+        frames = memory;
+        ofFrames = places;
+    }
+
+    /** Places of the frames in some memory; null = it has none. */
+    @SuppressWarnings("ReferenceEquality") // the places belong to one memory, not to equal bytes
+    FrameGuesses guessesOf(final UnsafeBuffer memory) {
+        return memory == frames ? ofFrames : null;
     }
 
     /** Examines the batch that starts at a command. Returns the index after its last command. */
@@ -124,9 +133,9 @@ public final class Recalls {
         return link(known);
     }
 
-    /** {@link RecordRows#link} of the record that an id has in memory, if its legs can need a {@code recall} soon. */
-    public int link(final long idLo, final long idHi) {
-        return books.retention.mayBePast(idLo, idHi, FURTHER) ? link(books.recordBooks.find(idLo, idHi)) : RecordRows.LAST;
+    /** {@link RecordRows#link} of the record in memory that {@link #mayBeNeeded} has just found, if its legs can need a recall soon. */
+    public int link() {
+        return link(asked);
     }
 
     /** Version of the rules that decides which records a command needs. */
@@ -152,42 +161,35 @@ public final class Recalls {
      */
     public boolean mayBeNeeded(final long idLo, final long idHi) {
         if (!books.retention.mayBePast(idLo, idHi, FURTHER) || (idLo | idHi) == 0 || (idLo & idHi) == -1L) {
+            asked = IdIndex.NONE;
             return false;
         }
-        final int known = books.recordBooks.find(idLo, idHi);
-        return known == IdIndex.NONE || !books.recordBooks.stays(known, FURTHER);
-    }
-
-    /** Creates a list of ids for the ledger's thread. It shares derived ids with the rules. */
-    public NamedRecords newList() {
-        guesses.beginCache();
-        return new NamedRecords(guesses);
+        asked = books.recordBooks.find(idLo, idHi);
+        return asked == IdIndex.NONE || !books.recordBooks.stays(asked, FURTHER);
     }
 
     /**
      * Reads the memory that the searches for the ids of checked frames need first, so that the latencies overlap. Only a hint.
-     * Call {@link #newList} first.
+     *
+     * @param guesses has a place for each frame of the window
      */
-    public void readAhead(final FrameWindow commands, final int first, final int end) {
+    public void readAhead(final FrameWindow commands, final int first, final int end, final FrameGuesses guesses) {
         final UnsafeBuffer buffer = commands.buffer();
+        final long past = books.retention.pastNs();
         for (int i = first; i < end; i++) {
             final int offset = commands.offset(i);
-            if (CommandFrame.operation(buffer, offset) != REFERENCE) {
-                addAhead(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset));
-                continue;
-            }
-            final int command = commands.offset(i - ReferenceFrames.distance(buffer, offset));
-            if (DetailFrames.kind(buffer, offset) == 0 && AttemptIds.isFirstPayment(buffer, command)) {
-                final AttemptIds attempts = guesses.keep(buffer, command, offset);
-                addAhead(attempts.lo(AttemptIds.OTHER_FORM), attempts.hi(AttemptIds.OTHER_FORM));
-                addAhead(attempts.lo(AttemptIds.NEXT), attempts.hi(AttemptIds.NEXT));
+            if (guesses.has(i)) {
+                addAhead(guesses.lo(i, AttemptIds.OTHER_FORM), guesses.hi(i, AttemptIds.OTHER_FORM), past);
+                addAhead(guesses.lo(i, AttemptIds.NEXT), guesses.hi(i, AttemptIds.NEXT), past);
+            } else if (CommandFrame.operation(buffer, offset) != REFERENCE) {
+                addAhead(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), past);
             }
         }
         touchAhead();
     }
 
-    private void addAhead(final long idLo, final long idHi) {
-        if ((idLo | idHi) != 0 && books.retention.mayBePast(idLo, idHi, FURTHER)) {
+    private void addAhead(final long idLo, final long idHi, final long past) {
+        if (Retention.mayBePast(idLo, idHi, past)) {
             ahead[aheadWords++] = idLo;
             ahead[aheadWords++] = idHi;
             if (aheadWords == ahead.length) {
@@ -211,13 +213,13 @@ public final class Recalls {
     }
 
     /**
-     * Finds the record of an id in memory, or else in the history. Reads the disk.
+     * Finds the record of an id in memory, or else in the history. Reads the disk. Only right after {@link #mayBeNeeded} was true for it.
      *
      * @param row receives the record
      * @return false = the id is new
      */
     public boolean find(final long idLo, final long idHi, final long[] row) {
-        final int known = books.recordBooks.find(idLo, idHi);
+        final int known = asked;
         if (known == IdIndex.NONE) {
             final long ordinal = history.find(idLo, idHi, row);
             if (ordinal == RecordHistory.LOST) {

@@ -1,75 +1,70 @@
 package io.suanpan.engine.ledger.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ReferenceIds;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The cache of guessed ids gives the same ids as a calculation, whatever it has seen before. */
+/** Each first payment of a batch gets the ids of its other form and its next attempt, and no other frame gets any. */
 class GuessedIdsTest {
-    private final GuessedIds guesses = new GuessedIds();
+    private final GuessedIds guesser = new GuessedIds();
+    private final FrameGuesses guesses = new FrameGuesses(CommandBatch.MAX_COMMANDS);
 
-    GuessedIdsTest() {
-        guesses.beginCache();
-    }
-
-    @Test
-    void shouldFindTheOtherFormAndTheNextAttemptOfMoreOrdersThanItKeeps() {
-        for (int order = 0; order < 3_000; order++) {
-            guesses.keep(frames(id(order), "A-" + order), 0, CommandFrame.BYTES);
-        }
-        for (int order = 0; order < 3_000; order++) {
-            assertEquals(List.of(ReferenceIds.id(order % 2 == 0 ? "transfer" : "entry", "A-" + order, 1),
-                ReferenceIds.id("entry", "A-" + order, 2)), guess(id(order), "A-" + order));
+    @ParameterizedTest
+    @CsvSource({"1, 1", "256, 1", "257, 2", "700, 3", "700, 100"})
+    void shouldFindTheOtherFormAndTheNextAttempt(final int orders, final int transferEvery) {
+        guess(orders, order -> ReferenceIds.id(order % transferEvery == 0 ? "transfer" : "entry", "A-" + order, 1));
+        for (int order = 0; order < orders; order++) {
+            assertFalse(guesses.has(order));
+            assertEquals(List.of(ReferenceIds.id(order % transferEvery == 0 ? "entry" : "transfer", "A-" + order, 1),
+                ReferenceIds.id("entry", "A-" + order, 2)), ids(guesses, orders + order));
         }
     }
 
     @Test
-    void shouldNoticeAnotherReferenceWithTheSameId() {
-        final String first = "a".repeat(ReferenceFrames.MAX_BYTES);
-        final Id128 id = ReferenceIds.id("entry", first, 1);
-        guesses.keep(frames(id, first), 0, CommandFrame.BYTES);
-        for (int at = 0; at < first.length(); at++) {
-            final String other = first.substring(0, at) + 'b' + first.substring(at + 1);
-            assertEquals(ReferenceIds.id("transfer", other, 1), guess(id, other).get(0));
+    void shouldEmptyThePlacesOfIdsThatCannotFollowFromAReference() {
+        guess(300, order -> ReferenceIds.id("entry", "A-" + order, 1));
+        guess(300, order -> order % 3 == 0 ? new Id128(0, 1 + order) : ReferenceIds.id("entry", "A-" + order, 1));
+        for (int order = 0; order < 300; order++) {
+            assertEquals(order % 3 != 0, guesses.has(300 + order));
         }
     }
 
     @Test
-    void shouldTakeIdsFromBesideARingUntilTheirPlaceIsEmptied() {
-        final UnsafeBuffer ring = frames(id(0), "A-0");
-        final FrameGuesses places = new FrameGuesses(2);
-        final FrameGuesses sent = new FrameGuesses(2);
-        sent.put(0, guesses.of(frames(id(2), "A-2"), 0, CommandFrame.BYTES));
-        guesses.ring(ring, places);
-        places.replace(1, 2, sent);
-        assertEquals(ReferenceIds.id("entry", "A-2", 2).lo(), guesses.of(ring, 0, CommandFrame.BYTES).lo(AttemptIds.NEXT));
-        places.replace(1, 2, null);
-        assertEquals(ReferenceIds.id("entry", "A-0", 2).lo(), guesses.of(ring, 0, CommandFrame.BYTES).lo(AttemptIds.NEXT));
+    void shouldContinueAtTheFirstPlaceOfARing() {
+        guess(2, order -> ReferenceIds.id("entry", "A-" + order, 1));
+        final FrameGuesses ring = new FrameGuesses(4);
+        ring.replace(3, 2, guesses, 2);
+        assertEquals(List.of(ids(guesses, 2), ids(guesses, 3)), List.of(ids(ring, 3), ids(ring, 0)));
+        ring.replace(3, 2, null, 0);
+        assertFalse(ring.has(3) || ring.has(0));
     }
 
-    private static Id128 id(final int order) {
-        return ReferenceIds.id(order % 2 == 0 ? "entry" : "transfer", "A-" + order, 1);
+    private void guess(final int orders, final IntFunction<Id128> ids) {
+        final CommandBatch batch = CommandBatch.onHeap(2 * orders);
+        for (int order = 0; order < orders; order++) {
+            Command.of(Operation.TRANSFER).id(ids.apply(order)).merchantReference("A-" + order).build().encode(batch);
+        }
+        for (int order = 0; order < orders; order++) {
+            batch.reference(order, "A-" + order);
+        }
+        guesser.guess(new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count()), 0, batch.count(), guesses);
     }
 
-    private List<Id128> guess(final Id128 id, final String reference) {
-        final AttemptIds ids = guesses.of(frames(id, reference), 0, CommandFrame.BYTES);
-        return List.of(new Id128(ids.hi(AttemptIds.OTHER_FORM), ids.lo(AttemptIds.OTHER_FORM)),
-            new Id128(ids.hi(AttemptIds.NEXT), ids.lo(AttemptIds.NEXT)));
-    }
-
-    private static UnsafeBuffer frames(final Id128 id, final String reference) {
-        final CommandBatch batch = CommandBatch.onHeap(2);
-        Command.of(Operation.TRANSFER).id(id).merchantReference(reference).build().encode(batch);
-        return batch.reference(0, reference).buffer();
+    private static List<Id128> ids(final FrameGuesses places, final int place) {
+        return List.of(new Id128(places.hi(place, AttemptIds.OTHER_FORM), places.lo(place, AttemptIds.OTHER_FORM)),
+            new Id128(places.hi(place, AttemptIds.NEXT), places.lo(place, AttemptIds.NEXT)));
     }
 }

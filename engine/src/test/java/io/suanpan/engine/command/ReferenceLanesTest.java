@@ -1,0 +1,53 @@
+package io.suanpan.engine.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Random;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Ids that are hashed together are those of the JDK's SHA-256. The rounds are so many that the compiler makes its vector loops. */
+class ReferenceLanesTest {
+    private static final int SLOT = 128;
+    private static final Operation[] OPERATIONS = {Operation.PAY, Operation.TRANSFER, Operation.HOLD, Operation.CAPTURE, Operation.RELEASE,
+        Operation.INCREMENT, Operation.REFUND, Operation.REVERSE};
+
+    private final Random random = new Random(30);
+
+    @ParameterizedTest
+    @CsvSource({"true, 256", "true, 255", "true, 64", "true, 63", "true, 1", "false, 256"})
+    void shouldGiveTheIdsOfEveryLengthOperationAndAttempt(final boolean usesLanes, final int size) {
+        final ReferenceLanes lanes = new ReferenceLanes(usesLanes);
+        final String[] texts = new String[size];
+        for (int round = 0; round < 27; round++) {
+            final UnsafeBuffer buffer = new UnsafeBuffer(new byte[SLOT * size]);
+            lanes.begin(buffer);
+            for (int lane = 0; lane < size; lane++) {
+                texts[lane] = text(1 + (round + lane) % ReferenceFrames.MAX_BYTES);
+                buffer.putBytes(SLOT * lane + 1, texts[lane].getBytes(StandardCharsets.UTF_8));
+                assertEquals(lane, lanes.add(SLOT * lane + 1));
+            }
+            for (final Operation operation : OPERATIONS) {
+                lanes.choose(operation.number(), 1 + round % 9, size);
+                for (int lane = 0; lane < size; lane++) {
+                    lanes.calculate(lane);
+                    assertEquals(ReferenceIds.id(operation.text(), texts[lane], 1 + round % 9), new Id128(lanes.hi(), lanes.lo()));
+                }
+            }
+        }
+    }
+
+    /** Text with a number of bytes, some of which have their top bit set. */
+    private String text(final int bytes) {
+        final StringBuilder text = new StringBuilder();
+        int left = bytes;
+        while (left > 0) {
+            final boolean isWide = left >= 3 && random.nextInt(4) == 0;
+            text.append((char) (isWide ? '订' + random.nextInt(100) : ' ' + random.nextInt(95)));
+            left -= isWide ? 3 : 1;
+        }
+        return text.toString();
+    }
+}
