@@ -75,6 +75,7 @@ public final class FailoverDrill {
         sleep(secondsBefore);
         meter.onFault();
         fault.run();
+        meter.onDown();
         final long deadline = System.nanoTime() + (long) (patience * TimeUnit.SECONDS.toNanos(1));
         while (!meter.hasRecovered() && System.nanoTime() - deadline < 0) {
             Thread.sleep(TICK_MS);

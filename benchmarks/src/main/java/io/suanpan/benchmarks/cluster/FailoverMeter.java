@@ -19,6 +19,8 @@ final class FailoverMeter implements AnswerListener {
     private volatile boolean isFaulty;
     private volatile boolean hasRecovered;
     private volatile long faultNs;
+    private volatile boolean isDown;
+    private volatile long downNs;
     private long lastNs;
     private boolean hasLast;
     private long silenceNs;
@@ -33,6 +35,12 @@ final class FailoverMeter implements AnswerListener {
     void onFault() {
         faultNs = System.nanoTime();
         isFaulty = true;
+    }
+
+    /** Called when the leader is down. Until then it may still answer, which is no recovery. */
+    void onDown() {
+        downNs = System.nanoTime();
+        isDown = true;
     }
 
     @Override
@@ -60,7 +68,7 @@ final class FailoverMeter implements AnswerListener {
         final long now = System.nanoTime();
         if (isFaulty && !hasRecovered) {
             silenceNs = hasLast ? Math.max(silenceNs, now - lastNs) : silenceNs;
-            if (isNew && intendedNs - faultNs >= 0) {
+            if (isNew && isDown && intendedNs - downNs >= 0) {
                 recoveryNs = now - faultNs;
                 hasRecovered = true;
             }
@@ -75,7 +83,7 @@ final class FailoverMeter implements AnswerListener {
         unknownCause = cause;
     }
 
-    /** Whether the cluster has applied a command that was due after the fault. */
+    /** Whether the cluster has applied a command that was due after the leader was down. */
     boolean hasRecovered() {
         return hasRecovered;
     }
@@ -90,7 +98,7 @@ final class FailoverMeter implements AnswerListener {
         return silenceNs;
     }
 
-    /** From the fault to the first acknowledgement of a command that was due after it. */
+    /** From the fault to the first acknowledgement of a command that was due after the leader was down. */
     long recoveryNs() {
         return recoveryNs;
     }

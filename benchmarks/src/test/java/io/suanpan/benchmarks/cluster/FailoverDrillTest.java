@@ -10,6 +10,8 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.client.ClusterClientContext;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,17 @@ class FailoverDrillTest {
         assertEquals(0, report.number("declined"));
         assertEquals(1, report.number("elections"));
         assertEquals(1, report.number("sessions"));
+    }
+
+    @Test
+    void shouldNotTakeTheLastAnswersOfADyingLeaderForTheRecovery() throws InterruptedException {
+        final LosableCluster cluster = new LosableCluster(false);
+        final Report report = drill(cluster, () -> {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+            cluster.loseLeader();
+        });
+        assertTrue(report.isValid(), report::headline);
+        assertTrue(report.number("silence_ms") >= 150, () -> "silence " + report.number("silence_ms"));
     }
 
     @Test
