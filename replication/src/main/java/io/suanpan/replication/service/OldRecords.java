@@ -157,7 +157,7 @@ final class OldRecords {
             return recalls.link();
         }
         isNeeded = true;
-        if (!recalls.find(idLo, idHi, record)) {
+        if (!recalls.findNeeded(idLo, idHi, record)) {
             return RecordRows.LAST;
         }
         reserve(2);

@@ -213,12 +213,18 @@ public final class Recalls {
     }
 
     /**
-     * Finds the record of an id in memory, or else in the history. Reads the disk. Only right after {@link #mayBeNeeded} was true for it.
+     * Finds the record of an id in memory, or else in the history. Reads the disk.
      *
      * @param row receives the record
      * @return false = the id is new
      */
     public boolean find(final long idLo, final long idHi, final long[] row) {
+        asked = books.recordBooks.find(idLo, idHi);
+        return findNeeded(idLo, idHi, row);
+    }
+
+    /** As {@link #find}, without a second search of the memory. Only right after {@link #mayBeNeeded} was true for the id. */
+    public boolean findNeeded(final long idLo, final long idHi, final long[] row) {
         final int known = asked;
         if (known == IdIndex.NONE) {
             final long ordinal = history.find(idLo, idHi, row);
