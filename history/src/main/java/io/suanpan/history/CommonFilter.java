@@ -9,7 +9,7 @@ package io.suanpan.history;
 final class CommonFilter {
     /** Ids that are added together, so that the processor waits for many lines of memory at once. */
     private static final int TOGETHER = 64;
-    /** A large array begins at a cache line, with a header of two words. So many more let no line of the filter cross one. */
+    /** Unused words behind the array's header. With them, the bits of one hash lie in one cache line of a large array. */
     private static final int PADDING = 2;
 
     private final long[] words;

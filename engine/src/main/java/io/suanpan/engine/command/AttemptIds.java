@@ -79,7 +79,7 @@ public final class AttemptIds {
         }
     }
 
-    /** Whether a command is a payment that names no attempt before it, as nearly all are, with an id that may follow from a reference. */
+    /** Whether a command is the first attempt of a payment, and its id may follow from a reference. Nearly all orders are. */
     public static boolean isGuessed(final UnsafeBuffer buffer, final int command) {
         return CommandFrame.isPayment(buffer, command) && !CommandFrame.namesOther(buffer, command)
             && ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, command), CommandFrame.idLo(buffer, command));

@@ -54,7 +54,7 @@ public final class ReferenceHasher {
         return isFound ? usual : NOT_DERIVED;
     }
 
-    /** First line of the ids of an operation. Do not change it. */
+    /** Name of an operation, as its ids hash it. The array is shared. */
     static byte[] name(final int operation) {
         return NAMES[operation];
     }

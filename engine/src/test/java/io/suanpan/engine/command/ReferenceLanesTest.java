@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ids that are hashed together are those of the JDK's SHA-256. The rounds are so many that the compiler makes its vector loops. */
+/** Ids that are hashed together are those of the JDK's SHA-256. */
 class ReferenceLanesTest {
     private static final int SLOT = 128;
     private static final Operation[] OPERATIONS = {Operation.PAY, Operation.TRANSFER, Operation.HOLD, Operation.CAPTURE, Operation.RELEASE,

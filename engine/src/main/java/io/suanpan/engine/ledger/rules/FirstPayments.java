@@ -44,7 +44,7 @@ final class FirstPayments {
         count = 0;
     }
 
-    /** Whether the reference of a payment whose ids {@linkplain AttemptIds#isGuessed are guessed} certainly leads to no other record. */
+    /** Whether the reference of a {@linkplain AttemptIds#isGuessed first payment} certainly leads to no other record. */
     boolean isAlone(final UnsafeBuffer buffer, final int reference) {
         final long sequence = CommandFrame.sequence(buffer, reference);
         if (sequence < first || sequence >= first + count) {
