@@ -4,7 +4,6 @@ import io.suanpan.client.Coordinator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.apache.seata.common.exception.FrameworkException;
 import org.apache.seata.config.ConfigurationFactory;
 import org.apache.seata.core.context.RootContext;
 import org.apache.seata.core.exception.TransactionException;
@@ -122,7 +121,7 @@ public final class SeataCoordinator implements Coordinator {
         }
         synchronized (SeataCoordinator.class) {
             final SecondPhase phase = RESOURCES.computeIfAbsent(resource, name -> new SecondPhase());
-            DefaultResourceManager.get().registerResource(phase.resource(resource, participant));
+            ask("accepted " + resource, () -> DefaultResourceManager.get().registerResource(phase.resource(resource, participant)));
         }
     }
 
@@ -131,11 +130,11 @@ public final class SeataCoordinator implements Coordinator {
         void send() throws TransactionException;
     }
 
-    /** Seata throws a {@link FrameworkException} if it cannot connect. Callers get one kind of exception for all its failures. */
+    /** Seata throws unchecked exceptions of several kinds if a connection fails or closes. Callers get one kind for all its failures. */
     private static void ask(final String what, final Request request) {
         try {
             request.send();
-        } catch (final TransactionException | FrameworkException e) {
+        } catch (final TransactionException | RuntimeException e) {
             throw new IllegalStateException("Seata has not " + what + ": " + e.getMessage(), e);
         }
     }

@@ -1,0 +1,49 @@
+package io.suanpan.seata;
+
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.lang.reflect.Proxy;
+import java.nio.channels.ClosedChannelException;
+import org.apache.seata.core.model.TransactionManager;
+import org.apache.seata.tm.TransactionManagerHolder;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Connection that closes under a request. A real server's death hits that moment only now and then. */
+class BrokenConnectionTest {
+    private final SeataCoordinator coordinator = new SeataCoordinator();
+    /** What Seata's client throws then. */
+    private final RuntimeException failure = new RuntimeException(new ClosedChannelException());
+
+    @BeforeAll
+    static void configureSeata() {
+        System.setProperty("config.type", "file");
+        System.setProperty("config.file.name", "file.conf");
+    }
+
+    @Test
+    void shouldThrowItsOwnExceptionFromATransaction() {
+        assertFails(() -> coordinator.run("test", coordinator::current));
+    }
+
+    @Test
+    void shouldThrowItsOwnExceptionFromARollback() {
+        assertFails(() -> coordinator.rollBack("127.0.0.1:8091:1"));
+    }
+
+    private void assertFails(final Runnable call) {
+        final TransactionManager real = TransactionManagerHolder.get();
+        TransactionManagerHolder.set((TransactionManager) Proxy.newProxyInstance(Thread.currentThread().getContextClassLoader(),
+            new Class<?>[] {TransactionManager.class}, (proxy, method, arguments) -> {
+                throw failure;
+            }));
+        try {
+            assertSame(failure, assertThrows(IllegalStateException.class, call::run).getCause());
+            assertNull(coordinator.current());
+        } finally {
+            TransactionManagerHolder.set(real);
+        }
+    }
+}
