@@ -2,13 +2,16 @@ package io.suanpan.engine.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.stream.Campaign;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ids that are hashed together are those of the JDK's SHA-256. */
+/** Ids that are hashed together are those of the JDK's SHA-256. The campaign runs until the compiler has made the vector loops. */
+@Tag(Campaign.SCALED)
 class ReferenceLanesTest {
     private static final int SLOT = 128;
     private static final Operation[] OPERATIONS = {Operation.PAY, Operation.TRANSFER, Operation.HOLD, Operation.CAPTURE, Operation.RELEASE,
@@ -21,7 +24,7 @@ class ReferenceLanesTest {
     void shouldGiveTheIdsOfEveryLengthOperationAndAttempt(final boolean usesLanes, final int size) {
         final ReferenceLanes lanes = new ReferenceLanes(usesLanes);
         final String[] texts = new String[size];
-        for (int round = 0; round < 27; round++) {
+        for (int round = 0; round < Campaign.size(27, 108); round++) {
             final UnsafeBuffer buffer = new UnsafeBuffer(new byte[SLOT * size]);
             lanes.begin(buffer);
             for (int lane = 0; lane < size; lane++) {
