@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Connection that closes under a request. A real server's death hits that moment only now and then. */
 class BrokenConnectionTest {
     private final SeataCoordinator coordinator = new SeataCoordinator();
-    /** What Seata's client throws then. */
+    /** Exception of Seata's client for a closed connection. */
     private final RuntimeException failure = new RuntimeException(new ClosedChannelException());
 
     @BeforeAll
