@@ -189,8 +189,9 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public long touch(final long[] ids, final int words) {
-        return store.touch(ids, words);
+    @Internal
+    public long sift(final long[] ids, final int count, final long upTo) {
+        return fault != null || store.lost() > 0 ? RecordHistory.super.sift(ids, count, upTo) : store.sift(ids, count, upTo);
     }
 
     @Override

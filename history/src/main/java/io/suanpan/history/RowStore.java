@@ -115,9 +115,9 @@ final class RowStore implements AutoCloseable {
         deleteBeforeMs = ms;
     }
 
-    /** Reads the memory that the searches for some ids need first, as {@link RecordHistory#touch}. */
-    long touch(final long[] halves, final int words) {
-        return filters().touch(hash, halves, words);
+    /** As {@link RecordHistory#sift}, if no row is lost. */
+    long sift(final long[] asked, final int count, final long upTo) {
+        return filters().sift(hash, asked, count, upTo);
     }
 
     @SuppressWarnings("ReferenceEquality") // every change makes a new catalog

@@ -1,7 +1,12 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.log.RecordHistory;
+
 /** Filters of a catalog's runs, arranged so that one look at a {@link CommonFilter} skips all neighbours that share it. Immutable. */
 final class RunFilters {
+    private static final int WORDS = RecordHistory.SIFTED_WORDS;
+    private static final int HASH = WORDS - 1;
+
     final Catalog catalog;
     private final Run[] runs;
     /** For each run, the first of the neighbours with the same common filter. */
@@ -24,21 +29,47 @@ final class RunFilters {
         return runs.length;
     }
 
-    /** Reads the memory that {@link #candidate} needs first for some ids. The loops are short, so that many reads overlap. */
-    long touch(final IdHash hash, final long[] ids, final int words) {
+    /** Bits of the ids that have a {@link #candidate}, as in {@link RecordHistory#sift}. Short loops let many reads overlap. */
+    long sift(final IdHash hash, final long[] ids, final int count, final long upTo) {
+        for (int at = 0; at < WORDS * count; at += WORDS) {
+            ids[at + HASH] = hash.of(ids[at + 1], ids[at]);
+        }
         long seen = 0;
-        for (int i = runs.length - 1; i >= 0; i = firsts[i] - 1) {
-            final CommonFilter common = runs[i].common();
-            for (int at = 0; common != null && at < words; at += 2) {
-                seen += common.touch(hash.of(ids[at + 1], ids[at]));
+        long passed = 0;
+        for (final RunFilter filter : asked) {
+            for (int at = HASH; at < WORDS * count; at += WORDS) {
+                seen += filter.touch(ids[at]);
             }
         }
-        for (final RunFilter filter : asked) {
-            for (int at = 0; at < words; at += 2) {
-                seen += filter.touch(hash.of(ids[at + 1], ids[at]));
+        for (int last = runs.length - 1; last >= 0; last = firsts[last] - 1) {
+            final CommonFilter common = runs[last].common();
+            seen += common == null ? 0 : touch(common, ids, count);
+            passed |= common == null ? -1L >>> (Long.SIZE - count) : passed(common, ids, count);
+        }
+        for (long rest = passed; rest != 0; rest &= rest - 1) {
+            final int at = WORDS * Long.numberOfTrailingZeros(rest);
+            if (candidate(runs.length, upTo, ids[at + 1], ids[at], ids[at + HASH]) < 0) {
+                passed ^= Long.lowestOneBit(rest);
             }
+        }
+        ids[HASH] = seen; // so that the compiler does not remove the reads
+        return passed;
+    }
+
+    private static long touch(final CommonFilter common, final long[] ids, final int count) {
+        long seen = 0;
+        for (int id = 0; id < count; id++) {
+            seen += common.touch(ids[WORDS * id + HASH]);
         }
         return seen;
+    }
+
+    private static long passed(final CommonFilter common, final long[] ids, final int count) {
+        long passed = 0;
+        for (int id = 0; id < count; id++) {
+            passed |= common.mayHave(ids[WORDS * id + HASH]) ? 1L << id : 0;
+        }
+        return passed;
     }
 
     /** Index of the newest run below another one that may have an id in a row up to an ordinal; -1 = there is none. */

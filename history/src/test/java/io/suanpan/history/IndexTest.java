@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import java.nio.ByteBuffer;
@@ -64,6 +65,40 @@ class IndexTest {
             assertFalse(history.mayHave(7, 0, 0));
             assertTrue(history.mayHave(7, 0, 2));
         }
+    }
+
+    /** The first opening has a common filter. The second has none for the old runs, and one for the new. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 63, 64})
+    void shouldSiftOutOnlyIdsThatItHasNot(final int count) {
+        for (int last = 1_000; last <= 2_000; last += 1_000) {
+            try (DiskHistory history = opened(100, HASH.salt())) {
+                for (int ordinal = last - 999; ordinal <= last; ordinal++) {
+                    final long[] row = new long[RecordHistory.ROW];
+                    row[RecordHistory.ID_HI] = Mixing.mix(ordinal);
+                    history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+                }
+                history.force();
+                assertTrue(needlessPasses(history, count, last) < 100);
+            }
+        }
+    }
+
+    private static int needlessPasses(final DiskHistory history, final int count, final int last) {
+        final long[] ids = new long[RecordHistory.SIFTED_WORDS * count];
+        int needless = 0;
+        for (int first = 0; first < 4_000; first += count) {
+            long known = 0;
+            for (int id = 0; id < count; id++) {
+                final int ordinal = 1 + (first + id) * 1_237 % 4_000;
+                ids[RecordHistory.SIFTED_WORDS * id + 1] = Mixing.mix(ordinal);
+                known |= ordinal <= last ? 1L << id : 0;
+            }
+            final long passed = history.sift(ids, count, last);
+            assertEquals(known, passed & known);
+            needless += Long.bitCount(passed & ~known);
+        }
+        return needless;
     }
 
     /** With another formula, an existing history would miss its ids, and the ledger would pay them again. */

@@ -101,6 +101,9 @@ class RandomHistoryTest {
     private void compare(final long[] id) {
         final long before = history.written();
         final long ordinal = history.find(id[0], id[1], row);
+        if (ordinal != 0) {
+            assertEquals(1, history.sift(new long[] {id[0], id[1], 0}, 1, ordinal));
+        }
         final long after = history.written();
         if (ordinal > 0) {
             assertArrayEquals(model.get((int) ordinal - 1), row);

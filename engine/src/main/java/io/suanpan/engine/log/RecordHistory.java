@@ -22,6 +22,8 @@ public interface RecordHistory extends AutoCloseable {
     int ID_HI = 1;
     /** Answer of {@link #find}: the history has lost rows, and the id may be that of one of them. */
     long LOST = -1;
+    /** Words of an id for {@link #sift}. */
+    int SIFTED_WORDS = 3;
 
     /**
      * Appends rows. Waits while the disk cannot keep up. The ledger's thread only.
@@ -62,15 +64,14 @@ public interface RecordHistory extends AutoCloseable {
     default void onFault(final Consumer<RuntimeException> handler) {}
 
     /**
-     * Reads the memory that {@link #find} needs first for some ids. Who searches many ids calls this before: then the processor
-     * waits for all of it at once. Any thread.
+     * Tests many ids together, so that the processor waits for all their memory at once. Any thread; reads only memory.
      *
-     * @param ids   the low half of each id, then its high half
-     * @param words number of these halves
-     * @return a meaningless number, to be used in some way, or the compiler omits the reading
+     * @param ids   for each id: its low half, its high half, and a word that this method may overwrite
+     * @param count number of ids, from 1 to 64
+     * @return a bit for each id, the lowest first; 0 = it has no row up to the ordinal, and none is lost
      */
-    default long touch(final long[] ids, final int words) {
-        return 0;
+    default long sift(final long[] ids, final int count, final long upTo) {
+        return -1L >>> (Long.SIZE - count);
     }
 
     /** Whether {@link #find} may read the disk for an id, among the rows up to an ordinal. Any thread; reads only memory. */

@@ -9,6 +9,7 @@ import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.rules.FrameGuesses;
 import io.suanpan.engine.ledger.rules.GuessedIds;
+import io.suanpan.engine.ledger.rules.IdSieve;
 import io.suanpan.engine.ledger.rules.NamedRecords;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Set;
  */
 public final class FoundRecords {
     static final int FRAMES_A_RECORD = 2;
+    static final ThreadLocal<IdSieve> SIEVE = ThreadLocal.withInitial(IdSieve::new);
 
     private static final int REFERENCE = Operation.REFERENCE.number();
     /** Most records by which a first leg, which leads to the others, can follow them. A refund gives it back last. */
@@ -44,17 +46,20 @@ public final class FoundRecords {
         this.history = history;
         upTo = Math.min(history.written(), lastToSearch);
         final FrameWindow commands = new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count());
-        IdsAhead.OF_THREAD.get().addOwn(history, batch, Long.MAX_VALUE);
+        final int firstReference = commands.count() - batch.references();
         final NamedRecords named = NAMED.get();
         named.begin(RulesVersion.NEWEST, this::find);
-        for (int i = 0; i < commands.count(); i++) {
-            if (!isReference(commands, i)) {
-                named.visit(commands, i);
+        for (int group = 0; group < firstReference; group += IdSieve.GROUP) {
+            for (int rest = sift(commands, group, firstReference, null); rest != 0; rest &= rest - 1) {
+                final int index = group + Integer.numberOfTrailingZeros(rest);
+                if (!isReference(commands, index)) {
+                    named.visit(commands, index);
+                }
             }
         }
         final boolean hasTooManyLegs = named.areLegsMissing();
         guesses = new FrameGuesses(batch.references());
-        findAttempts(named, commands, commands.count() - batch.references());
+        findAttempts(named, commands, firstReference);
         areLegsMissing = hasTooManyLegs || named.areLegsMissing();
         named.begin(RulesVersion.NEWEST, null); // the thread must not keep the records
     }
@@ -92,15 +97,23 @@ public final class FoundRecords {
         final int references = commands.count() - firstReference;
         if (references > 0) {
             GUESSER.get().guess(commands, firstReference, commands.count(), guesses);
-            IdsAhead.OF_THREAD.get().addGuesses(history, guesses, references);
         }
         named.begin(RulesVersion.NEWEST, (idLo, idHi) -> {
             find(idLo, idHi);
             return RecordRows.LAST;
         });
-        for (int place = 0; place < references; place++) { // a batch with a reference elsewhere is refused
-            named.visit(commands, firstReference + place, guesses, place);
+        final FrameWindow places = new FrameWindow(CommandFrame.BYTES).wrap(commands.buffer(), commands.count());
+        places.skip(firstReference); // a batch with a reference elsewhere is refused
+        for (int group = 0; group < references; group += IdSieve.GROUP) {
+            for (int rest = sift(places, group, references, guesses); rest != 0; rest &= rest - 1) {
+                final int place = group + Integer.numberOfTrailingZeros(rest);
+                named.visit(commands, firstReference + place, guesses, place);
+            }
         }
+    }
+
+    private int sift(final FrameWindow frames, final int group, final int end, final FrameGuesses places) {
+        return SIEVE.get().take(frames, group, end, places, Long.MAX_VALUE).inHistory(history, upTo + FIRST_LEG_AFTER);
     }
 
     private static boolean isReference(final FrameWindow commands, final int index) {

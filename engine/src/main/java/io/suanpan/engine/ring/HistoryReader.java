@@ -2,10 +2,12 @@ package io.suanpan.engine.ring;
 
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.Retention;
+import io.suanpan.engine.ledger.rules.IdSieve;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -29,6 +31,7 @@ public final class HistoryReader {
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CATCH_UP_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final int STATEMENTS = 1 << Operation.ACCOUNT_TRANSFERS.number() | 1 << Operation.ACCOUNT_BALANCES.number();
+    private static final ThreadLocal<FrameWindow> WINDOW = ThreadLocal.withInitial(() -> new FrameWindow(CommandFrame.BYTES));
 
     private final Gate users;
     private final LedgerProgress progress;
@@ -61,12 +64,6 @@ public final class HistoryReader {
 
     /** Whether the submission of a batch may wait for the disk. Reads only memory, and allocates nothing. */
     public boolean mayWait(final CommandBatch batch) {
-        final RecordHistory past = history.get();
-        final long pastNs = past == null ? -1 : progress.pastNs();
-        if (pastNs < 0) {
-            return false;
-        }
-        IdsAhead.OF_THREAD.get().addOwn(past, batch, pastNs);
         return visitOldIds(batch, RecordHistory::mayHave);
     }
 
@@ -88,17 +85,27 @@ public final class HistoryReader {
     private boolean visitOldIds(final CommandBatch batch, final IdStep step) {
         final RecordHistory past = history.get();
         final long pastNs = past == null ? -1 : progress.pastNs();
-        final UnsafeBuffer buffer = batch.buffer();
-        for (int i = 0; pastNs >= 0 && i < batch.count(); i++) {
-            final int at = i << CommandFrame.SHIFT;
-            if (Operation.namesRecord(CommandFrame.operation(buffer, at))
-                && (visit(past, CommandFrame.idLo(buffer, at), CommandFrame.idHi(buffer, at), pastNs, step)
-                    || (CommandFrame.namesOther(buffer, at)
-                        && visit(past, CommandFrame.referenceLo(buffer, at), CommandFrame.referenceHi(buffer, at), pastNs, step)))) {
-                return true;
+        if (pastNs < 0) {
+            return false;
+        }
+        final FrameWindow commands = WINDOW.get().wrap(batch.buffer(), batch.count() - batch.references());
+        final IdSieve sieve = FoundRecords.SIEVE.get();
+        boolean isOver = false;
+        for (int group = 0; group < commands.count() && !isOver; group += IdSieve.GROUP) {
+            int rest = sieve.take(commands, group, commands.count(), null, pastNs).inHistory(past, progress.lastToSearch());
+            for (; rest != 0 && !isOver; rest &= rest - 1) {
+                isOver = visitFrame(past, batch.buffer(), commands.offset(group + Integer.numberOfTrailingZeros(rest)), pastNs, step);
             }
         }
-        return false;
+        commands.wrap(null, 0); // the thread must not keep the batch
+        return isOver;
+    }
+
+    private boolean visitFrame(final RecordHistory past, final UnsafeBuffer buffer, final int at, final long pastNs, final IdStep step) {
+        return Operation.namesRecord(CommandFrame.operation(buffer, at))
+            && (visit(past, CommandFrame.idLo(buffer, at), CommandFrame.idHi(buffer, at), pastNs, step)
+                || (CommandFrame.namesOther(buffer, at)
+                    && visit(past, CommandFrame.referenceLo(buffer, at), CommandFrame.referenceHi(buffer, at), pastNs, step)));
     }
 
     private boolean visit(final RecordHistory past, final long idLo, final long idHi, final long pastNs, final IdStep step) {

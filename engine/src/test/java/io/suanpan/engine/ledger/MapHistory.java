@@ -29,6 +29,7 @@ public final class MapHistory implements RecordHistory {
     private long keptSinceNs;
     private long unreadableNs;
     private boolean hasLost;
+    private boolean hasFilter = true;
     private volatile boolean isLedgerBusy;
     private volatile boolean wasLedgerBusy;
 
@@ -164,6 +165,23 @@ public final class MapHistory implements RecordHistory {
             }
         }
         return lost == 0 && !hasLost ? 0 : LOST;
+    }
+
+    /** Lets {@link #sift} pass every id. Otherwise it passes as few as it may. */
+    public synchronized void dropFilter() {
+        hasFilter = false;
+    }
+
+    @Override
+    public synchronized long sift(final long[] ids, final int count, final long upTo) {
+        long passed = 0;
+        for (int id = 0; id < count; id++) {
+            final List<Long> all = ordinals.getOrDefault(new Id128(ids[SIFTED_WORDS * id + 1], ids[SIFTED_WORDS * id]), List.of());
+            if (!hasFilter || lost != 0 || hasLost || (!all.isEmpty() && all.get(0) <= Math.min(written, upTo))) {
+                passed |= 1L << id;
+            }
+        }
+        return passed;
     }
 
     @Override

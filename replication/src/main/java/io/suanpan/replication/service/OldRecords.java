@@ -9,6 +9,7 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.rules.FrameGuesses;
 import io.suanpan.engine.ledger.rules.GuessedIds;
+import io.suanpan.engine.ledger.rules.IdSieve;
 import io.suanpan.engine.ledger.rules.NamedRecords;
 import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.log.RecordHistory;
@@ -37,8 +38,6 @@ final class OldRecords {
 
     /** The largest batch, and the command {@code recall} before it. */
     private static final int ROOM = IngressMessage.MAX_COMMANDS + 1;
-    /** Frames whose ids are read ahead together. Their memory stays in the first-level cache until they are searched. */
-    private static final int GROUP = 64;
     private static final int NOBODY = -1;
     private static final int NEEDED = ResultCode.RECALL_NEEDED.number();
 
@@ -62,6 +61,8 @@ final class OldRecords {
     private UnsafeBuffer results;
     private boolean isNeeded;
     private boolean isGuessed;
+    /** Frames of the current group that may name a record. */
+    private int mayBeKnown;
 
     OldRecords(final Recalls recalls, final EntryHandler handler) {
         this.recalls = recalls;
@@ -132,11 +133,8 @@ final class OldRecords {
         }
         isNeeded = false;
         named.begin(recalls.rules(), reader);
-        for (int i = first; i < end; i++) {
-            if ((i - first) % GROUP == 0) {
-                recalls.readAhead(message, i, Math.min(end, i + GROUP), messageGuesses);
-            }
-            named.visit(message, i, messageGuesses, i);
+        for (int group = first; group < end; group += IdSieve.GROUP) {
+            addRecords(group, Math.min(end, group + IdSieve.GROUP));
         }
         reserve(end - first + 1);
         if (isNeeded || named.areLegsMissing()) {
@@ -149,6 +147,16 @@ final class OldRecords {
             CommandFrame.control(entry.buffer(), (entry.count() - 1) << CommandFrame.SHIFT, 0);
         }
         endBatch();
+    }
+
+    /** A frame with new ids can only show that its batch needs a {@code recall}. So it is skipped once that is known. */
+    private void addRecords(final int first, final int end) {
+        mayBeKnown = recalls.sift(message, first, end, messageGuesses);
+        for (int i = first; i < end; i++) {
+            if (!isNeeded || (mayBeKnown >>> (i - first) & 1) != 0) {
+                named.visit(message, i, messageGuesses, i);
+            }
+        }
     }
 
     /** Adds the record of an id as a separate batch, if the history has one. */
@@ -196,6 +204,7 @@ final class OldRecords {
         final int count = entry.count();
         if (count > 0) {
             handler.apply(commandWindow.wrap(entry.buffer(), count), resultWindow.wrap(entryResults, count));
+            mayBeKnown = -1; // the entry has made records
             copyResults(count);
             Arrays.fill(origins, 0, count, NOBODY);
             entry.clear();

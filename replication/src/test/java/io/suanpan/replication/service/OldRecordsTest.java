@@ -106,9 +106,7 @@ class OldRecordsTest {
 
     private void payOthers(final long firstId) {
         for (long id = firstId; id < firstId + MANY; id += IngressMessage.MAX_COMMANDS) {
-            final List<Command> largest = LongStream.range(id, id + IngressMessage.MAX_COMMANDS).mapToObj(OldRecordsTest::transfer)
-                .toList();
-            send(List.of(largest)).forEach(result -> assertEquals(ResultCode.OK, result.code()));
+            send(List.of(transfers(id, IngressMessage.MAX_COMMANDS))).forEach(result -> assertEquals(ResultCode.OK, result.code()));
         }
     }
 
@@ -150,6 +148,26 @@ class OldRecordsTest {
         }
         assertEquals(expected, codes(send(batches)));
         assertEquals(one.ledger.digest(), other.ledger.digest());
+    }
+
+    /** The old records of the second batch overfill the entry, so the first batch is applied while the second is searched. */
+    @Test
+    void shouldJournalTheSameWhateverTheFiltersPass() {
+        one.history.dropFilter();
+        send(List.of(List.of(open(1), open(2))));
+        payOthers(1_000_000);
+        send(List.of(transfers(1, 3)));
+        send(List.of(List.of(transfer(4), transfer(3))));
+        final List<Command> repeats = new ArrayList<>(transfers(1_000_000, 15));
+        repeats.addAll(transfers(10, 5));
+        final int others = IngressMessage.MAX_COMMANDS - repeats.size();
+        assertEquals(Collections.nCopies(repeats.size(), ResultCode.EXISTS),
+            codes(send(List.of(transfers(10, others), repeats))).subList(others, IngressMessage.MAX_COMMANDS));
+        assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+    }
+
+    private static List<Command> transfers(final long firstId, final int count) {
+        return LongStream.range(firstId, firstId + count).mapToObj(OldRecordsTest::transfer).toList();
     }
 
     private static Command order(final int number, final boolean isOtherForm) {

@@ -1,6 +1,5 @@
 package io.suanpan.engine.ledger.rules;
 
-import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
@@ -9,7 +8,6 @@ import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
-import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Retention;
@@ -29,12 +27,10 @@ public final class Recalls {
     private static final int RECALL = Operation.RECALL.number();
     /** Records that may come between a search on the ledger's thread and the batch that needs it: half of a batch's reserve. */
     private static final int FURTHER = 1 << 15;
-    private static final int REFERENCE = Operation.REFERENCE.number();
-    /** Ids whose memory is read together. */
-    private static final int AHEAD = 128;
 
     private final Books books;
     private final long[] record = new long[RecordHistory.ROW];
+    private final IdSieve sieve = new IdSieve();
     private final NamedRecords named = new NamedRecords();
     private final NamedRecords.Visitor guard = this::guard;
 
@@ -48,8 +44,6 @@ public final class Recalls {
     private boolean isNeeded;
     private boolean areLegsMissing;
     private int weight;
-    private final long[] ahead = new long[2 * AHEAD];
-    private int aheadWords;
 
     public Recalls(final Books books) {
         this.books = books;
@@ -169,42 +163,14 @@ public final class Recalls {
     }
 
     /**
-     * Reads the memory that the searches for the ids of checked frames need first, so that the latencies overlap. Only a hint.
+     * Frames of a {@linkplain IdSieve group} that may name a record, in memory or in the history. Valid until the ledger applies a command.
+     * Members can differ in the frames that they name needlessly.
      *
      * @param guesses has a place for each frame of the window
      */
-    public void readAhead(final FrameWindow commands, final int first, final int end, final FrameGuesses guesses) {
-        final UnsafeBuffer buffer = commands.buffer();
-        final long past = books.retention.pastNs();
-        for (int i = first; i < end; i++) {
-            final int offset = commands.offset(i);
-            if (guesses.has(i)) {
-                addAhead(guesses.lo(i, AttemptIds.OTHER_FORM), guesses.hi(i, AttemptIds.OTHER_FORM), past);
-                addAhead(guesses.lo(i, AttemptIds.NEXT), guesses.hi(i, AttemptIds.NEXT), past);
-            } else if (CommandFrame.operation(buffer, offset) != REFERENCE) {
-                addAhead(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), past);
-            }
-        }
-        touchAhead();
-    }
-
-    private void addAhead(final long idLo, final long idHi, final long past) {
-        if (Retention.mayBePast(idLo, idHi, past)) {
-            ahead[aheadWords++] = idLo;
-            ahead[aheadWords++] = idHi;
-            if (aheadWords == ahead.length) {
-                touchAhead();
-            }
-        }
-    }
-
-    private void touchAhead() {
-        long seen = history.touch(ahead, aheadWords);
-        for (int at = 0; at < aheadWords; at += 2) {
-            seen += books.ids.touch(Mixing.mix(ahead[at], ahead[at + 1]));
-        }
-        ahead[0] = seen; // so that the compiler does not remove the reads
-        aheadWords = 0;
+    public int sift(final FrameWindow commands, final int first, final int end, final FrameGuesses guesses) {
+        sieve.take(commands, first, end, guesses, books.retention.pastNs());
+        return sieve.inHistory(history, Long.MAX_VALUE) | sieve.inMemory(books.ids);
     }
 
     /** Last record that a {@code recall} names if {@link #find} was asked for all ids that may need it. */
