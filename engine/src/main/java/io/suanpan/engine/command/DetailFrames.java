@@ -43,7 +43,7 @@ public final class DetailFrames {
 
     /** Kind of a frame of the operation {@code reference}; 0 = it has a text. */
     public static int kind(final UnsafeBuffer buffer, final int offset) {
-        final int first = buffer.getByte(offset + ReferenceFrames.TEXT);
+        final int first = FrameMemory.getByte(buffer, offset, ReferenceFrames.TEXT);
         return first >= PREVIOUS && first <= BOUNDS ? first : 0;
     }
 

@@ -98,30 +98,26 @@ public final class ReferenceFrames {
         if (DetailFrames.kind(buffer, offset) != 0) {
             return DetailFrames.isValid(buffer, offset) ? null : FrameFault.DETAIL_OUT_OF_RANGE;
         }
-        return isText(buffer, offset + TEXT, MAX_BYTES) ? null : FrameFault.RESERVED_NOT_ZERO;
+        return hasText(buffer, offset) ? null : FrameFault.RESERVED_NOT_ZERO;
     }
 
-    /** Whether some bytes are a text without control characters, and zeros behind it. */
-    private static boolean isText(final UnsafeBuffer buffer, final int at, final int bytes) {
-        final int length = length(buffer, at, bytes);
-        long wrong = length == 0 ? 1 : 0;
-        int i = 0;
-        for (; i + Long.BYTES <= length; i += Long.BYTES) {
-            final long word = buffer.getLong(at + i);
-            wrong |= below(word, ' ') | below(word ^ (EACH_BYTE * DELETE), 1);
+    /** Whether a frame has a text without control characters, and zeros behind it. The text begins in the upper half of a word. */
+    private static boolean hasText(final UnsafeBuffer buffer, final int offset) {
+        long word = (long) FrameMemory.getInt(buffer, offset, TEXT) << Integer.SIZE | (EACH_BYTE * ' ') >>> Integer.SIZE;
+        int next = TEXT + Integer.BYTES;
+        for (; controls(word) == 0 && next < TEXT + MAX_BYTES; next += Long.BYTES) {
+            word = FrameMemory.getLong(buffer, offset, next);
         }
-        for (; i < length; i++) {
-            final byte one = buffer.getByte(at + i);
-            wrong |= (one >= 0 && one < ' ') || one == DELETE ? 1 : 0;
+        long rest = word & -(Long.lowestOneBit(controls(word)) >>> 7);
+        for (; next < TEXT + MAX_BYTES; next += Long.BYTES) {
+            rest |= FrameMemory.getLong(buffer, offset, next);
         }
-        int zero = length;
-        for (; zero + Long.BYTES <= bytes; zero += Long.BYTES) {
-            wrong |= buffer.getLong(at + zero);
-        }
-        for (; zero < bytes; zero++) {
-            wrong |= buffer.getByte(at + zero);
-        }
-        return wrong == 0;
+        return rest == 0 && FrameMemory.getByte(buffer, offset, TEXT) != 0;
+    }
+
+    /** As {@link #below}, for the first control character or zero. */
+    private static long controls(final long word) {
+        return below(word, ' ') | below(word ^ (EACH_BYTE * DELETE), 1);
     }
 
     /**

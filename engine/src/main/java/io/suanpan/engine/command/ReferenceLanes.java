@@ -80,10 +80,9 @@ public final class ReferenceLanes {
         attempt = digit;
         isHashed = usesLanes && wanted >= LEAST && wanted * LANES_A_HASH > size;
         if (isHashed) {
-            for (int lane = 0; !isLoaded && lane < size; lane++) {
-                load(lane);
+            if (!isLoaded) {
+                load();
             }
-            isLoaded = true;
             fillBlocks();
             sha256.hash(size);
         }
@@ -112,17 +111,25 @@ public final class ReferenceLanes {
         return hi;
     }
 
-    private void load(final int lane) {
-        final int length = ReferenceFrames.length(buffer, offsets[lane], ReferenceFrames.MAX_BYTES);
-        final int whole = length / Long.BYTES;
-        final int bits = length % Long.BYTES * Byte.SIZE;
-        lengths[lane] = length;
+    private void load() {
+        Arrays.fill(lengths, 0, size, 0);
         for (int i = 0; i < TEXT_LONGS; i++) {
-            final long bytes = buffer.getLong(offsets[lane] + i * Long.BYTES, ByteOrder.BIG_ENDIAN);
-            final long last = (bytes & ~(-1L >>> bits)) | Long.MIN_VALUE >>> bits;
-            final long word = i < whole ? bytes : i == whole ? last : 0;
-            texts[1 + 2 * i][lane] = (int) (word >>> Integer.SIZE);
-            texts[2 + 2 * i][lane] = (int) word;
+            load(i * Long.BYTES, texts[1 + 2 * i], texts[2 + 2 * i]);
+        }
+        for (int lane = 0; lane < size; lane++) {
+            final int length = Math.min(lengths[lane], LONGEST);
+            texts[1 + length / Integer.BYTES][lane] |= Integer.MIN_VALUE >>> (length % Integer.BYTES * Byte.SIZE);
+        }
+        isLoaded = true;
+    }
+
+    /** Takes eight bytes of each text, and counts those that belong to it. No branch: a processor cannot predict where a text ends. */
+    private void load(final int from, final int[] high, final int[] low) {
+        for (int lane = 0; lane < size; lane++) {
+            final long bytes = buffer.getLong(offsets[lane] + from, ByteOrder.BIG_ENDIAN);
+            high[lane] = (int) (bytes >>> Integer.SIZE);
+            low[lane] = (int) bytes;
+            lengths[lane] += Long.BYTES - Long.numberOfTrailingZeros(bytes) / Byte.SIZE;
         }
     }
 

@@ -24,15 +24,17 @@ final class Sha256Lanes {
     /** Words of a block. */
     static final int WORDS = 16;
 
+    /** With its header, a row fills whole cache lines. So neighbouring rows are aligned alike, and fewer vectors cross a line. */
+    private static final int PADDING = 12;
     private static final int STATE = 8;
     private static final int ROUNDS = 64;
     private static final int[] FIRST_STATE = primes(STATE).map(prime -> fraction(StrictMath.sqrt(prime))).toArray();
     private static final int[] CONSTANTS = primes(ROUNDS).map(prime -> fraction(StrictMath.cbrt(prime))).toArray();
 
     /** The padded blocks, by word and lane. {@link #hash} overwrites them. */
-    final int[][] words = new int[WORDS][LANES];
+    final int[][] words = new int[WORDS][LANES + PADDING];
 
-    private final int[][] state = new int[STATE][LANES];
+    private final int[][] state = new int[STATE][LANES + PADDING];
 
     /** Whether lanes are faster here than the JDK's hash: the processor has wide vectors, and no instructions for SHA. */
     static boolean areFaster() {
