@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.answers;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultDraft;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.Zeros;
@@ -24,10 +25,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ResultWriter {
     private static final int HOLD = Operation.HOLD.number();
     private static final int REVERSE = Operation.REVERSE.number();
-    /** Offset of four bytes that no field of a posting's result uses. */
-    private static final int GAP = MessageHeaderEncoder.ENCODED_LENGTH + PostingResultEncoder.sequenceEncodingOffset() - Integer.BYTES;
-    /** Offset of a byte that is followed by seven unused ones. */
-    private static final int REVERSED = MessageHeaderEncoder.ENCODED_LENGTH + PostingResultEncoder.reversedEncodingOffset();
     private static final short TOMBSTONE = (short) Reversed.TOMBSTONE.number();
 
     private final Books books;
@@ -37,6 +34,9 @@ public final class ResultWriter {
     private final DeclineResultEncoder decline = new DeclineResultEncoder();
     private final AccountResultEncoder account = new AccountResultEncoder();
     private final TransferResultEncoder transfer = new TransferResultEncoder();
+    private final ResultDraft withBalances = new ResultDraft(PostingResultEncoder.TEMPLATE_ID);
+    private final ResultDraft withoutBalances = new ResultDraft(PostingResultEncoder.TEMPLATE_ID);
+    private final ResultDraft transferRow = new ResultDraft(TransferResultEncoder.TEMPLATE_ID);
 
     public ResultWriter(final Books books, final Ruling ruling) {
         this.books = books;
@@ -47,7 +47,7 @@ public final class ResultWriter {
     public void done(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         if (ruling.reversed == TOMBSTONE) {
             plain(commands, command, results, result, ResultCode.OK);
-            posting.reversed(TOMBSTONE);
+            posting(results, result).reversed(TOMBSTONE);
         } else {
             posted(commands, command, results, result);
         }
@@ -55,35 +55,34 @@ public final class ResultWriter {
 
     /** Amount, and both accounts' balances after it. */
     private void posted(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
-        results.putLong(result + REVERSED, 0);
-        results.putInt(result + GAP, 0);
         final long[] rows = books.accounts.rows;
         final int debit = ruling.debitRow;
         final int credit = ruling.creditRow;
-        start(commands, command, results, result, ResultCode.OK, ResultFrame.BALANCES)
-            .sequence(CommandFrame.sequence(commands, command))
-            .timestamp(CommandFrame.timestamp(commands, command) - ruling.earlierNs)
-            .amount(ruling.amount)
-            .debitAccountId(rows[debit + AccountTable.ID])
-            .debitVersion(rows[debit + AccountTable.VERSION])
-            .debitDebitsPending(rows[debit + AccountTable.DEBITS_PENDING])
-            .debitDebitsPosted(rows[debit + AccountTable.DEBITS_POSTED])
-            .debitCreditsPending(rows[debit + AccountTable.CREDITS_PENDING])
-            .debitCreditsPosted(rows[debit + AccountTable.CREDITS_POSTED])
-            .creditAccountId(rows[credit + AccountTable.ID])
-            .creditVersion(rows[credit + AccountTable.VERSION])
-            .creditDebitsPending(rows[credit + AccountTable.DEBITS_PENDING])
-            .creditDebitsPosted(rows[credit + AccountTable.DEBITS_POSTED])
-            .creditCreditsPending(rows[credit + AccountTable.CREDITS_PENDING])
-            .creditCreditsPosted(rows[credit + AccountTable.CREDITS_POSTED])
-            .reversed((short) ruling.reversed)
-            .debitAvailable(books.accounts.available(debit))
-            .creditAvailable(books.accounts.available(credit));
+        start(withBalances, commands, command, ResultCode.OK, ResultFrame.BALANCES)
+            .putLong(PostingResultEncoder.sequenceEncodingOffset(), CommandFrame.sequence(commands, command))
+            .putLong(PostingResultEncoder.timestampEncodingOffset(), CommandFrame.timestamp(commands, command) - ruling.earlierNs)
+            .putLong(PostingResultEncoder.amountEncodingOffset(), ruling.amount)
+            .putLong(PostingResultEncoder.debitAccountIdEncodingOffset(), rows[debit + AccountTable.ID])
+            .putLong(PostingResultEncoder.debitVersionEncodingOffset(), rows[debit + AccountTable.VERSION])
+            .putLong(PostingResultEncoder.debitDebitsPendingEncodingOffset(), rows[debit + AccountTable.DEBITS_PENDING])
+            .putLong(PostingResultEncoder.debitDebitsPostedEncodingOffset(), rows[debit + AccountTable.DEBITS_POSTED])
+            .putLong(PostingResultEncoder.debitCreditsPendingEncodingOffset(), rows[debit + AccountTable.CREDITS_PENDING])
+            .putLong(PostingResultEncoder.debitCreditsPostedEncodingOffset(), rows[debit + AccountTable.CREDITS_POSTED])
+            .putLong(PostingResultEncoder.creditAccountIdEncodingOffset(), rows[credit + AccountTable.ID])
+            .putLong(PostingResultEncoder.creditVersionEncodingOffset(), rows[credit + AccountTable.VERSION])
+            .putLong(PostingResultEncoder.creditDebitsPendingEncodingOffset(), rows[credit + AccountTable.DEBITS_PENDING])
+            .putLong(PostingResultEncoder.creditDebitsPostedEncodingOffset(), rows[credit + AccountTable.DEBITS_POSTED])
+            .putLong(PostingResultEncoder.creditCreditsPendingEncodingOffset(), rows[credit + AccountTable.CREDITS_PENDING])
+            .putLong(PostingResultEncoder.creditCreditsPostedEncodingOffset(), rows[credit + AccountTable.CREDITS_POSTED])
+            .putByte(PostingResultEncoder.reversedEncodingOffset(), ruling.reversed)
+            .putLong(PostingResultEncoder.debitAvailableEncodingOffset(), books.accounts.available(debit))
+            .putLong(PostingResultEncoder.creditAvailableEncodingOffset(), books.accounts.available(credit))
+            .copyTo(results, result);
     }
 
     /** Adds to the decline that was written last why its id is burnt, its leg, and the figures of a declined amount. */
     public void why(final UnsafeBuffer results, final int result) {
-        posting.reason(ruling.reason).leg((short) ruling.leg);
+        posting(results, result).reason(ruling.reason).leg((short) ruling.leg);
         if (ruling.isByAmount()) {
             decline.wrapAndApplyHeader(results, result, header)
                 .amount(ruling.amount).available(ruling.available).ruleLimit(ruling.limit);
@@ -94,23 +93,23 @@ public final class ResultWriter {
     public void plain(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
         final ResultCode code) {
-        clear(results, result);
-        start(commands, command, results, result, code, 0)
-            .sequence(CommandFrame.sequence(commands, command))
-            .timestamp(CommandFrame.timestamp(commands, command));
+        start(withoutBalances, commands, command, code, 0)
+            .putLong(PostingResultEncoder.sequenceEncodingOffset(), CommandFrame.sequence(commands, command))
+            .putLong(PostingResultEncoder.timestampEncodingOffset(), CommandFrame.timestamp(commands, command))
+            .copyTo(results, result);
     }
 
     /** Writes the version that {@code set_rule} has set. */
     public void ruleSet(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         plain(commands, command, results, result, ResultCode.OK);
-        posting.amount(ruling.amount);
+        posting(results, result).amount(ruling.amount);
     }
 
     /** Writes the digest that the next checkpoint must name. */
     public void checkpoint(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final long digest) {
         plain(commands, command, results, result, ResultCode.OK);
-        posting.idLo(CommandFrame.sequence(commands, command)).idHi(digest);
+        posting(results, result).idLo(CommandFrame.sequence(commands, command)).idHi(digest);
     }
 
     /** Writes the first result of a repeated transfer-like command. */
@@ -119,8 +118,8 @@ public final class ResultWriter {
         final int record) {
         final long[] words = books.records.words;
         final int at = books.records.at(record);
-        clear(results, result);
-        start(commands, command, results, result, ResultCode.EXISTS, ResultFrame.REPLAYED)
+        plain(commands, command, results, result, ResultCode.EXISTS);
+        posting(results, result).marks((short) ResultFrame.REPLAYED)
             .sequence(RecordKeys.sequence(books.records, at))
             .timestamp(words[at + RecordTable.TIMESTAMP])
             .amount(words[at + RecordTable.AMOUNT])
@@ -130,8 +129,8 @@ public final class ResultWriter {
     /** Writes the first result of a repeated {@code open_account}. */
     public void reopened(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final int row) {
-        clear(results, result);
-        start(commands, command, results, result, ResultCode.EXISTS, ResultFrame.REPLAYED)
+        plain(commands, command, results, result, ResultCode.EXISTS);
+        posting(results, result).marks((short) ResultFrame.REPLAYED)
             .sequence(books.accounts.details[row + AccountTable.SEQUENCE])
             .timestamp(books.accounts.details[row + AccountTable.TIMESTAMP]);
     }
@@ -141,7 +140,7 @@ public final class ResultWriter {
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final int row) {
         final long[] rows = books.accounts.rows;
         final long[] details = books.accounts.details;
-        clear(results, result);
+        Zeros.put(results, result, ResultFrame.BYTES);
         account.wrapAndApplyHeader(results, result, header)
             .operation((short) CommandFrame.operation(commands, command))
             .sequence(CommandFrame.sequence(commands, command))
@@ -199,7 +198,7 @@ public final class ResultWriter {
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
         final RecordTable records, final int record) {
         row(results, result, records, record);
-        transfer.operation((short) CommandFrame.operation(commands, command))
+        transfer.wrap(results, result + MessageHeaderEncoder.ENCODED_LENGTH).operation((short) CommandFrame.operation(commands, command))
             .sequence(CommandFrame.sequence(commands, command))
             .timestamp(CommandFrame.timestamp(commands, command));
     }
@@ -209,31 +208,32 @@ public final class ResultWriter {
         final long[] words = records.words;
         final int at = records.at(record);
         final int rule = RecordRows.rule(words, at);
-        clear(results, result);
-        transfer.wrapAndApplyHeader(results, result, header)
-            .idLo(words[at + RecordTable.ID_LO])
-            .idHi(words[at + RecordTable.ID_HI])
-            .amount(words[at + RecordTable.AMOUNT])
-            .debitAccountId(accountId(records.debitOrdinal(at)))
-            .creditAccountId(accountId(records.creditOrdinal(at)))
-            .referenceLo(words[at + RecordTable.REFERENCE_LO])
-            .referenceHi(words[at + RecordTable.REFERENCE_HI])
-            .userData128Lo(words[at + RecordTable.USER_DATA_128_LO])
-            .userData128Hi(words[at + RecordTable.USER_DATA_128_HI])
-            .userData64(words[at + RecordTable.USER_DATA_64])
-            .userData32(records.userData32(at) & 0xFFFF_FFFFL)
-            .timeoutS(rule == FeeRules.NONE ? records.timeoutS(at) & 0xFFFF_FFFFL : books.feeRules.version(rule))
-            .ledger(records.ledger(at) & 0xFFFF_FFFFL)
-            .code(records.code(at))
-            .flags(records.flags(at))
-            .kind((short) records.kind(at))
-            .status((short) records.status(at))
-            .bookDate(records.bookDate(at))
-            .recordTimestamp(words[at + RecordTable.TIMESTAMP])
-            .overcaptureBps(records.overcaptureBps(at))
-            .remaining(remaining(records, at))
-            .recordSequence(RecordKeys.sequence(records, at))
-            .available(RecordKeys.key(records, at));
+        transferRow
+            .putLong(TransferResultEncoder.idLoEncodingOffset(), words[at + RecordTable.ID_LO])
+            .putLong(TransferResultEncoder.idHiEncodingOffset(), words[at + RecordTable.ID_HI])
+            .putLong(TransferResultEncoder.amountEncodingOffset(), words[at + RecordTable.AMOUNT])
+            .putLong(TransferResultEncoder.debitAccountIdEncodingOffset(), accountId(records.debitOrdinal(at)))
+            .putLong(TransferResultEncoder.creditAccountIdEncodingOffset(), accountId(records.creditOrdinal(at)))
+            .putLong(TransferResultEncoder.referenceLoEncodingOffset(), words[at + RecordTable.REFERENCE_LO])
+            .putLong(TransferResultEncoder.referenceHiEncodingOffset(), words[at + RecordTable.REFERENCE_HI])
+            .putLong(TransferResultEncoder.userData128LoEncodingOffset(), words[at + RecordTable.USER_DATA_128_LO])
+            .putLong(TransferResultEncoder.userData128HiEncodingOffset(), words[at + RecordTable.USER_DATA_128_HI])
+            .putLong(TransferResultEncoder.userData64EncodingOffset(), words[at + RecordTable.USER_DATA_64])
+            .putInt(TransferResultEncoder.userData32EncodingOffset(), records.userData32(at))
+            .putInt(TransferResultEncoder.timeoutSEncodingOffset(),
+                rule == FeeRules.NONE ? records.timeoutS(at) : books.feeRules.version(rule))
+            .putInt(TransferResultEncoder.ledgerEncodingOffset(), records.ledger(at))
+            .putShort(TransferResultEncoder.codeEncodingOffset(), records.code(at))
+            .putShort(TransferResultEncoder.flagsEncodingOffset(), records.flags(at))
+            .putByte(TransferResultEncoder.kindEncodingOffset(), records.kind(at))
+            .putByte(TransferResultEncoder.statusEncodingOffset(), records.status(at))
+            .putInt(TransferResultEncoder.bookDateEncodingOffset(), records.bookDate(at))
+            .putLong(TransferResultEncoder.recordTimestampEncodingOffset(), words[at + RecordTable.TIMESTAMP])
+            .putShort(TransferResultEncoder.overcaptureBpsEncodingOffset(), records.overcaptureBps(at))
+            .putLong(TransferResultEncoder.remainingEncodingOffset(), remaining(records, at))
+            .putLong(TransferResultEncoder.recordSequenceEncodingOffset(), RecordKeys.sequence(records, at))
+            .putLong(TransferResultEncoder.availableEncodingOffset(), RecordKeys.key(records, at))
+            .copyTo(results, result);
     }
 
     /** Remaining amount of a live hold, or refunded amount of a posting. */
@@ -249,18 +249,18 @@ public final class ResultWriter {
         return ordinal == 0 ? 0 : books.accounts.rows[AccountTable.rowOf(ordinal)];
     }
 
-    private PostingResultEncoder start(
-        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
-        final ResultCode code, final int marks) {
-        return posting.wrapAndApplyHeader(results, result, header)
-            .operation((short) CommandFrame.operation(commands, command))
-            .marks((short) marks)
-            .resultCode(code.number())
-            .idLo(CommandFrame.idLo(commands, command))
-            .idHi(CommandFrame.idHi(commands, command));
+    /** Encoder that changes a result which is written. */
+    private PostingResultEncoder posting(final UnsafeBuffer results, final int result) {
+        return posting.wrap(results, result + MessageHeaderEncoder.ENCODED_LENGTH);
     }
 
-    private static void clear(final UnsafeBuffer results, final int result) {
-        Zeros.put(results, result, ResultFrame.BYTES);
+    private static ResultDraft start(
+        final ResultDraft draft, final UnsafeBuffer commands, final int command, final ResultCode code, final int marks) {
+        return draft
+            .putByte(PostingResultEncoder.operationEncodingOffset(), CommandFrame.operation(commands, command))
+            .putByte(PostingResultEncoder.marksEncodingOffset(), marks)
+            .putShort(PostingResultEncoder.resultCodeEncodingOffset(), code.number())
+            .putLong(PostingResultEncoder.idLoEncodingOffset(), CommandFrame.idLo(commands, command))
+            .putLong(PostingResultEncoder.idHiEncodingOffset(), CommandFrame.idHi(commands, command));
     }
 }

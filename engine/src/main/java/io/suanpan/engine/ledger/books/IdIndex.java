@@ -89,9 +89,9 @@ public final class IdIndex {
         int found = NONE;
         int bucket = home(hash);
         while (true) {
-            for (int i = bucket; i < bucket + ENTRIES; i++) {
-                final long entry = words[i];
-                if (((entry ^ (hash << HASH_SHIFT)) >>> HASH_SHIFT) == 0 && isLive(entry)) {
+            for (int rest = matches(bucket, hash); rest != 0; rest &= rest - 1) {
+                final long entry = words[bucket + Integer.numberOfTrailingZeros(rest)];
+                if (isLive(entry)) {
                     final int record = record(entry);
                     if (records.hasId(record, idLo, idHi)) {
                         final int at = records.at(record);
@@ -112,9 +112,9 @@ public final class IdIndex {
     /** The record that the first bucket names for a hash, which the record may not confirm, or {@link #NONE}. */
     public int candidate(final long hash) {
         final int bucket = home(hash);
-        for (int i = bucket; i < bucket + ENTRIES; i++) {
-            final long entry = words[i];
-            if (((entry ^ (hash << HASH_SHIFT)) >>> HASH_SHIFT) == 0 && isLive(entry)) {
+        for (int rest = matches(bucket, hash); rest != 0; rest &= rest - 1) {
+            final long entry = words[bucket + Integer.numberOfTrailingZeros(rest)];
+            if (isLive(entry)) {
                 return record(entry);
             }
         }
@@ -183,15 +183,24 @@ public final class IdIndex {
         words[at] = word;
     }
 
+    /** A bit for each entry of a bucket that has a hash. Constant bounds let the compiler unroll the loop, and it has no branch. */
+    private int matches(final int bucket, final long hash) {
+        int matches = 0;
+        for (int i = 0; i < ENTRIES; i++) {
+            matches |= (int) ((((words[bucket + i] ^ (hash << HASH_SHIFT)) >>> HASH_SHIFT) - 1) >>> (Long.SIZE - 1)) << i;
+        }
+        return matches;
+    }
+
     private boolean placed(final int bucket, final long entry) {
         int free = NONE;
-        for (int i = bucket; i < bucket + ENTRIES; i++) {
-            free = isLive(words[i]) ? free : i;
+        for (int i = 0; i < ENTRIES; i++) {
+            free = isLive(words[bucket + i]) ? free : i;
         }
         if (free == NONE) {
             return false;
         }
-        put(free, entry);
+        put(bucket + free, entry);
         return true;
     }
 
@@ -215,7 +224,7 @@ public final class IdIndex {
 
     private boolean wentOn(final int bucket) {
         final long word = words[bucket + WENT_ON];
-        return word != 0 && (word >= ONE_KEPT_WENT_ON || records.isRemembered(word));
+        return word >= ONE_KEPT_WENT_ON || records.isRemembered(word);
     }
 
     private int home(final long hash) {

@@ -171,10 +171,8 @@ public final class RecordTable {
 
     public void advance() {
         inserted++;
-        head = head + 1 == ringRows ? 0 : head + 1;
-        if (size < window) {
-            size++;
-        }
+        head = wrapped(head + 1 - ringRows);
+        size += (size - window) >>> (Integer.SIZE - 1);
     }
 
     public long inserted() {
@@ -216,8 +214,7 @@ public final class RecordTable {
 
     /** Number of records in the ring that are younger than one of them. */
     int younger(final int row) {
-        final int distance = head - 1 - row;
-        return distance < 0 ? distance + ringRows : distance;
+        return wrapped(head - 1 - row);
     }
 
     /** Ordinal of the record that was inserted last. */
@@ -238,8 +235,11 @@ public final class RecordTable {
 
     /** Row of a record that the ring still has. */
     public int rowOf(final long ordinal) {
-        final int row = head - 1 - (int) ((inserted - ordinal) & NUMBERS);
-        return row < 0 ? row + ringRows : row;
+        return wrapped(head - 1 - (int) ((inserted - ordinal) & NUMBERS));
+    }
+
+    private int wrapped(final int row) {
+        return row + (row >> (Integer.SIZE - 1) & ringRows); // a branch would discard the compiled ledger when the ring first wraps
     }
 
     /** Whether a row exists and is in use, in the ring or behind it. */
