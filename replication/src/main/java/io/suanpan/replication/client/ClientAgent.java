@@ -20,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ClientAgent implements ClusterSession.Events {
     private static final int MESSAGES_A_CYCLE = 16;
     private static final long KEEP_ALIVE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long UNUSED_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int ALIGNMENT = 64;
 
     final FullDisks disks;
@@ -42,6 +43,7 @@ final class ClientAgent implements ClusterSession.Events {
     private boolean isSessionOver;
     private Throwable thrownByHandler;
     private long nowNs;
+    private long sentNs;
     private long prepared;
     private long gapAt;
     private long keepAliveDueNs;
@@ -56,6 +58,7 @@ final class ClientAgent implements ClusterSession.Events {
         this.status = status;
         this.clock = context.clock();
         this.disks = new FullDisks(clock.nanoTime());
+        this.sentNs = clock.nanoTime();
         this.deadlineNs = context.deadlineNs();
         this.keepAliveNs = context.keepAliveNs;
         this.backoff = new Backoff(context.shortestBackoffNs, context.longestBackoffNs);
@@ -75,6 +78,11 @@ final class ClientAgent implements ClusterSession.Events {
     /** Whether all batches have been answered. Any thread. */
     boolean isOver() {
         return isOver;
+    }
+
+    /** Whether the session is open, and has had no batch for a while. */
+    boolean isUnused() {
+        return status.state == ClientState.CONNECTED && nowNs - sentNs > UNUSED_NS && intake.inFlight() == 0;
     }
 
     /** Does the pending work, and returns its amount. Do not call it when {@link #isOver()} returns true. */
@@ -202,6 +210,7 @@ final class ClientAgent implements ClusterSession.Events {
     }
 
     private void onSent(final long correlationId) {
+        sentNs = nowNs;
         if (inFlight.onSent()) {
             ClusterClientStatus.add(status.resent, inFlight.count(correlationId));
         }

@@ -8,8 +8,11 @@ import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 import io.suanpan.engine.ring.ThreadEnd;
+import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.wire.DiskNotice;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -35,12 +38,15 @@ import org.agrona.concurrent.IdleStrategy;
  * engine.
  */
 public final class ClusterClient implements Submitter, AutoCloseable {
+    private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final Intake intake;
     private final ClusterClientStatus status;
     private final ClientAgent agent;
     private final long closeWaitNs;
     private final CountDownLatch working = new CountDownLatch(1);
     private final Thread thread;
+    private volatile boolean sleeps;
 
     /**
      * Starts a client. It accepts batches at once, while it searches for the leader.
@@ -57,7 +63,8 @@ public final class ClusterClient implements Submitter, AutoCloseable {
             thread = null;
         } else {
             final IdleStrategy idle = context.idleStrategy.get();
-            thread = new Thread(() -> run(idle), "suanpan-cluster-client");
+            final boolean maySleep = idle instanceof RestingIdleStrategy; // a strategy of the caller decides alone
+            thread = new Thread(() -> run(idle, maySleep), "suanpan-cluster-client");
             thread.setDaemon(true);
             thread.start();
         }
@@ -75,7 +82,11 @@ public final class ClusterClient implements Submitter, AutoCloseable {
         if (fullMember() != DiskNotice.NONE && (batch.operations() & Operation.BOOKINGS) != 0) {
             return Submission.READ_ONLY;
         }
-        return intake.submit(batch, handler);
+        final Submission submission = intake.submit(batch, handler);
+        if (sleeps) { // the claim was atomic: either the client's thread sees it, or this one sees the sleep
+            LockSupport.unpark(thread);
+        }
+        return submission;
     }
 
     /**
@@ -128,13 +139,27 @@ public final class ClusterClient implements Submitter, AutoCloseable {
         }
     }
 
-    private void run(final IdleStrategy idle) {
+    private void run(final IdleStrategy idle, final boolean maySleep) {
         try {
             while (!agent.isOver()) {
-                idle.idle(agent.doWork());
+                final int work = agent.doWork();
+                if (work == 0 && maySleep && agent.isUnused()) {
+                    sleep();
+                } else {
+                    idle.idle(work);
+                }
             }
         } finally {
             working.countDown();
         }
+    }
+
+    /** Sleeps until a batch comes, or the session needs a look. The client of a follower is often unused while its process is busy. */
+    private void sleep() {
+        sleeps = true;
+        if (intake.inFlight() == 0) {
+            LockSupport.parkNanos(this, SLEEP_NS);
+        }
+        sleeps = false;
     }
 }

@@ -54,7 +54,7 @@ public record DriverClock(NanoClock nanoClock, EpochClock epochClock, long silen
     public MediaDriver.Context driver() {
         return new MediaDriver.Context()
             .nameResolver(LastAddresses.OF_THIS_PROCESS)
-            .asyncExecutorIdleStrategy(new RestingIdleStrategy(new SleepingMillisIdleStrategy(1))) // no command passes this thread
+            .asyncExecutorIdleStrategy(new RestingIdleStrategy(new SleepingMillisIdleStrategy(4))) // no command passes this thread
             .nanoClock(nanoClock)
             .epochClock(epochClock)
             .clientLivenessTimeoutNs(silenceNs)

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -191,8 +192,7 @@ public final class JournalFeed implements Feed {
     }
 
     private void run() {
-        final IdleStrategy idling = new RestingIdleStrategy(
-            new BackoffIdleStrategy(0, 10, TimeUnit.MICROSECONDS.toNanos(50), MAX_PARK_NS));
+        final IdleStrategy idling = new RestingIdleStrategy(new SleepingIdleStrategy(MAX_PARK_NS)); // no answer waits for this thread
         try {
             while (true) {
                 final boolean last = closing;

@@ -16,7 +16,8 @@ public final class NetworkContext extends Context<NetworkContext> {
     private static final int MOST_MTU_BYTES = 65_504;
     /** The largest message is an eighth of a term. */
     private static final int TERM_PARTS = 8;
-    private static final int MAX_SPINS = 10;
+    /** None: each look for work makes system calls, and the thread that brings the work may need this core. */
+    private static final int MAX_SPINS = 0;
     private static final int MAX_YIELDS = 20;
     private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 

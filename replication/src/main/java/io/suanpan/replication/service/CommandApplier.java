@@ -251,7 +251,9 @@ public final class CommandApplier {
         }
         progress.publish(ledger, logPosition);
         counts.add(resultWindow.wrap(results, count));
-        answer(count, caller);
+        if (caller.wantsAnswers()) {
+            answer(count, caller);
+        }
         ledger.rows().freeAll();
     }
 

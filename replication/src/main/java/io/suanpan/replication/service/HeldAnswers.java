@@ -53,6 +53,11 @@ final class HeldAnswers implements MessageSender {
     }
 
     @Override
+    public boolean wantsAnswers() {
+        return session.wantsAnswers();
+    }
+
+    @Override
     public boolean completes(final ResultBatch results, final long correlationId, final long firstSequence) {
         final boolean isWanted = session.wantsOldRows();
         if (isWanted) {

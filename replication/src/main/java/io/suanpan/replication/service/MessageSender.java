@@ -8,6 +8,11 @@ public interface MessageSender {
     /** Key and permissions of the caller, see {@link Principal}. They are the same on every node. */
     long principal();
 
+    /** Whether answers reach the sender from here. If not, they need not be made. */
+    default boolean wantsAnswers() {
+        return true;
+    }
+
     /**
      * Sends one answer, or a part of it. Must not wait, and must not keep the buffer.
      *

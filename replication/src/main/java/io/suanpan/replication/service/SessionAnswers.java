@@ -58,8 +58,13 @@ final class SessionAnswers implements HeldAnswers.Session {
     }
 
     @Override
+    public boolean wantsAnswers() {
+        return aeron != null && !lost;
+    }
+
+    @Override
     public boolean wantsOldRows() {
-        return aeron != null && !lost && session.responseStreamId() != EgressMessage.MEMBER_STREAM;
+        return wantsAnswers() && session.responseStreamId() != EgressMessage.MEMBER_STREAM;
     }
 
     @Override
@@ -92,7 +97,7 @@ final class SessionAnswers implements HeldAnswers.Session {
 
     @Override
     public void onAnswer(final DirectBuffer buffer, final int offset, final int length) {
-        if (aeron == null || lost) {
+        if (!wantsAnswers()) {
             return;
         }
         if (queue.isEmpty() && publication != null && send(buffer, offset, length)) {

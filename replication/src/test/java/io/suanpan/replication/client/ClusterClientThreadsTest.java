@@ -13,6 +13,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Client with its own thread, shared by many threads. */
@@ -56,6 +57,18 @@ class ClusterClientThreadsTest {
         assertEquals(SUBMITTERS * BATCHES * 3, counting.answered.get(), "closing waits for answers");
         assertEquals(0, counting.unknown.get());
         assertEquals(SUBMITTERS * BATCHES * 3, cluster.ledger().sequence());
+    }
+
+    @Test
+    void shouldSleepWhileUnusedAndAnswerAfterwards() {
+        try (ClusterClient client = new ClusterClient(new ClusterClientContext().ringCommands(8_192), new EchoSessions())) {
+            for (int round = 0; round < 3; round++) {
+                Await.until("asleep",
+                    () -> Thread.getAllStackTraces().keySet().stream().map(LockSupport::getBlocker).anyMatch(client::equals));
+                run(client, 1);
+            }
+        }
+        assertEquals(9, counting.answered.get());
     }
 
     private void submitAll(final ClusterClient client, final long firstId) {
