@@ -7,6 +7,7 @@ import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiMethod;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,8 +100,17 @@ public final class Compatibility {
         type.getConstructors().stream().filter(each -> wasApi(each.getOldConstructor()))
             .forEach(each -> add(name + text(each).substring(each.getName().length()), each));
         type.getMethods().stream().filter(each -> wasApi(each.getOldMethod())).forEach(each -> add(name + "." + text(each), each));
+        type.getMethods().stream().filter(each -> wasApi(each.getOldMethod()) && isGone(type, each))
+            .forEach(each -> breaks.add(commit + " " + name + "." + text(each) + " METHOD_REMOVED"));
         type.getFields().stream().filter(each -> wasApi(each.getOldFieldOptional()))
             .forEach(each -> add(name + "." + each.getName(), each));
+    }
+
+    /** Whether a type neither declares nor inherits a method that it had. japicmp overlooks some that an internal interface declared. */
+    private static boolean isGone(final JApiClass type, final JApiMethod method) {
+        return method.getChangeStatus() == JApiChangeStatus.REMOVED && type.getNewClass().stream()
+            .flatMap(now -> Arrays.stream(now.getMethods())).noneMatch(each -> each.getName().equals(method.getName())
+                && each.getSignature().equals(method.getOldMethod().orElseThrow().getSignature()));
     }
 
     /** A new member counts too: an abstract one breaks the classes that implement its type. */

@@ -194,6 +194,16 @@ public final class DiskHistory implements RecordHistory {
         return fault != null || store.lost() > 0 ? RecordHistory.super.sift(ids, count, upTo) : store.sift(ids, count, upTo);
     }
 
+    /**
+     * Reads the memory that a search for an id needs first. Returns a meaningless number.
+     *
+     * @deprecated a search does not need it
+     */
+    @Deprecated
+    public long touch(final long idLo, final long idHi) {
+        return store.mayHave(idHi, idLo, Long.MAX_VALUE) ? 1 : 0;
+    }
+
     @Override
     public boolean mayHave(final long idLo, final long idHi, final long upTo) {
         return store.mayHave(idHi, idLo, upTo);
