@@ -43,6 +43,11 @@ final class LogReader implements FragmentHandler, MessageSender {
     }
 
     @Override
+    public boolean wantsAnswers() {
+        return false;
+    }
+
+    @Override
     public void onAnswer(final DirectBuffer buffer, final int offset, final int length) {
         // The leader answers.
     }
