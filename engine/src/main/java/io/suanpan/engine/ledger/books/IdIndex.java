@@ -109,6 +109,16 @@ public final class IdIndex {
         }
     }
 
+    /** False if no id with a hash has a record. Quicker than {@link #find}, and true for about one of a million other hashes. */
+    public boolean mayHave(final long hash) {
+        for (int bucket = home(hash); matches(bucket, hash) == 0; bucket = next(bucket)) {
+            if (!wentOn(bucket)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The record that the first bucket names for a hash, which the record may not confirm, or {@link #NONE}. */
     public int candidate(final long hash) {
         final int bucket = home(hash);

@@ -22,8 +22,9 @@ final class FirstPayments {
     private final OpenBatch batch;
     private final Recalls recalls;
     private final GuessedIds guesser = new GuessedIds();
-    private final FrameGuesses guesses = new FrameGuesses(GROUP);
+    private final FrameGuesses own = new FrameGuesses(GROUP);
     private final long[] hashes = new long[IDS * GROUP];
+    private final boolean[] isGuessed = new boolean[GROUP];
 
     /** Sequence of the first reference of the group. */
     private long first;
@@ -55,7 +56,7 @@ final class FirstPayments {
         if (place >= touched) {
             touch(place);
         }
-        return guesses.has(place) && isUnknown(place, AttemptIds.OTHER_FORM) && isUnknown(place, AttemptIds.NEXT);
+        return isGuessed[place] && !index.mayHave(hashes[IDS * place]) && !index.mayHave(hashes[IDS * place + 1]);
     }
 
     private void prepare(final int reference) {
@@ -63,15 +64,16 @@ final class FirstPayments {
         final int from = batch.index(reference);
         final FrameGuesses given = recalls.guessesOf(entry.buffer());
         count = Math.min(GROUP, batch.end(reference) - from);
-        if (given != null && given.has(reference >> CommandFrame.SHIFT)) {
-            for (int place = 0; place < count; place++) {
-                guesses.copy(place, given, entry.offset(from + place) >> CommandFrame.SHIFT);
-            }
-        } else {
-            guesser.guess(entry, from, from + count, guesses);
+        final boolean areGiven = given != null && given.has(reference >> CommandFrame.SHIFT);
+        if (!areGiven) {
+            guesser.guess(entry, from, from + count, own);
         }
-        for (int at = 0; at < IDS * count; at++) {
-            hashes[at] = Mixing.mix(guesses.lo(at / IDS, at % IDS), guesses.hi(at / IDS, at % IDS));
+        final FrameGuesses source = areGiven ? given : own;
+        for (int place = 0; place < count; place++) {
+            final int at = areGiven ? entry.offset(from + place) >> CommandFrame.SHIFT : place;
+            isGuessed[place] = source.has(at);
+            hashes[IDS * place] = Mixing.mix(source.lo(at, AttemptIds.OTHER_FORM), source.hi(at, AttemptIds.OTHER_FORM));
+            hashes[IDS * place + 1] = Mixing.mix(source.lo(at, AttemptIds.NEXT), source.hi(at, AttemptIds.NEXT));
         }
         touched = 0;
     }
@@ -83,9 +85,5 @@ final class FirstPayments {
             seen += index.touch(hashes[at]);
         }
         sink += seen;
-    }
-
-    private boolean isUnknown(final int place, final int which) {
-        return index.find(hashes[IDS * place + which], guesses.lo(place, which), guesses.hi(place, which)) == IdIndex.NONE;
     }
 }

@@ -56,12 +56,6 @@ public final class FrameGuesses {
         return words[WORDS * place + 2 * which + 1];
     }
 
-    void copy(final int place, final FrameGuesses source, final int from) {
-        for (int word = 0; word < WORDS; word++) {
-            words[WORDS * place + word] = source.words[WORDS * from + word];
-        }
-    }
-
     void put(final int place, final int which, final long lo, final long hi) {
         words[WORDS * place + 2 * which] = lo;
         words[WORDS * place + 2 * which + 1] = hi;
