@@ -21,8 +21,17 @@ record IdHash(long salt) {
     int of(final byte[] text, final int at, final int length) {
         long hash = salt;
         for (int i = at; i < at + length; i++) {
-            hash = (hash ^ Byte.toUnsignedLong(text[i])) * FNV_PRIME;
+            hash = add(hash, Byte.toUnsignedInt(text[i]));
         }
+        return finish(hash);
+    }
+
+    /** Adds an unsigned byte to the unfinished hash of a text, which begins as the salt. */
+    static long add(final long hash, final int value) {
+        return (hash ^ value) * FNV_PRIME;
+    }
+
+    static int finish(final long hash) {
         return (int) Mixing.mix(hash);
     }
 

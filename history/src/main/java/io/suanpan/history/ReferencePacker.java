@@ -5,7 +5,8 @@ import static io.suanpan.history.ReferenceBlock.WIDTH_BITS;
 
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ReferenceHasher;
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
@@ -14,9 +15,12 @@ final class ReferencePacker {
     /** Most bytes of a block: each reference has its text, and six numbers of less than 10 bytes. */
     static final int MOST_BYTES = 512 + ReferenceBlock.MOST * (ReferenceFrames.MAX_BYTES + 6 * 10);
 
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final int MOST_PUT = Long.SIZE - Byte.SIZE;
+
     private final ReferenceRing ring;
     private final DerivedOperations derived;
-    private final ByteBuffer block = ByteBuffer.allocate(MOST_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    private final byte[] block = new byte[MOST_BYTES];
     private final int[] lengths = new int[ReferenceBlock.MOST];
     private final boolean[] isUsed = new boolean[BYTE_VALUES];
     /** Place of each byte in the alphabet. */
@@ -28,7 +32,10 @@ final class ReferencePacker {
 
     private int shortest;
     private int longest;
-    /** Bits that are not in the block yet. */
+    /** Number of the first bytes that all texts have in common, such as a date. They are looked at only once. */
+    private int prefix;
+    /** Whole bytes of the block, and the bits after them. */
+    private int end;
     private long open;
     private int openBits;
 
@@ -44,35 +51,49 @@ final class ReferencePacker {
         Arrays.fill(isUsed, false);
         Arrays.fill(least, BYTE_VALUES);
         Arrays.fill(largest, 0);
-        shortest = ReferenceFrames.MAX_BYTES;
-        longest = 0;
+        measure(first, count);
+        final long begun = survey(ring.textAt(first), 0, prefix, hash.salt());
         for (int i = 0; i < count; i++) {
             final long number = first + i;
-            lengths[i] = ring.length(number);
-            survey(ring.textAt(number), lengths[i]);
-            hashes[i] = hash.of(ring.texts(), ring.textAt(number), lengths[i]);
+            hashes[i] = IdHash.finish(survey(ring.textAt(number), prefix, lengths[i], begun));
             lastNs = Math.max(lastNs, Referenced.lastNs(ring.timestamp(number), ring.stepNs(number), ring.legs(number)));
         }
         putHeader(count, ring.timestamp(first));
         putReferences(first, count);
-        block.putLong(open).putLong(0);
-        return new ReferenceCatalog.OpenBlock(Arrays.copyOf(block.array(), block.position()), hashes, lastNs);
+        WORDS.set(block, end + 1, 0L);
+        return new ReferenceCatalog.OpenBlock(Arrays.copyOf(block, end + 1 + Long.BYTES), hashes, lastNs);
     }
 
-    private void survey(final int at, final int length) {
-        final byte[] texts = ring.texts();
-        shortest = Math.min(shortest, length);
-        longest = Math.max(longest, length);
-        for (int position = 0; position < length; position++) {
-            final int value = Byte.toUnsignedInt(texts[at + position]);
-            isUsed[value] = true;
-            least[position] = Math.min(least[position], value);
-            largest[position] = Math.max(largest[position], value);
+    private void measure(final long first, final int count) {
+        shortest = ReferenceFrames.MAX_BYTES;
+        longest = 0;
+        prefix = ring.length(first);
+        for (int i = 0; i < count; i++) {
+            lengths[i] = ring.length(first + i);
+            shortest = Math.min(shortest, lengths[i]);
+            longest = Math.max(longest, lengths[i]);
+            prefix = ring.commonBytes(first, first + i, prefix);
         }
     }
 
+    /** Notes the bytes at some positions of a text, and adds them to an unfinished hash. */
+    private long survey(final int at, final int from, final int to, final long begun) {
+        final byte[] texts = ring.texts();
+        long hash = begun;
+        for (int position = from; position < to; position++) {
+            final int value = Byte.toUnsignedInt(texts[at + position]);
+            hash = IdHash.add(hash, value);
+            if (!isUsed[value] || value < least[position] || value > largest[position]) { // rare, after the first texts
+                isUsed[value] = true;
+                least[position] = Math.min(least[position], value);
+                largest[position] = Math.max(largest[position], value);
+            }
+        }
+        return hash;
+    }
+
     private void putHeader(final int count, final long timestamp) {
-        block.clear();
+        end = 0;
         open = 0;
         openBits = 0;
         put(count, Short.SIZE);
@@ -118,15 +139,18 @@ final class ReferencePacker {
     /** Collects the bits in a local word, because a byte takes only a few. */
     private void putText(final int at, final int length) {
         final byte[] texts = ring.texts();
-        for (int from = 0; from < length; from += Long.BYTES) {
-            long word = 0;
-            int bits = 0;
-            for (int position = from; position < Math.min(length, from + Long.BYTES); position++) {
-                word |= (long) (ranks[Byte.toUnsignedInt(texts[at + position])] - least[position]) << bits;
-                bits += widths[position];
+        long word = 0;
+        int bits = 0;
+        for (int position = prefix; position < length; position++) {
+            if (bits > MOST_PUT - Byte.SIZE) {
+                put(word, bits);
+                word = 0;
+                bits = 0;
             }
-            putWide(word, bits);
+            word |= (long) (ranks[Byte.toUnsignedInt(texts[at + position])] - least[position]) << bits;
+            bits += widths[position];
         }
+        put(word, bits);
     }
 
     private long putChanged(final long value, final long before) {
@@ -140,18 +164,17 @@ final class ReferencePacker {
     }
 
     private void putWide(final long value, final int bits) {
-        put((int) value, Math.min(bits, Integer.SIZE));
-        put((int) (value >>> Integer.SIZE), Math.max(0, bits - Integer.SIZE));
+        put(Integer.toUnsignedLong((int) value), Math.min(bits, Integer.SIZE));
+        put(value >>> Integer.SIZE, Math.max(0, bits - Integer.SIZE));
     }
 
-    /** Adds a value that fits into 0 to 32 bits. */
-    private void put(final int value, final int bits) {
-        open |= Integer.toUnsignedLong(value) << openBits;
-        openBits += bits;
-        if (openBits >= Integer.SIZE) {
-            block.putInt((int) open);
-            open >>>= Integer.SIZE;
-            openBits -= Integer.SIZE;
-        }
+    /** Adds a value that fits into 0 to {@link #MOST_PUT} bits. It always writes a word, because a branch could not be predicted. */
+    private void put(final long value, final int bits) {
+        final long word = open | value << openBits;
+        final int filled = openBits + bits;
+        WORDS.set(block, end, word);
+        end += filled >>> 3;
+        open = word >>> (filled & -Byte.SIZE);
+        openBits = filled & (Byte.SIZE - 1);
     }
 }

@@ -3,7 +3,9 @@ package io.suanpan.history;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.ReferenceFrames;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -20,19 +22,25 @@ final class ReferenceRing {
     /** References that find room. */
     static final int CAPACITY = 1 << 15;
 
-    private static final int SLOT = 128;
-    private static final int ID_HI = Long.BYTES;
-    private static final int ID_LO = 2 * Long.BYTES;
-    private static final int LEGS = 3 * Long.BYTES;
-    private static final int STEP = LEGS + Short.BYTES;
-    private static final int TEXT = STEP + Short.BYTES;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    /** Bytes for a text: whole words, with at least one zero at the end. */
+    private static final int TEXT_BYTES = (ReferenceFrames.MAX_BYTES / Long.BYTES + 1) * Long.BYTES;
+    /** Words for the other fields. */
+    private static final int FIELDS = 4;
+    private static final int ID_HI = 1;
+    private static final int ID_LO = 2;
+    /** The number of legs, negative if their timestamps fall. */
+    private static final int LEGS = 3;
+    private static final int NONE = -1;
 
     private final AtomicLong added = new AtomicLong();
     private final AtomicLong removed = new AtomicLong();
-    private UnsafeBuffer slots;
-    /** Buffer from which the open reference was copied; null = none is open. */
+    private long[] fields;
+    private byte[] texts;
+    /** Buffer from which the newest reference was copied. */
     private UnsafeBuffer source;
-    private int sourceOffset;
+    /** Its offset there, or {@link #NONE} if it is not open. */
+    private int sourceOffset = NONE;
 
     /** Whether there is no room to open a reference. */
     boolean isFull() {
@@ -66,31 +74,33 @@ final class ReferenceRing {
             || idLo != LegIds.legLo(idHi(open), idLo(open), legs + 1) || idHi != LegIds.legHi(idHi(open), idLo(open), legs + 1)) {
             return false;
         }
-        slots.putShort(slot(open) + LEGS, (short) (legs + 1));
-        slots.putShort(slot(open) + STEP, (short) stepNs);
+        fields[at(open) + LEGS] = stepNs * (legs + 1L);
         return true;
     }
 
     /** Opens a reference. None may be open, and there must be room. The ledger's thread only. */
+    @SuppressWarnings("ReferenceEquality") // it only avoids a store
     void open(final long timestamp, final int legs, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
-        if (slots == null) {
-            slots = new UnsafeBuffer(new byte[CAPACITY * SLOT]);
+        if (texts == null) {
+            fields = new long[CAPACITY * FIELDS];
+            texts = new byte[CAPACITY * TEXT_BYTES];
         }
-        final int slot = slot(added.get());
-        slots.putLong(slot, timestamp);
-        slots.putLong(slot + ID_HI, idHi);
-        slots.putLong(slot + ID_LO, idLo);
-        slots.putShort(slot + LEGS, (short) legs);
-        slots.putShort(slot + STEP, (short) 1);
-        slots.putBytes(slot + TEXT, buffer, offset, ReferenceFrames.MAX_BYTES);
-        source = buffer;
+        final long number = added.getPlain();
+        fields[at(number)] = timestamp;
+        fields[at(number) + ID_HI] = idHi;
+        fields[at(number) + ID_LO] = idLo;
+        fields[at(number) + LEGS] = legs;
+        buffer.getBytes(offset, texts, textAt(number), ReferenceFrames.MAX_BYTES);
+        if (source != buffer) { // for most references, this saves the collector's memory fence
+            source = buffer;
+        }
         sourceOffset = offset;
     }
 
     /** Shows the open reference to other threads, if there is one. The ledger's thread only. */
     void publish() {
-        if (source != null) {
-            source = null;
+        if (sourceOffset != NONE) {
+            sourceOffset = NONE;
             added.lazySet(added.get() + 1);
         }
     }
@@ -150,46 +160,61 @@ final class ReferenceRing {
     }
 
     long timestamp(final long number) {
-        return slots.getLong(slot(number));
+        return fields[at(number)];
     }
 
     int stepNs(final long number) {
-        return slots.getShort(slot(number) + STEP);
+        return Long.signum(fields[at(number) + LEGS]);
     }
 
     int legs(final long number) {
-        return slots.getShort(slot(number) + LEGS);
+        return (int) Math.abs(fields[at(number) + LEGS]);
     }
 
     long idHi(final long number) {
-        return slots.getLong(slot(number) + ID_HI);
+        return fields[at(number) + ID_HI];
     }
 
     long idLo(final long number) {
-        return slots.getLong(slot(number) + ID_LO);
+        return fields[at(number) + ID_LO];
     }
 
     /** Memory with all texts. */
     byte[] texts() {
-        return slots.byteArray();
+        return texts;
     }
 
-    /** The same memory as a buffer. */
+    /** The same memory as a new buffer. */
     UnsafeBuffer buffer() {
-        return slots;
+        return new UnsafeBuffer(texts);
     }
 
     /** Index of a text in {@link #texts}. */
     int textAt(final long number) {
-        return slot(number) + TEXT;
+        return slot(number) * TEXT_BYTES;
     }
 
     /** Bytes of a text. */
     int length(final long number) {
-        return ReferenceFrames.length(slots, textAt(number), ReferenceFrames.MAX_BYTES);
+        final int at = textAt(number);
+        int length = 0;
+        while (texts[at + length + Long.BYTES - 1] != 0) {
+            length += Long.BYTES;
+        }
+        return length + Long.BYTES - Long.numberOfLeadingZeros((long) WORDS.get(texts, at + length)) / Byte.SIZE;
+    }
+
+    /** Number of the first bytes that two texts have in common, up to a limit. */
+    int commonBytes(final long one, final long other, final int most) {
+        final int differing = Arrays.mismatch(texts, textAt(one), textAt(one) + most, texts, textAt(other), textAt(other) + most);
+        return differing < 0 ? most : differing;
+    }
+
+    private static int at(final long number) {
+        return slot(number) * FIELDS;
     }
 
     private static int slot(final long number) {
-        return (int) (number & (CAPACITY - 1)) * SLOT;
+        return (int) (number & (CAPACITY - 1));
     }
 }
