@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -136,12 +137,16 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
     }
 
     byte[] store(final IdHash hash, final boolean isVersioned) {
-        final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
+        final int[] groupEnds = IntStream.range(0, runs.size()).filter(i -> runs.get(i).group() != null).toArray();
+        final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size() + 3 * groupEnds.length) * Long.BYTES];
         final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(isVersioned ? VERSIONED_FORMAT : FORMAT).put(hash.salt());
         buffer.put(lost).put(stretches.size()).put(runs.size());
         stretches.forEach(stretch -> buffer.put(stretch.number).put(stretch.after));
         runs.forEach(run -> run.store(buffer));
         buffer.put(deleted.last).put(deleted.beforeMs);
+        for (final int end : groupEnds) {
+            buffer.put(end).put(runs.get(end).group().after()).put(runs.get(end).group().shape());
+        }
         return bytes;
     }
 
@@ -167,7 +172,12 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
         final long stretchCount = stored.get();
         final long runCount = stored.get();
         final List<Stretch> stretches = Stream.generate(() -> new Stretch(stored.get(), stored.get())).limit(stretchCount).toList();
-        final List<Run> runs = Stream.generate(() -> Run.load(stored)).limit(runCount).toList();
-        return new Catalog(lost, new Deleted(stored.get(), stored.get()), stretches, runs);
+        final Run[] runs = Stream.generate(() -> Run.load(stored)).limit(runCount).toArray(Run[]::new);
+        final Deleted deleted = new Deleted(stored.get(), stored.get());
+        while (stored.hasRemaining()) {
+            final int end = (int) stored.get();
+            runs[end] = runs[end].ending(new RunGroup(stored.get(), stored.get(), null));
+        }
+        return new Catalog(lost, deleted, stretches, List.of(runs));
     }
 }

@@ -33,8 +33,9 @@ final class FilterPlaces {
         final Run[] runs = stored.runs().toArray(Run[]::new);
         long room = heapBytes;
         for (int i = runs.length - 1; i >= 0; i--) {
-            room -= runs[i].entries() * IdFilter.BYTES_PER_ID;
-            runs[i] = runs[i].with(room >= 0 ? read(runs[i], false) : mapped(runs[i]), null);
+            final Run run = runs[i];
+            room -= run.entries() * IdFilter.BYTES_PER_ID;
+            runs[i] = withGroup(run.with(room >= 0 ? read(run, () -> run.readFilter(files)) : mapped(run), null));
         }
         return new Catalog(stored.lost(), stored.deleted(), stored.stretches(), Arrays.asList(runs));
     }
@@ -53,7 +54,7 @@ final class FilterPlaces {
         for (int i = runs.length - 1; i >= 0; i--) {
             final Run run = runs[i];
             room -= run.filter() == null ? 0 : run.filter().bytes();
-            runs[i] = run.with(room >= 0 ? run.filter() : mapped(run), kept.contains(run.common()) ? run.common() : null);
+            runs[i] = withGroup(run.with(room >= 0 ? run.filter() : mapped(run), kept.contains(run.common()) ? run.common() : null));
         }
         return new Catalog(catalog.lost(), catalog.deleted(), catalog.stretches(), Arrays.asList(runs));
     }
@@ -62,12 +63,24 @@ final class FilterPlaces {
         if (run.filter() instanceof MappedFilter) {
             return run.filter();
         }
-        return run.ids().isScattered() && run.entries() >= LEAST_MAPPED && !failed.contains(run.number()) ? read(run, true) : null;
+        return run.ids().isScattered() && run.entries() >= LEAST_MAPPED && !failed.contains(run.number())
+            ? read(run, () -> run.mapFilter(files)) : null;
     }
 
-    private RunFilter read(final Run run, final boolean isMapped) {
+    /** The filter of a group takes no heap. */
+    private Run withGroup(final Run run) {
+        final RunGroup group = run.group();
+        return group == null || group.filter() != null || failed.contains(run.number()) ? run
+            : run.ending(new RunGroup(group.after(), group.shape(), read(run, () -> group.mapFilter(run, files))));
+    }
+
+    private interface Reading {
+        RunFilter read() throws IOException;
+    }
+
+    private RunFilter read(final Run run, final Reading reading) {
         try {
-            return isMapped ? run.mapFilter(files) : run.readFilter(files);
+            return reading.read();
         } catch (final DamagedHistoryException e) {
             damageListener.accept(e.getMessage());
         } catch (final IOException ignored) {

@@ -31,6 +31,7 @@ final class RowStore implements AutoCloseable {
     private final BlockFiles files;
     private final CommonFilters commonFilters;
     private final FilterPlaces filterPlaces;
+    private final GroupWriter groups;
     private final IdHash hash;
     private final SegmentIds ids;
     private final Notes notes = new Notes();
@@ -62,6 +63,7 @@ final class RowStore implements AutoCloseable {
         keepForMs = context.keepForMs();
         clockMs = context.clockMs();
         commonFilters = new CommonFilters(context.filterBytes());
+        groups = new GroupWriter(segmentRows);
         RocksLibrary.load();
         files = new BlockFiles(context.directory(), context.cacheBytes(), steps);
         filterPlaces = new FilterPlaces(files, context.filterBytes(), damageListener);
@@ -251,7 +253,7 @@ final class RowStore implements AutoCloseable {
         if (segment != null) {
             segment.add(portion, columns);
             if (portion.isAwaited || ids.size() + portion.rows > segmentRows) {
-                finishSegment();
+                finishSegment(!portion.isAwaited);
             }
         }
     }
@@ -265,13 +267,14 @@ final class RowStore implements AutoCloseable {
         return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes);
     }
 
-    private void finishSegment() throws RocksDBException {
+    private void finishSegment(final boolean isFull) throws RocksDBException {
         final long after = segment.after();
         final IdRange range = ids.range();
         try (SegmentWriter rows = segment;
             RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, commonFilters.reserve(range, ids.size()), block)) {
             segment = null;
             ids.write(run, after);
+            groups.add(ids, after, isFull && hasGroups(), run);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
             replace(catalog.with(run.run(after, after + ids.size(), range, Math.max(clockMs.getAsLong(), rows.newestMs())), stretch));
@@ -283,6 +286,11 @@ final class RowStore implements AutoCloseable {
             damageListener.accept(e.getMessage());
             mergesNoMore = true;
         }
+    }
+
+    /** The catalog of format 2 has no place for groups. And they save nothing where segments are merged only once. */
+    private boolean hasGroups() {
+        return isVersioned && (long) RunGroup.SEGMENTS * segmentRows < RunMerge.largest(commonFilters);
     }
 
     /**

@@ -14,10 +14,16 @@ import java.util.Set;
  * @param atMs    time at which the newest row was written, or made if that is later; milliseconds since 1970
  * @param filter  filter of the ids; null = it has none, so a search reads the run
  * @param common  filter of the ids of this run and others; null = they are in none
+ * @param group   group that ends with this run; null = none
  */
-record Run(long number, long after, long last, long entries, IdRange ids, long atMs, RunFilter filter, CommonFilter common) {
+record Run(
+    long number, long after, long last, long entries, IdRange ids, long atMs, RunFilter filter, CommonFilter common, RunGroup group) {
     /** Words of a stored run. */
     static final int WORDS = 5 + IdRange.WORDS;
+    /** Middle word in the keys of the parts of its own filter. */
+    static final int OWN_FILTER = 0;
+    /** The same for the filter of its group. */
+    static final int GROUP_FILTER = 1;
 
     long rows() {
         return last - after;
@@ -32,18 +38,18 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
     IdFilter readFilter(final BlockFiles files) {
         final IdFilter read = new IdFilter(entries);
         for (int part = 0; part < read.parts(); part++) {
-            read.load(part, filterPart(files, part));
+            read.load(part, filterPart(files, OWN_FILTER, part));
         }
         return read;
     }
 
     /** Copies the filter into a mapped file. */
     MappedFilter mapFilter(final BlockFiles files) throws IOException {
-        return MappedFilter.create(files.temporary(), entries, part -> filterPart(files, part));
+        return MappedFilter.create(files.temporary(), entries, part -> filterPart(files, OWN_FILTER, part));
     }
 
-    private ByteBuffer filterPart(final BlockFiles files, final int part) {
-        final Block stored = files.ceiling(number + 1, 0, part);
+    ByteBuffer filterPart(final BlockFiles files, final int which, final int part) {
+        final Block stored = files.ceiling(number + 1, which, part);
         if (stored == null || stored.ordinal() != part) {
             throw missing(files);
         }
@@ -64,7 +70,11 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
     }
 
     Run with(final RunFilter own, final CommonFilter shared) {
-        return new Run(number, after, last, entries, ids, atMs, own, shared);
+        return new Run(number, after, last, entries, ids, atMs, own, shared, group);
+    }
+
+    Run ending(final RunGroup value) {
+        return new Run(number, after, last, entries, ids, atMs, filter, common, value);
     }
 
     /** Memory of the filters, without the common ones that were counted before. */
@@ -73,7 +83,7 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
     }
 
     Run cutAfter(final long ordinal) {
-        return new Run(number, after, Math.min(last, ordinal), entries, ids, atMs, filter, common);
+        return new Run(number, after, Math.min(last, ordinal), entries, ids, atMs, filter, common, group);
     }
 
     void store(final LongBuffer buffer) {
@@ -82,6 +92,6 @@ record Run(long number, long after, long last, long entries, IdRange ids, long a
     }
 
     static Run load(final LongBuffer stored) {
-        return new Run(stored.get(), stored.get(), stored.get(), stored.get(), IdRange.load(stored), stored.get(), null, null);
+        return new Run(stored.get(), stored.get(), stored.get(), stored.get(), IdRange.load(stored), stored.get(), null, null, null);
     }
 }

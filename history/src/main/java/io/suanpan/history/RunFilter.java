@@ -1,6 +1,6 @@
 package io.suanpan.history;
 
-/** Filter of the hashes of one {@link Run}. Any thread. */
+/** Filter of the hashes of one {@link Run}, or of a {@link RunGroup}. Any thread. */
 interface RunFilter {
     /** False if the run certainly does not have a hash. */
     boolean mayHave(long hash);

@@ -1,6 +1,8 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.log.RecordHistory;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Filters of a catalog's runs, arranged so that one look at a {@link CommonFilter} skips all neighbours that share it. Immutable. */
 final class RunFilters {
@@ -11,17 +13,23 @@ final class RunFilters {
     private final Run[] runs;
     /** For each run, the first of the neighbours with the same common filter. */
     private final int[] firsts;
+    /** For each run, the filter of its {@link RunGroup} or null, and the first run of that group. */
+    private final RunFilter[] groups;
+    private final int[] groupFirsts;
     /** Filters that nearly every search asks. */
     private final RunFilter[] asked;
 
     RunFilters(final Catalog catalog) {
         this.catalog = catalog;
         runs = catalog.runs().toArray(Run[]::new);
-        asked = catalog.runs().stream().filter(run -> run.common() == null && run.filter() != null && run.ids().isScattered())
-            .map(Run::filter).toArray(RunFilter[]::new);
+        groups = RunGroup.filters(catalog.runs());
+        asked = IntStream.range(0, runs.length).filter(i -> runs[i].common() == null && runs[i].ids().isScattered())
+            .mapToObj(i -> groups[i] == null ? runs[i].filter() : groups[i]).filter(Objects::nonNull).distinct().toArray(RunFilter[]::new);
+        groupFirsts = new int[runs.length];
         firsts = new int[runs.length];
         for (int i = 1; i < runs.length; i++) {
             firsts[i] = runs[i].common() == runs[i - 1].common() ? firsts[i - 1] : i;
+            groupFirsts[i] = groups[i] != null && groups[i].equals(groups[i - 1]) ? groupFirsts[i - 1] : i;
         }
     }
 
@@ -76,7 +84,19 @@ final class RunFilters {
     int candidate(final int below, final long upTo, final long hi, final long lo, final long hash) {
         for (int last = below - 1; last >= 0; last = firsts[last] - 1) {
             if (runs[last].common() == null || runs[last].common().mayHave(hash)) {
-                for (int i = last; i >= firsts[last]; i--) {
+                final int found = candidate(firsts[last], last, upTo, hi, lo, hash);
+                if (found >= 0) {
+                    return found;
+                }
+            }
+        }
+        return -1;
+    }
+
+    private int candidate(final int first, final int last, final long upTo, final long hi, final long lo, final long hash) {
+        for (int end = last; end >= first; end = groupFirsts[end] - 1) {
+            if (groups[end] == null || groups[end].mayHave(hash)) {
+                for (int i = end; i >= Math.max(first, groupFirsts[end]); i--) {
                     if (runs[i].after() < upTo && runs[i].mayHave(hi, lo, hash)) {
                         return i;
                     }

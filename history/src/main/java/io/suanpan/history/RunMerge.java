@@ -3,6 +3,7 @@ package io.suanpan.history;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -51,7 +52,8 @@ final class RunMerge implements AutoCloseable {
 
     /**
      * Starts a merge if neighbours together reach the next size. Full segments whose ids contain their time wait for
-     * the largest size, and are merged only once, because a lookup finds such ids in few runs anyway.
+     * the largest size, and are merged only once, because a lookup finds such ids in few runs anyway. The runs of a
+     * {@link RunGroup} leave out one size.
      *
      * @param segmentRows rows of a full segment
      * @param filters     filters that the merged run may join; null = it needs no filter at all
@@ -61,28 +63,48 @@ final class RunMerge implements AutoCloseable {
     static RunMerge begin(
         final List<Run> runs, final int segmentRows, final BlockFiles files, final long number, final CommonFilters filters,
         final ByteBuffer block) throws RocksDBException {
-        // a merge builds its filter in memory
-        final long largest = filters == null || filters.haveRoomFor(LARGEST) ? LARGEST : LARGEST / GROWTH;
+        final long largest = largest(filters);
         for (long size = SMALLEST; size <= largest; size *= GROWTH) {
-            long rows = 0;
             final boolean waits = size > segmentRows && size < largest;
-            boolean ordered = waits;
-            for (int from = size > segmentRows && filters != null ? old(runs, segmentRows) : runs.size(), to = from; from > 0;) {
-                final Run run = runs.get(--from);
-                if (run.rows() >= size) {
-                    to = from;
-                    rows = 0;
-                    ordered = waits;
-                    continue;
-                }
-                rows += run.rows();
-                ordered &= from + 1 == to || Long.compareUnsigned(run.ids().middle(), runs.get(from + 1).ids().middle()) < 0;
-                if (rows >= size && !ordered) {
-                    return new RunMerge(runs.subList(from, to), files, number, filters, block);
-                }
+            final List<Run> due = due(size > segmentRows && filters != null ? runs.subList(0, old(runs, segmentRows)) : runs, size, waits,
+                waits && size <= (long) RunGroup.SEGMENTS * segmentRows ? RunGroup.filters(runs) : new RunFilter[runs.size()]);
+            if (!due.isEmpty()) {
+                return new RunMerge(due, files, number, filters, block);
             }
         }
         return null;
+    }
+
+    /**
+     * The newest neighbours that together reach a size, or that never will because a group follows them.
+     *
+     * @param waits  whether runs stay apart if their ids are in order
+     * @param groups has a filter for each run that stays apart because of its group
+     */
+    private static List<Run> due(final List<Run> runs, final long size, final boolean waits, final RunFilter[] groups) {
+        final IntPredicate stays = i -> i < 0 || runs.get(i).rows() >= size || groups[i] != null;
+        long rows = 0;
+        boolean ordered = waits;
+        for (int to = runs.size(), from = to - 1; from >= 0; from--) {
+            final Run run = runs.get(from);
+            if (stays.test(from)) {
+                to = from;
+                rows = 0;
+                ordered = waits;
+                continue;
+            }
+            rows += run.rows();
+            ordered &= from + 1 == to || Long.compareUnsigned(run.ids().middle(), runs.get(from + 1).ids().middle()) < 0;
+            if (!ordered && (rows >= size || (to < groups.length && groups[to] != null && stays.test(from - 1)))) {
+                return runs.subList(from, to);
+            }
+        }
+        return List.of();
+    }
+
+    /** Rows from which on a run is not merged again. A merge builds its filter in memory. */
+    static long largest(final CommonFilters filters) {
+        return filters == null || filters.haveRoomFor(LARGEST) ? LARGEST : LARGEST / GROWTH;
     }
 
     /** Number of the runs before the segments that stay apart. */

@@ -18,6 +18,8 @@ final class RunWriter implements AutoCloseable {
     private final Columns columns;
     private final long entries;
     private long written;
+    private RunGroup group;
+    private IdFilter groupFilter;
 
     /**
      * Begins a run.
@@ -57,21 +59,32 @@ final class RunWriter implements AutoCloseable {
         open.clear();
     }
 
+    /** Makes this run the last one of a group. */
+    void endGroup(final RunGroup value, final IdFilter itsFilter) {
+        group = value;
+        groupFilter = itsFilter;
+    }
+
     /** Finishes the file. Returns its path. */
     String finish() throws RocksDBException {
         writeBlock(-1, 0); // the largest key, so that a search always finds a block of this run
         if (written != entries) {
             throw new IllegalStateException(written + " ids came instead of " + entries);
         }
-        for (int part = 0; filter != null && part < filter.parts(); part++) {
-            filter.store(part, block);
-            file.put(number + 1, 0, part, block);
-        }
+        writeFilter(filter, Run.OWN_FILTER);
+        writeFilter(groupFilter, Run.GROUP_FILTER);
         return file.finish();
     }
 
+    private void writeFilter(final IdFilter source, final int which) throws RocksDBException {
+        for (int part = 0; source != null && part < source.parts(); part++) {
+            source.store(part, block);
+            file.put(number + 1, which, part, block);
+        }
+    }
+
     Run run(final long after, final long last, final IdRange ids, final long atMs) {
-        return new Run(number, after, last, entries, ids, atMs, filter, common);
+        return new Run(number, after, last, entries, ids, atMs, filter, common, group);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.stream.Campaign;
@@ -58,6 +59,7 @@ class RandomHistoryTest {
     }
 
     private void step() {
+        history.rules(model.size() < IDS ? RulesVersion.V2 : RulesVersion.NEWEST);
         final int rows = random.nextInt(MOST_ROWS);
         for (int i = 0; i < rows; i++) {
             final long[] words = id(random.nextInt(IDS));
