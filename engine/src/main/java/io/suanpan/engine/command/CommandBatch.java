@@ -194,10 +194,17 @@ public final class CommandBatch {
      * @param sourceOffset start of the frame
      */
     public void add(final DirectBuffer source, final int sourceOffset) {
-        requireRoom();
-        buffer.putBytes(count << CommandFrame.SHIFT, source, sourceOffset, CommandFrame.BYTES);
-        references += CommandFrame.operation(buffer, count << CommandFrame.SHIFT) == Operation.REFERENCE.number() ? 1 : 0;
-        count++;
+        addAll(source, sourceOffset, 1);
+    }
+
+    /** As {@link #add}, for a number of frames that follow each other. */
+    @Internal
+    public void addAll(final DirectBuffer source, final int sourceOffset, final int frames) {
+        requireRoom(frames);
+        buffer.putBytes(count << CommandFrame.SHIFT, source, sourceOffset, frames << CommandFrame.SHIFT);
+        for (final int end = count + frames; count < end; count++) {
+            references += CommandFrame.operation(buffer, count << CommandFrame.SHIFT) == Operation.REFERENCE.number() ? 1 : 0;
+        }
     }
 
     /**
@@ -385,15 +392,15 @@ public final class CommandBatch {
         if (references > 0 && !operation.isOfNodes()) {
             throw new IllegalStateException("batch: a command cannot follow a reference");
         }
-        requireRoom();
+        requireRoom(1);
         final int offset = count << CommandFrame.SHIFT;
         Zeros.put(buffer, offset, CommandFrame.BYTES);
         count++;
         return offset;
     }
 
-    private void requireRoom() {
-        if (count == capacity) {
+    private void requireRoom(final int frames) {
+        if (count + frames > capacity) {
             throw new IllegalStateException("batch: is full, with " + capacity + " commands");
         }
     }

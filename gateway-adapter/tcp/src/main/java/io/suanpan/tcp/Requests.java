@@ -68,9 +68,7 @@ final class Requests {
         final CommandBatch batch = service.batch();
         final ByteBuffer memory = received.internalNioBuffer(start, length);
         frames.wrap(memory, memory.position() + length - (count << CommandFrame.SHIFT), count << CommandFrame.SHIFT);
-        for (int i = 0; i < count; i++) {
-            batch.add(frames, i << CommandFrame.SHIFT);
-        }
+        batch.addAll(frames, 0, count);
         received.skipBytes(length);
         final Reply reply = isAllowed(key, batch) ? admit(batch, taken) : null;
         if (reply == null) {

@@ -46,6 +46,8 @@ final class OldRecords {
     private final CommandBatch entry = CommandBatch.recall(ROOM - 1, 0);
     /** For each command of the entry, its index in the client's message; {@link #NOBODY} = this class added it. */
     private final int[] origins = new int[ROOM];
+    /** Index in the client's message of the first command of each batch, and behind the last batch. */
+    private final int[] starts = new int[ROOM];
     private final UnsafeBuffer entryResults = new UnsafeBuffer(BufferUtil.allocateDirectAligned(ROOM * ResultFrame.BYTES, Long.BYTES));
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
@@ -99,31 +101,31 @@ final class OldRecords {
         results = target;
         isGuessed = false;
         message.wrap(commands, count);
+        final int batches = findBatches(commands, count);
         boolean isFirst = isNew;
         boolean isComplete = false;
         while (!isComplete) {
             isComplete = true;
             final long upTo = recalls.upTo();
-            int first = 0;
-            while (first < count) {
-                final int end = endOfBatch(commands, first);
-                if (isFirst || ResultFrame.resultCode(target, first * ResultFrame.BYTES) == NEEDED) {
-                    add(commands, first, end, upTo);
+            for (int batch = 0; batch < batches; batch++) {
+                if (isFirst || ResultFrame.resultCode(target, starts[batch] * ResultFrame.BYTES) == NEEDED) {
+                    add(commands, starts[batch], starts[batch + 1], upTo);
                     isComplete = false;
                 }
-                first = end;
             }
             flush();
             isFirst = false;
         }
     }
 
-    private static int endOfBatch(final UnsafeBuffer commands, final int first) {
-        int end = first;
-        while ((CommandFrame.control(commands, end << CommandFrame.SHIFT) & CommandFrame.END_OF_BATCH) == 0) {
-            end++;
+    private int findBatches(final UnsafeBuffer commands, final int count) {
+        int batches = 0;
+        for (int i = 0; i < count; i++) {
+            if ((CommandFrame.control(commands, i << CommandFrame.SHIFT) & CommandFrame.END_OF_BATCH) != 0) {
+                starts[++batches] = i + 1;
+            }
         }
-        return end + 1;
+        return batches;
     }
 
     private void add(final UnsafeBuffer commands, final int first, final int end, final long upTo) {
@@ -142,10 +144,9 @@ final class OldRecords {
         }
         entryGuesses.replace(entry.count(), end - first, messageGuesses, first);
         for (int i = first; i < end; i++) {
-            origins[entry.count()] = i;
-            entry.add(commands, i << CommandFrame.SHIFT);
-            CommandFrame.control(entry.buffer(), (entry.count() - 1) << CommandFrame.SHIFT, 0);
+            origins[entry.count() + i - first] = i;
         }
+        entry.addAll(commands, first << CommandFrame.SHIFT, end - first);
         endBatch();
     }
 

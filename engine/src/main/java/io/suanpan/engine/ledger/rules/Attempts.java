@@ -75,10 +75,10 @@ public final class Attempts {
         final int reference = batch.reference(offset);
         if (reference == OpenBatch.NONE) {
             derived.clear();
-        } else if (AttemptIds.isGuessed(buffer, offset) && firstPayments.isAlone(buffer, reference)) {
+        } else if (AttemptIds.isGuessed(buffer, offset) && firstPayments.isAlone(reference)) {
             return ResultCode.OK;
         } else {
-            derived.derive(buffer, offset, reference);
+            derived.derive(buffer, offset, batch.entry().offset(reference));
             ResultCode code = judgeForms(buffer, offset, now);
             code = code == ResultCode.OK ? judgeEarlier(buffer, offset, now) : code;
             if (code != ResultCode.OK) {

@@ -6,7 +6,6 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ReferenceLanes;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Quick test for the usual order: a first attempt of which the ledger knows no other form and no next attempt. Like {@link Lookahead}, it
@@ -26,8 +25,8 @@ final class FirstPayments {
     private final long[] hashes = new long[IDS * GROUP];
     private final boolean[] isGuessed = new boolean[GROUP];
 
-    /** Sequence of the first reference of the group. */
-    private long first;
+    /** Index in the entry of the first reference of the group. */
+    private int first;
     private int count;
     /** Place after the last one whose memory was read. */
     private int touched;
@@ -45,23 +44,26 @@ final class FirstPayments {
         count = 0;
     }
 
-    /** Whether the reference of a {@linkplain AttemptIds#isGuessed first payment} certainly leads to no other record. */
-    boolean isAlone(final UnsafeBuffer buffer, final int reference) {
-        final long sequence = CommandFrame.sequence(buffer, reference);
-        if (sequence < first || sequence >= first + count) {
-            first = sequence;
+    /**
+     * Whether the reference of a {@linkplain AttemptIds#isGuessed first payment} certainly leads to no other record.
+     *
+     * @param reference its index in the entry
+     */
+    boolean isAlone(final int reference) {
+        if (reference < first || reference >= first + count) {
+            first = reference;
             prepare(reference);
         }
-        final int place = (int) (sequence - first);
+        final int place = reference - first;
         if (place >= touched) {
             touch(place);
         }
         return isGuessed[place] && !index.mayHave(hashes[IDS * place]) && !index.mayHave(hashes[IDS * place + 1]);
     }
 
-    private void prepare(final int reference) {
+    private void prepare(final int from) {
         final FrameWindow entry = batch.entry();
-        final int from = batch.index(reference);
+        final int reference = entry.offset(from);
         final FrameGuesses given = recalls.guessesOf(entry.buffer());
         count = Math.min(GROUP, batch.end(reference) - from);
         final boolean areGiven = given != null && given.has(reference >> CommandFrame.SHIFT);

@@ -75,7 +75,7 @@ public final class IdSieve {
         sink += seen;
         int frames = untested;
         for (int id = 0; id < count; id++) {
-            if (index.find(hashes[id], ids[WORDS * id], ids[WORDS * id + 1]) != IdIndex.NONE) {
+            if (index.mayHave(hashes[id])) {
                 frames |= owners[id];
             }
         }

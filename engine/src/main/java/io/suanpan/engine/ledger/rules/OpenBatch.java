@@ -47,14 +47,15 @@ public final class OpenBatch {
         return end;
     }
 
-    /** Offset of the frame with the reference of a command, or {@link #NONE}. Of an {@code entry}, only the first leg has one. */
+    /** Index in the entry of a command's reference, or {@link #NONE}. Of an {@code entry}, only the first leg has one. */
     int reference(final int command) {
-        return offset(references, command);
+        return index(references, command);
     }
 
     /** Offset of the first detail of a command, or {@link #NONE}. */
     int detail(final int command) {
-        return offset(details, command);
+        final int index = index(details, command);
+        return index == NONE ? NONE : commands.offset(index);
     }
 
     /** Offset of the frame after another one in the same batch, or {@link #NONE}. */
@@ -80,10 +81,10 @@ public final class OpenBatch {
         return true;
     }
 
-    private int offset(final short[] distances, final int command) {
+    private int index(final short[] distances, final int command) {
         final int index = index(command);
         enter(index);
-        return end - index > used || distances[end - index] == 0 ? NONE : commands.offset(end - distances[end - index]);
+        return end - index > used || distances[end - index] == 0 ? NONE : end - distances[end - index];
     }
 
     private void enter(final int index) {
