@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -43,7 +44,8 @@ class ClusterUpkeepTest {
     private static final int BASE_PORT = 26_600;
     private static final int MEMBERS = 3;
     private static final int SEGMENT_BYTES = 16 << 20;
-    private static final int MORE_THAN_A_LOG_FILE = (SEGMENT_BYTES + (1 << 20)) / 128;
+    /** Payments with {@link #longReference}: each takes a little more than 110 bytes of the log. */
+    private static final int MORE_THAN_A_LOG_FILE = SEGMENT_BYTES / 110;
     private static final int MORE_THAN_THE_MEMORY_HAS = 350_000;
     private static final int COPY_PORT = BASE_PORT + 40;
     private static final String ADDRESSES = "localhost:26600,localhost:26610,localhost:26620";
@@ -137,19 +139,24 @@ class ClusterUpkeepTest {
     }
 
     /** Opens two accounts and pays up to an id. */
-    private String payments(final int lastId) {
+    private String payments(final int lastId, final IntFunction<String> moreMembers) {
         final StringBuilder script = new StringBuilder("""
             [{"op":"open_account","id":1,"ledger":156,"code":1},{"op":"open_account","id":2,"ledger":156,"code":1}]
             """);
         while (nextId <= lastId) {
             script.append('[');
-            for (int i = 0; i < 8_000; i++) {
-                script.append(i == 0 ? "" : ",").append("{\"op\":\"transfer\",\"id\":").append(nextId++)
+            for (int i = 0; i < 4_000; i++, nextId++) {
+                script.append(i == 0 ? "" : ",").append("{\"op\":\"transfer\",\"id\":").append(nextId).append(moreMembers.apply(nextId))
                     .append(",\"debit_account_id\":1,\"credit_account_id\":2,\"amount\":1,\"ledger\":156,\"code\":1}");
             }
             script.append("]\n");
         }
         return script.toString();
+    }
+
+    /** It differs from the one before in each byte, so the log cannot pack it. */
+    private static String longReference(final int id) {
+        return ",\"reference\":\"" + Character.toString('a' + id % 26).repeat(100) + '"';
     }
 
     private long firstLogFiles() {
@@ -160,7 +167,7 @@ class ClusterUpkeepTest {
     @Tag(Campaign.LONG)
     void shouldComeBackFromWhatAPurgeHasLeftAndChangeItsLeader() throws Exception {
         start();
-        assertTrue(exec(payments(MORE_THAN_A_LOG_FILE)).contains("\"result\":\"ok\""));
+        assertTrue(exec(payments(MORE_THAN_A_LOG_FILE, ClusterUpkeepTest::longReference)).contains("\"result\":\"ok\""));
         final Program.Ended early = verb("purge");
         assertEquals(
             "suanpan cluster purge: the log was not purged: there are fewer snapshots than cluster.snapshot.keep (1), so the whole log is needed",
@@ -191,7 +198,7 @@ class ClusterUpkeepTest {
         moreSettings = "ledger.accounts = 10000\nhttp.port = " + (BASE_PORT + 90) + '\n';
         options = List.of("-Xmx2200m");
         start();
-        exec(payments(1));
+        exec(payments(1, id -> ""));
         final Payer payer = new Payer(URI.create(addresses().get(0) + "/v1/commands"), nextId);
         final Thread thread = new Thread(payer, "test-payer");
         thread.start();
@@ -236,9 +243,10 @@ class ClusterUpkeepTest {
     void shouldRefundOldPaymentsAfterKills() throws Exception {
         moreSettings = "ledger { transfers = 2000, closings = 1000, velocities = 1000 }\n";
         start();
-        exec(payments(MORE_THAN_THE_MEMORY_HAS));
+        exec(payments(MORE_THAN_THE_MEMORY_HAS, id -> id <= MORE_THAN_A_LOG_FILE ? longReference(id) : ""));
         assertTrue(verb("snapshot").out().startsWith("snapshot taken in "));
         assertEquals(0, verb("purge").exitCode());
+        Await.until("the first file of each member is gone", () -> firstLogFiles() == 0);
         final Path backup = home.resolve("backup");
         backUp(backup);
         startStandby();

@@ -29,6 +29,8 @@ public enum RuleChange {
     IDENTITY(3, null),
     /** Members write a cluster's snapshot while commands continue. So Aeron can list a snapshot that is not whole. */
     SNAPSHOT_IN_BACKGROUND(3, null),
+    /** A cluster's log can have messages with packed commands. No result changes. */
+    PACKED_MESSAGES(3, null),
     /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */
     UNDONE_DOES_NOT_EXIST(3, "a chain that uses an id twice answers exists for a payment that it has undone"),
     /**

@@ -3,6 +3,7 @@ package io.suanpan.replication.client;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.ring.Intake;
+import io.suanpan.journal.entry.PackedFrames;
 import io.suanpan.replication.wire.DiskNotice;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,7 @@ final class ClientAgent implements ClusterSession.Events {
     private final AnswerDelivery answers;
     private final SeenState seen = new SeenState();
     private final UnsafeBuffer message = new UnsafeBuffer(BufferUtil.allocateDirectAligned(IngressMessage.MAX_BYTES, ALIGNMENT));
+    private final PackedFrames packer = new PackedFrames(IngressMessage.MAX_COMMANDS);
     private final FrameWindow frames = new FrameWindow(CommandFrame.BYTES);
 
     private ClusterSession session;
@@ -45,6 +47,7 @@ final class ClientAgent implements ClusterSession.Events {
     private long nowNs;
     private long sentNs;
     private long prepared;
+    private int preparedBytes;
     private long gapAt;
     private long keepAliveDueNs;
     private volatile long closeDeadlineNs;
@@ -200,13 +203,17 @@ final class ClientAgent implements ClusterSession.Events {
     }
 
     private int prepare(final long correlationId) {
-        final int count = inFlight.count(correlationId);
         if (prepared != correlationId) {
             prepared = correlationId;
-            IngressMessage.putCommandsHeader(message, 0, correlationId, count);
-            intake.commands(frames, inFlight.first(correlationId), count).copyTo(message, IngressMessage.HEADER_BYTES);
+            intake.commands(frames, inFlight.first(correlationId), inFlight.count(correlationId));
+            if (seen.takesPackedMessages()) {
+                preparedBytes = IngressMessage.putPacked(message, correlationId, frames, packer);
+            } else {
+                preparedBytes = IngressMessage.putCommandsHeader(message, 0, correlationId, frames.count());
+                frames.copyTo(message, IngressMessage.HEADER_BYTES);
+            }
         }
-        return IngressMessage.bytes(count);
+        return preparedBytes;
     }
 
     private void onSent(final long correlationId) {

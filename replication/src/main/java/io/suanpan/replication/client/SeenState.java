@@ -39,6 +39,11 @@ final class SeenState {
         }
     }
 
+    /** Whether the cluster certainly takes packed commands. They came with the same rules as the identity, and rules never go back. */
+    boolean takesPackedMessages() {
+        return identity != 0;
+    }
+
     /** A cluster without an identity can have members that do not know the question. */
     void onLeader(final long nowNs) {
         isConfirmed = identity == 0;

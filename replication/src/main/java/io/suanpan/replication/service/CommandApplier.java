@@ -21,6 +21,7 @@ import io.suanpan.engine.ring.BooksMark;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.PastStatements;
 import io.suanpan.engine.ring.Resend;
+import io.suanpan.journal.entry.PackedFrames;
 import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
@@ -53,9 +54,10 @@ public final class CommandApplier {
     private final AppliedHandler applied;
     private final LedgerProgress progress;
     private final IngressMessage message = new IngressMessage();
-    private final UnsafeBuffer commands = memory(IngressMessage.MAX_COMMANDS * CommandFrame.BYTES);
+    private final PackedFrames received = new PackedFrames(IngressMessage.MAX_COMMANDS);
+    private final UnsafeBuffer commands = received.frames();
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
-    private final UnsafeBuffer answer = memory(EgressMessage.MAX_BYTES);
+    private final UnsafeBuffer answer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(EgressMessage.MAX_BYTES, ALIGNMENT));
     private final UnsafeBuffer results = new UnsafeBuffer(answer, EgressMessage.HEADER_BYTES,
         EgressMessage.MAX_BYTES - EgressMessage.HEADER_BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
@@ -181,7 +183,9 @@ public final class CommandApplier {
         if (refusal != null) {
             return refusal;
         }
-        message.copyFrames(commands);
+        if ((message.isPacked() && !ledger.rules().has(RuleChange.PACKED_MESSAGES)) || !message.readFrames(received)) {
+            return MessageRefusal.MALFORMED;
+        }
         operations = checkFrames(message.count() << CommandFrame.SHIFT);
         if (operations == 0 || (principal != Principal.NODE && !isAccepted(operations))) {
             return MessageRefusal.MALFORMED;
@@ -306,9 +310,5 @@ public final class CommandApplier {
         Numbering.number(frames, timestamp, before, ledger.timestamp(), ledger.rules());
         ledger.apply(frames, target);
         applied.onApplied(frames, before, digest, bookDate, positionAfter);
-    }
-
-    private static UnsafeBuffer memory(final int bytes) {
-        return new UnsafeBuffer(BufferUtil.allocateDirectAligned(bytes, ALIGNMENT));
     }
 }

@@ -2,6 +2,8 @@ package io.suanpan.replication.wire;
 
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.journal.entry.PackedFrames;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -13,7 +15,7 @@ import org.agrona.MutableDirectBuffer;
  *  offset size
  *       0    4  magic {@link #MAGIC}
  *       4    2  version {@link #VERSION}
- *       6    2  kind: {@link #COMMANDS}
+ *       6    2  kind: {@link #COMMANDS} or {@link #PACKED}
  *       8    8  correlation id: chosen by the client, never 0, rises by 1 from message to message
  *      16    4  count of command frames
  *      20    4  zero
@@ -31,6 +33,8 @@ public final class IngressMessage {
     public static final int VERSION = 1;
     /** Kind of a message that carries commands. */
     public static final int COMMANDS = 1;
+    /** As {@link #COMMANDS}, with {@link PackedFrames}. Rules without {@code RuleChange.PACKED_MESSAGES} refuse it. */
+    public static final int PACKED = 2;
     /** Bytes before the frames. */
     public static final int HEADER_BYTES = 32;
     /** Most command frames in one message. */
@@ -75,6 +79,14 @@ public final class IngressMessage {
         return bytes(count);
     }
 
+    /** Writes a whole {@link #PACKED} message at the start of a buffer of {@link #MAX_BYTES}. Returns its size in bytes. */
+    public static int putPacked(
+        final MutableDirectBuffer target, final long correlationId, final FrameWindow frames, final PackedFrames packer) {
+        putCommandsHeader(target, 0, correlationId, frames.count());
+        target.putShort(KIND_OFFSET, (short) PACKED, ORDER);
+        return packer.pack(frames, target, HEADER_BYTES);
+    }
+
     /**
      * Moves the flyweight over a message. Call {@link #refusal()} before anything else.
      *
@@ -102,8 +114,9 @@ public final class IngressMessage {
             return MessageRefusal.UNKNOWN_VERSION;
         }
         final int count = count();
-        final boolean fits = count > 0 && count <= MAX_COMMANDS && length == bytes(count);
-        final boolean isKnown = unsignedShort(KIND_OFFSET) == COMMANDS && buffer.getInt(offset + RESERVED_OFFSET, ORDER) == 0;
+        final boolean fits = count > 0 && count <= MAX_COMMANDS && (isPacked() ? length <= bytes(count) : length == bytes(count));
+        final boolean isKnown = (unsignedShort(KIND_OFFSET) == COMMANDS || isPacked())
+            && buffer.getInt(offset + RESERVED_OFFSET, ORDER) == 0;
         return fits && isKnown ? null : MessageRefusal.MALFORMED;
     }
 
@@ -117,7 +130,21 @@ public final class IngressMessage {
         return buffer.getInt(offset + COUNT_OFFSET, ORDER);
     }
 
-    /** Copies the command frames to the start of a buffer. */
+    /** Whether the kind is {@link #PACKED}. */
+    public boolean isPacked() {
+        return unsignedShort(KIND_OFFSET) == PACKED;
+    }
+
+    /** Reads the command frames of either kind into {@link PackedFrames#frames}. Returns false if they cannot be unpacked. */
+    public boolean readFrames(final PackedFrames target) {
+        if (isPacked()) {
+            return target.unpack(buffer, offset + HEADER_BYTES, length - HEADER_BYTES, count());
+        }
+        copyFrames(target.frames());
+        return true;
+    }
+
+    /** Copies command frames that are not packed to the start of a buffer. */
     public void copyFrames(final MutableDirectBuffer target) {
         target.putBytes(0, buffer, offset + HEADER_BYTES, count() << CommandFrame.SHIFT);
     }

@@ -16,6 +16,8 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -114,6 +116,25 @@ class ClusterClientTest {
         cluster.applyAndAnswer(1);
         work();
         assertEquals(6, cluster.sent.size());
+    }
+
+    @Test
+    void shouldPackCommandsOnlyAfterAnAnswerUnderRulesThatTakeThem() {
+        cluster.ledger().rules(RulesVersion.V2);
+        open();
+        cluster.answersAtOnce = true;
+        assertEquals(List.of(OK, OK), pay(10));
+        cluster.ledger().rules(RulesVersion.V3);
+        assertEquals(List.of(OK, OK), pay(20));
+        assertEquals(List.of(OK, OK), pay(30));
+        assertEquals(List.of(false, false, false, true),
+            cluster.sent.stream().map(bytes -> FakeCluster.message(bytes).isPacked()).toList());
+    }
+
+    private List<ResultCode> pay(final long firstId) {
+        final Answer answer = submit(transfers(firstId, 2));
+        work();
+        return answer.codes();
     }
 
     @Test

@@ -64,7 +64,7 @@ class ApplierAllocationTest {
             if (made.size() % 10 == 9) {
                 message.putByte(OPERATION, UNKNOWN);
             }
-            made.add(message);
+            made.add(made.size() % 10 < 4 ? Messages.packed(message) : message);
             if (made.size() % 10 == 0) {
                 made.add(Messages.checkpoint(made.size() + 1, 0, 0));
             }

@@ -3,8 +3,10 @@ package io.suanpan.replication.service;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.journal.entry.PackedFrames;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -31,6 +33,15 @@ final class Messages {
             offset += batch.count() * CommandFrame.BYTES;
         }
         return message;
+    }
+
+    /** The same message, packed. */
+    static UnsafeBuffer packed(final UnsafeBuffer plain) {
+        final IngressMessage message = new IngressMessage().wrap(plain, 0, plain.capacity());
+        final UnsafeBuffer frames = new UnsafeBuffer(plain, IngressMessage.HEADER_BYTES, message.count() * CommandFrame.BYTES);
+        final UnsafeBuffer target = new UnsafeBuffer(new byte[plain.capacity()]);
+        return new UnsafeBuffer(target, 0, IngressMessage.putPacked(target, message.correlationId(),
+            new FrameWindow(CommandFrame.BYTES).wrap(frames, message.count()), new PackedFrames(message.count())));
     }
 
     private static CommandBatch batch(final List<Command> commands) {

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.journal.entry.PackedFrames;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,21 @@ class MessageTest {
         final UnsafeBuffer frames = new UnsafeBuffer(new byte[3 * CommandFrame.BYTES]);
         ingress.copyFrames(frames);
         assertEquals(99, frames.getLong(2 * CommandFrame.BYTES));
+    }
+
+    /** Logs keep these bytes. The times and sequences of a caller are left out, so that no message grows. */
+    @Test
+    void shouldKeepThePackedLayout() {
+        final UnsafeBuffer frames = new UnsafeBuffer(new byte[2 * CommandFrame.BYTES]);
+        frames.putLong(8, 0x0305);
+        frames.putLong(CommandFrame.BYTES + 8, 0x0304);
+        CommandFrame.stamp(frames, 0, -1, -2);
+        final byte[] written = new byte[IngressMessage.putPacked(buffer, 7, new FrameWindow(CommandFrame.BYTES).wrap(frames, 2),
+            new PackedFrames(2))];
+        buffer.getBytes(0, written);
+        assertArrayEquals(new byte[] {
+            'S', 'P', 'C', '1', 1, 0, 2, 0, 7, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+            0x20, 0, 0, 0, 0, 0, 0, 0, 5, 3, 0x10, 0, 0, 0, 0, 0, 0, 0, 1}, written);
     }
 
     @Test
@@ -93,7 +110,9 @@ class MessageTest {
         "4, 2, 0, UNKNOWN_VERSION",
         "5, 1, 0, UNKNOWN_VERSION",
         "6, 0, 0, MALFORMED",
-        "6, 2, 0, MALFORMED",
+        "6, 2, 0, ",
+        "6, 2, -100, ",
+        "6, 2, 1, MALFORMED",
         "6, 3, 0, MALFORMED",
         "16, 0, 0, MALFORMED",
         "16, 1, 0, MALFORMED",
