@@ -227,26 +227,7 @@ public final class CommandBatch {
      * @param idLo  low half of the payment's id
      */
     public CommandBatch payment(final int first, final long idHi, final long idLo) {
-        final int legs = count - first;
-        if (first < 0 || legs < 1 || legs > Payment.MAX_LEGS) {
-            throw new IllegalArgumentException("legs: must be 1 to " + Payment.MAX_LEGS + ", are " + legs);
-        }
-        if (first > 0 && isLinked(first - 1)) {
-            throw new IllegalStateException("payment: the command before it must not be linked");
-        }
-        for (int i = first; i < count; i++) {
-            if (!Payment.isLeg(Operation.ofNumber(CommandFrame.operation(buffer, i << CommandFrame.SHIFT))) || isLinked(i)) {
-                throw new IllegalArgumentException("legs: must be transfers and holds that are not linked");
-            }
-        }
-        for (int i = first; i < count; i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            final int leg = i - first + 1;
-            final int flags = CommandFrame.flags(buffer, offset);
-            transfer.wrap(buffer, offset + CommandFrame.HEADER)
-                .idHi(LegIds.legHi(idHi, idLo, leg)).idLo(LegIds.legLo(idHi, idLo, leg))
-                .flags(leg < legs ? flags | TransferFlags.LINKED : flags);
-        }
+        Payment.link(this, first, idHi, idLo);
         return this;
     }
 

@@ -119,4 +119,25 @@ public record Payment(Id128 id, List<Command> legs, String reference) {
         commands.set(0, commands.get(0).toBuilder().merchantReference(reference).build());
         return commands;
     }
+
+    /** Does the work of {@link CommandBatch#payment}. Changes nothing if it refuses the legs. */
+    static void link(final CommandBatch batch, final int first, final long idHi, final long idLo) {
+        final int count = batch.count() - first;
+        if (first < 0 || count < 1 || count > MAX_LEGS) {
+            throw new IllegalArgumentException("legs: must be 1 to " + MAX_LEGS + ", are " + count);
+        }
+        if (first > 0 && batch.isLinked(first - 1)) {
+            throw new IllegalStateException("payment: the command before it must not be linked");
+        }
+        for (int i = first; i < batch.count(); i++) {
+            if (!isLeg(Operation.ofNumber(CommandFrame.operation(batch.buffer(), i << CommandFrame.SHIFT))) || batch.isLinked(i)) {
+                throw new IllegalArgumentException("legs: must be transfers and holds that are not linked");
+            }
+        }
+        for (int leg = 1; leg <= count; leg++) {
+            final int offset = (first + leg - 1) << CommandFrame.SHIFT;
+            Field.ID.put(batch.buffer(), offset, LegIds.legHi(idHi, idLo, leg), LegIds.legLo(idHi, idLo, leg));
+            CommandFrame.addFlags(batch.buffer(), offset, leg < count ? TransferFlags.LINKED : 0);
+        }
+    }
 }
