@@ -243,7 +243,7 @@ class ClusterUpkeepTest {
     void shouldRefundOldPaymentsAfterKills() throws Exception {
         moreSettings = "ledger { transfers = 2000, closings = 1000, velocities = 1000 }\n";
         start();
-        exec(payments(MORE_THAN_THE_MEMORY_HAS, id -> id <= MORE_THAN_A_LOG_FILE ? longReference(id) : ""));
+        exec(payments(MORE_THAN_THE_MEMORY_HAS, id -> id > MORE_THAN_THE_MEMORY_HAS - MORE_THAN_A_LOG_FILE ? longReference(id) : ""));
         assertTrue(verb("snapshot").out().startsWith("snapshot taken in "));
         assertEquals(0, verb("purge").exitCode());
         Await.until("the first file of each member is gone", () -> firstLogFiles() == 0);
