@@ -42,7 +42,7 @@ final class CommonFilter {
                 touched += touch(entries.hash(i));
             }
             for (int i = from; i < to; i++) {
-                IdFilter.add(words, line(entries.hash(i)), entries.hash(i));
+                IdFilter.add(words, line(entries.hash(i)), scrambled(entries.hash(i)));
             }
         }
     }
@@ -58,7 +58,12 @@ final class CommonFilter {
     }
 
     boolean mayHave(final long hash) {
-        return IdFilter.mayHave(words, line(hash), hash);
+        return IdFilter.mayHave(words, line(hash), scrambled(hash));
+    }
+
+    /** Leads to other bits than in the filter of a run. With the same bits, a new id that passes that filter would pass this one too. */
+    private static long scrambled(final long hash) {
+        return hash * 0xD6E8_FEB8_6659_FD93L;
     }
 
     private int line(final long hash) {
