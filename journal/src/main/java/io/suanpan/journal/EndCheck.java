@@ -1,7 +1,9 @@
 package io.suanpan.journal;
 
 import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.JournalPlace;
+import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.TailScan;
 import io.suanpan.journal.ring.RingScan;
@@ -17,7 +19,8 @@ import java.nio.file.Path;
  * @param place        place of the fault; null = none
  */
 record EndCheck(long tornBytes, long ringSequence, String fault, JournalPlace place) {
-    static EndCheck of(final JournalPlace end, final boolean ended, final Path ringFile) {
+    /** Checks the end at a place. Its point is null if the journal has no preamble. */
+    static EndCheck of(final JournalPlace end, final JournalPoint point, final boolean ended, final Path ringFile) {
         long tornBytes = 0;
         if (end.file() != null && !ended && !JournalFile.isArchived(end.file())) {
             final TailScan tail = TailScan.of(end.file(), end.offset());
@@ -30,6 +33,11 @@ record EndCheck(long tornBytes, long ringSequence, String fault, JournalPlace pl
             final RingScan ring = RingScan.of(ringFile);
             if (ring != null && end.sequence() <= ring.forcedThrough()) {
                 throw DamagedJournalException.endsEarly(end, end.sequence() - 1, RingScan.TEXT, ring.lastSequence());
+            }
+            if (ring != null && point != null) {
+                final EntryOrder order = new EntryOrder();
+                order.begin(point);
+                ring.continueJournal(order, (memory, buffer, offset, entry) -> {});
             }
             return new EndCheck(tornBytes, ring == null ? 0 : ring.lastSequence(), null, null);
         } catch (final DamagedJournalException e) {

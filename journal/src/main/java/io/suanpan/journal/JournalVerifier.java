@@ -6,6 +6,7 @@ import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.RollSummary;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
+import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.JournalFile;
 import java.security.PublicKey;
 import java.util.Collections;
@@ -60,7 +61,8 @@ public final class JournalVerifier {
                 fault = reader.fault();
                 place = fault == null ? null : reader.place();
             }
-            final EndCheck end = fault == null ? EndCheck.of(reader.place(), reader.walk().ended(), files.ring())
+            final JournalPoint point = reader.walk().parameters() == null ? null : reader.walk().order().point();
+            final EndCheck end = fault == null ? EndCheck.of(reader.place(), point, reader.walk().ended(), files.ring())
                 : new EndCheck(0, 0, fault, place);
             return new VerifyReport(reader.documents(), reader.firstSequence(), reader.lastSequence(), reader.bytes(), compared,
                 reader.parameters(), end.fault(), end.place(), end.tornBytes(), end.ringSequence(), files.inJournal(), archives, signed());

@@ -264,27 +264,17 @@ final class Recovery {
     }
 
     private void restore(final RingScan ring, final EntryAppender appender) {
-        if (ring == null || ring.lastSequence() < order.nextSequence()) {
+        if (ring == null) {
             return;
         }
-        ring.forEachFrom(order.nextSequence(), (memory, buffer, offset, entry) -> {
-            requireNext(offset, entry);
+        ring.continueJournal(order, (memory, buffer, offset, entry) -> {
+            final JournalPlace place = new JournalPlace(context.ringFile(), ++restored, offset, entry.firstSequence());
+            if (straddles(entry)) {
+                throw straddled(place, entry);
+            }
             appender.append(buffer, offset);
-            order.advance(memory, offset, entry);
-            restored++;
-            deliver(entry, new JournalPlace(context.ringFile(), restored, offset, entry.firstSequence()), totalBytes);
+            deliver(entry, place, totalBytes);
         });
-    }
-
-    private void requireNext(final int offset, final EntryView entry) {
-        final String fault = order.fault(entry);
-        final JournalPlace place = new JournalPlace(context.ringFile(), restored, offset, order.nextSequence());
-        if (fault != null) {
-            throw new DamagedJournalException(place, "commit ring does not continue the journal: " + fault);
-        }
-        if (straddles(entry)) {
-            throw straddled(place, entry);
-        }
     }
 
     /** Forces Chronicle before the ring starts again, because the ring's old entries are lost then. */

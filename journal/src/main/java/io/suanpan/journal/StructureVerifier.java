@@ -62,7 +62,7 @@ public final class StructureVerifier {
             }
             checkCopies(checks);
         }
-        final EndCheck atEnd = fault == null ? EndCheck.of(endPlace, ended, files.ring()) : new EndCheck(0, 0, fault, place);
+        final EndCheck atEnd = fault == null ? EndCheck.of(endPlace, end, ended, files.ring()) : new EndCheck(0, 0, fault, place);
         return new VerifyReport(documents, firstSequence, endPlace.sequence() - 1, bytes, 0,
             parameters == null ? Collections.emptySortedMap() : parameters, atEnd.fault(), atEnd.place(), atEnd.tornBytes(),
             atEnd.ringSequence(), files.inJournal(), archives, key == null ? 0 : archives);

@@ -65,7 +65,7 @@ public final class JournalFile {
 
     /**
      * Finds the file that contains a sequence, or that the sequence would follow. Reads as few files as possible, from
-     * the newest on.
+     * the newest on. A file that begins with sequence 1 does not hide those before it: it can be from another journal.
      *
      * @param files    oldest first
      * @param sequence the sequence
@@ -74,11 +74,15 @@ public final class JournalFile {
     public static int indexOf(final List<JournalFile> files, final long sequence) {
         for (int i = files.size() - 1; i > 0; i--) {
             final long first = files.get(i).firstSequence();
-            if (first != UNKNOWN && first <= sequence) {
+            if (first != UNKNOWN && first <= sequence && (first > 1 || !files.get(i - 1).isInJournal())) {
                 return i;
             }
         }
         return 0;
+    }
+
+    private boolean isInJournal() {
+        return !isArchived(path) && firstSequence() != UNKNOWN;
     }
 
     /** Path of the file. */

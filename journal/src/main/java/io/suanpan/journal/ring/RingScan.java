@@ -3,6 +3,7 @@ package io.suanpan.journal.ring;
 import io.suanpan.journal.entry.Checksums;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryCheck;
+import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.DocumentScanner;
@@ -174,6 +175,32 @@ public final class RingScan {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read the commit ring " + file, e);
         }
+    }
+
+    /**
+     * Hands over the entries that a journal lacks, and moves its end past each.
+     *
+     * @param end     end of the journal
+     * @param handler takes each entry, before the end moves
+     * @throws DamagedJournalException if the entries belong to another journal
+     */
+    public void continueJournal(final EntryOrder end, final RingEntryHandler handler) {
+        forEachFrom(end.nextSequence(), (bytes, entries, offset, entry) -> {
+            final String fault = end.fault(entry);
+            if (fault != null) {
+                throw foreign(end, fault);
+            }
+            handler.onEntry(bytes, entries, offset, entry);
+            end.advance(bytes, offset, entry);
+        });
+        if (end.nextSequence() <= lastSequence()) {
+            throw foreign(end, "no entry begins at sequence " + end.nextSequence());
+        }
+    }
+
+    private DamagedJournalException foreign(final EntryOrder end, final String fault) {
+        return new DamagedJournalException(new JournalPlace(file, 0, 0, end.nextSequence()),
+            "commit ring does not continue the journal: " + fault);
     }
 
     private void handOver(final FileChannel channel, final Placed record, final long from, final RingEntryHandler handler)
