@@ -4,6 +4,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceHasher;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ReferenceLanes;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Finds out which ids in a {@link ReferenceRing} follow from their texts, so that a block need not store them. It tries the usual
@@ -25,21 +26,22 @@ final class DerivedOperations {
 
     /** {@link ReferenceHasher#firstAttempt} of each reference of a block, valid until the next call. */
     int[] find(final long first, final int count) {
-        lanes.begin(ring.buffer());
+        final UnsafeBuffer texts = ring.buffer();
+        lanes.begin(texts);
         for (int i = 0; i < count; i++) {
             operations[i] = ReferenceHasher.NOT_DERIVED;
             if (ReferenceIds.mayBeDerived(ring.idHi(first + i), ring.idLo(first + i))) {
                 indexes[lanes.add(ring.textAt(first + i))] = i;
             }
             if (lanes.size() == ReferenceLanes.MOST || i == count - 1) {
-                findLanes(first);
-                lanes.begin(ring.buffer());
+                findLanes(first, texts);
+                lanes.begin(texts);
             }
         }
         return operations;
     }
 
-    private void findLanes(final long first) {
+    private void findLanes(final long first, final UnsafeBuffer texts) {
         int unusual = 0;
         int last = usual;
         lanes.choose(usual, 1, lanes.size());
@@ -47,7 +49,7 @@ final class DerivedOperations {
             final long number = first + indexes[lane];
             lanes.calculate(lane);
             final int operation = lanes.lo() == ring.idLo(number) && lanes.hi() == ring.idHi(number) ? usual
-                : others.firstAttempt(ring.texts(), ring.textAt(number), ring.length(number), ring.idLo(number), ring.idHi(number));
+                : others.firstAttempt(texts, ring.textAt(number), ring.idLo(number), ring.idHi(number));
             operations[indexes[lane]] = operation;
             if (operation != usual && operation != ReferenceHasher.NOT_DERIVED) {
                 unusual++;

@@ -1,9 +1,10 @@
 package io.suanpan.engine.command;
 
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.security.DigestException;
-import java.security.MessageDigest;
+import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Calculator of the {@linkplain ReferenceIds ids that follow from a reference}. One thread; allocates nothing after construction. */
@@ -17,7 +18,9 @@ public final class ReferenceHasher {
     private static final int LAST = Operation.REVERSE.number();
     private static final byte[][] NAMES = new byte[ENTRY + 1][];
     private static final int MOST_PREFIX_BYTES = 16;
-    private static final int HASH_BYTES = 32;
+    /** Bytes of a usual text, with at least one zero behind it. With any operation and attempt, it fits into one block. */
+    private static final int SHORT_BYTES = 5 * Long.BYTES;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int DECIMAL = 10;
 
     static {
@@ -31,22 +34,24 @@ public final class ReferenceHasher {
     long lo;
     long hi;
 
-    private final MessageDigest sha256 = ReferenceIds.sha256();
-    /** The reference, with room for the operation and the attempt before it. */
-    private final byte[] lines = new byte[MOST_PREFIX_BYTES + ReferenceFrames.MAX_BYTES];
-    private final ByteBuffer hash = ByteBuffer.allocate(HASH_BYTES);
+    private final Sha256Blocks sha256 = new Sha256Blocks(ReferenceIds.sha256());
+    /** The reference, with room for the operation and the attempt before it, and zeros behind it. */
+    private final byte[] lines = new byte[MOST_PREFIX_BYTES + 2 * Sha256Blocks.BYTES];
 
-    private int end;
+    private int start;
+    private int end = MOST_PREFIX_BYTES;
+    /** Operation and attempt in the lines. */
+    private int linesOperation;
+    private int linesAttempt;
     /** Last operation that {@link #firstAttempt} has found. */
     private int usual = ENTRY;
 
     /** Number of the operation whose first attempt with a text has an id: {@code pay} for {@code entry}; or {@link #NOT_DERIVED}. */
-    public int firstAttempt(final byte[] text, final int at, final int length, final long idLo, final long idHi) {
+    public int firstAttempt(final UnsafeBuffer buffer, final int at, final long idLo, final long idHi) {
         if (!ReferenceIds.mayBeDerived(idHi, idLo)) {
             return NOT_DERIVED;
         }
-        end = MOST_PREFIX_BYTES + length;
-        System.arraycopy(text, at, lines, MOST_PREFIX_BYTES, length);
+        text(buffer, at);
         boolean isFound = isFirstAttempt(usual, idLo, idHi) || isFirstAttempt(ENTRY, idLo, idHi);
         for (int number = TRANSFER; number <= LAST && !isFound; number++) {
             isFound = isFirstAttempt(number, idLo, idHi);
@@ -59,10 +64,22 @@ public final class ReferenceHasher {
         return NAMES[operation];
     }
 
-    /** Takes the text of a reference, for the next calculations. */
+    /** Takes a text that has the form of {@link ReferenceFrames#TEXT}, for the next calculations. No branch depends on a usual length. */
     void text(final UnsafeBuffer buffer, final int at) {
-        end = MOST_PREFIX_BYTES + ReferenceFrames.length(buffer, at, ReferenceFrames.MAX_BYTES);
-        buffer.getBytes(at, lines, MOST_PREFIX_BYTES, end - MOST_PREFIX_BYTES);
+        if (end > MOST_PREFIX_BYTES + SHORT_BYTES) {
+            Arrays.fill(lines, MOST_PREFIX_BYTES, end, (byte) 0);
+        }
+        int length = 0;
+        for (int from = 0; from < SHORT_BYTES; from += Long.BYTES) {
+            final long bytes = buffer.getLong(at + from, ByteOrder.LITTLE_ENDIAN);
+            WORDS.set(lines, MOST_PREFIX_BYTES + from, bytes);
+            length += Long.BYTES - (Long.numberOfLeadingZeros(bytes) >> 3);
+        }
+        if (length == SHORT_BYTES) {
+            length = ReferenceFrames.length(buffer, at, ReferenceFrames.MAX_BYTES);
+            buffer.getBytes(at, lines, MOST_PREFIX_BYTES, length);
+        }
+        end = MOST_PREFIX_BYTES + length;
     }
 
     /** Calculates an id, and compares it with another. */
@@ -73,7 +90,18 @@ public final class ReferenceHasher {
 
     /** Calculates the id of an attempt, from 1. */
     void calculate(final int operation, final int attempt) {
-        int start = MOST_PREFIX_BYTES;
+        if (operation != linesOperation || attempt != linesAttempt) {
+            prefix(operation, attempt);
+        }
+        sha256.hash(lines, start, end - start);
+        hi = ReferenceIds.hi(sha256.first);
+        lo = ReferenceIds.lo(sha256.second);
+    }
+
+    private void prefix(final int operation, final int attempt) {
+        linesOperation = operation;
+        linesAttempt = attempt;
+        start = MOST_PREFIX_BYTES;
         lines[--start] = '\n';
         for (int rest = attempt; rest > 0; rest /= DECIMAL) {
             lines[--start] = (byte) ('0' + rest % DECIMAL);
@@ -82,14 +110,6 @@ public final class ReferenceHasher {
         final byte[] name = NAMES[operation];
         start -= name.length;
         System.arraycopy(name, 0, lines, start, name.length);
-        sha256.update(lines, start, end - start);
-        try {
-            sha256.digest(hash.array(), 0, HASH_BYTES);
-        } catch (final DigestException e) {
-            throw new IllegalStateException("a SHA-256 has " + HASH_BYTES + " bytes", e);
-        }
-        hi = ReferenceIds.hi(hash.getLong(0));
-        lo = ReferenceIds.lo(hash.getLong(Long.BYTES));
     }
 
     private boolean isFirstAttempt(final int operation, final long idLo, final long idHi) {

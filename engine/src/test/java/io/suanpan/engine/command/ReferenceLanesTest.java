@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.stream.Campaign;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,6 +41,26 @@ class ReferenceLanesTest {
                     assertEquals(ReferenceIds.id(operation.text(), texts[lane], 1 + round % 9), new Id128(lanes.hi(), lanes.lo()));
                 }
             }
+        }
+    }
+
+    /** A node hashes frames before it checks them. One that it refuses must not change the ids of the next order. */
+    @Test
+    void shouldKeepNothingOfAMalformedText() {
+        final ReferenceHasher hasher = new ReferenceHasher();
+        for (int round = 0; round < 2_000; round++) {
+            final byte[] malformed = new byte[SLOT];
+            random.nextBytes(malformed);
+            malformed[random.nextInt(SLOT)] = 0;
+            hasher.text(new UnsafeBuffer(malformed), 0);
+            hasher.calculate(ReferenceHasher.ENTRY, 1);
+
+            final String text = text(1 + random.nextInt(ReferenceFrames.MAX_BYTES));
+            final Operation operation = OPERATIONS[random.nextInt(OPERATIONS.length)];
+            final int attempt = 1 + random.nextInt(ReferenceIds.FOUND_ATTEMPTS + 1);
+            hasher.text(new UnsafeBuffer(Arrays.copyOf(text.getBytes(StandardCharsets.UTF_8), SLOT)), 0);
+            hasher.calculate(operation.number(), attempt);
+            assertEquals(ReferenceIds.id(operation.text(), text, attempt), new Id128(hasher.hi, hasher.lo), text);
         }
     }
 
