@@ -85,6 +85,7 @@ final class Recovery {
             replay(ahead);
             final JournalWalk walk = ahead.walk();
             requireVersion(walk);
+            requireOneBeginning(walk);
             requireArchived(walk);
             requireEnd(walk, ring);
             final TailRepair repair = new TailRepair(
@@ -133,6 +134,14 @@ final class Recovery {
     private static void requireVersion(final JournalWalk walk) {
         if (walk.otherVersion()) {
             throw DamagedJournalException.otherVersion(walk.place(), walk.fault());
+        }
+    }
+
+    /** No crash leaves a second file that begins with sequence 1. Either of the two can be from another journal, so neither is cut. */
+    private static void requireOneBeginning(final JournalWalk walk) {
+        final JournalPlace place = walk.place();
+        if (walk.fault() != null && place.document() == 0 && place.sequence() > 1 && new JournalFile(place.file()).firstSequence() == 1) {
+            throw new DamagedJournalException(place, walk.fault());
         }
     }
 

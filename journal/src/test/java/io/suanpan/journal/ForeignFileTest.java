@@ -11,10 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A journal whose newest file is the first file of another journal. A start and both verifications must find the same fault. */
 class ForeignFileTest {
@@ -34,15 +34,17 @@ class ForeignFileTest {
         assertRefused(Durability.DISK, "commit ring does not continue the journal: " + fault);
     }
 
-    @Test
-    void shouldNotSkipTheFilesBeforeASecondBeginning() throws IOException {
+    /** Either file can be the foreign one, so a start must not cut the shorter one off like the rest of a write. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30})
+    void shouldRefuseASecondBeginning(final int count) throws IOException {
         try (JournalRig rig = new JournalRig(JournalRig.context(own, Durability.PROCESS).rollBytes(1 << 18))) {
             while (CycleFiles.list(own.resolve(JournalContext.QUEUE_DIRECTORY)).size() < 2) {
                 rig.write(100);
             }
         }
         final long next = JournalFiles.of(own).list().get(1).firstSequence();
-        final int[] entries = new int[(int) next / 100 + 5];
+        final int[] entries = new int[count];
         Arrays.fill(entries, 101);
         write(other, Durability.PROCESS, entries);
         assertRefused(Durability.PROCESS, "sequence 1 instead of " + next);

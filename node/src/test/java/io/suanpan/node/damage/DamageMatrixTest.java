@@ -73,12 +73,13 @@ class DamageMatrixTest {
     private void damage(final WrittenDay day, final WrittenDay other, final String how) throws IOException {
         final List<Path> files = DataDirectory.files(day.directory());
         for (final Path file : files) {
-            final Path twin = twin(file, files, other);
+            final List<Path> twins = twins(file, files, other);
             for (final Damage damage : Damage.values()) {
                 final String row = how + ' ' + kind(file, files) + ' ' + damage.name().toLowerCase(Locale.ROOT);
-                for (int place = 0; place < damage.places(PLACES); place++) {
+                final int places = damage == Damage.SWAPPED ? twins.size() : damage.places(PLACES);
+                for (int place = 0; place < places; place++) {
                     if (PLACES >= MANY_PLACES || !isSlow(damage, place, file, files)) {
-                        run(new DamageCase(day, file, twin, damage, place, damage.places(PLACES)), row);
+                        run(new DamageCase(day, file, twins.get(place % twins.size()), damage, place, places), row);
                     }
                 }
             }
@@ -124,14 +125,14 @@ class DamageMatrixTest {
         return files.stream().filter(each -> suffix(each).equals(suffix(file))).toList();
     }
 
-    /** The same file of the other day; names of journal files are minutes. */
-    private static Path twin(final Path file, final List<Path> files, final WrittenDay other) {
-        if (Files.exists(other.directory().resolve(file))) {
-            return other.directory().resolve(file);
-        }
+    /** The same file of the other day. Names of journal files are minutes, so each of them can have the name of any other. */
+    private static List<Path> twins(final Path file, final List<Path> files, final WrittenDay other) {
         final List<Path> twins = alike(file, DataDirectory.files(other.directory()));
+        if (isJournal(file)) {
+            return twins.stream().map(other.directory()::resolve).toList();
+        }
         final int index = Math.min(alike(file, files).indexOf(file), twins.size() - 1);
-        return other.directory().resolve(twins.get(index));
+        return List.of(other.directory().resolve(twins.contains(file) ? file : twins.get(index)));
     }
 
     private void run(final DamageCase each, final String row) throws IOException {
