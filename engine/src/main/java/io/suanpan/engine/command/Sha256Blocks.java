@@ -44,7 +44,7 @@ final class Sha256Blocks {
         }
     }
 
-    /** Whether the quick way is taken. */
+    /** Returns true if it reads the state of the JDK's hash. */
     boolean isDirect() {
         return state != null;
     }

@@ -18,7 +18,6 @@ import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.damage.DamageMatrix.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
