@@ -256,6 +256,17 @@ final class BenchOptions {
     /** Checks the options, and returns the settings of a run on a number of members; 0 = no cluster. */
     RunSettings settings(final Path directory, final int members) {
         complete();
+        return settings(directory, members, ids);
+    }
+
+    /** Whether order numbers and UUIDv7 ids take turns. */
+    boolean hasTurns() {
+        return orders.turns;
+    }
+
+    /** As {@link #settings(Path, int)}, with another kind of ids. */
+    RunSettings settings(final Path directory, final int members, final IdKind kind) {
+        complete();
         checkRanges();
         checkTraffic(members);
         if (hasOrders()) {
@@ -274,7 +285,7 @@ final class BenchOptions {
         require(flights >= 1 && (long) flights * sessions <= MOST_FLIGHTS, "--in-flight",
             "must be 1 or more, and at most " + MOST_FLIGHTS + " for all sessions together");
         final int holds = (int) Math.min(60_000_000L, Math.max(1_000_000L, 4L * flights * sessions * batch));
-        return new RunSettings(engine.name().toLowerCase(Locale.ROOT), scenario, new Population(accounts, hotShare, CREDIT_LIMIT), ids,
+        return new RunSettings(engine.name().toLowerCase(Locale.ROOT), scenario, new Population(accounts, hotShare, CREDIT_LIMIT), kind,
             new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, offered, driverIdle.strategy(), PATIENCE_SECONDS,
                 new Traffic(commands(), arrival, seconds, seed)),
             members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, hasOrders() && isRival() ? 1 : retained,
@@ -304,6 +315,8 @@ final class BenchOptions {
             "redis and postgresql take only orders with numbers and 3 legs, with --durability disk and no cluster");
         require(!orders.settings(legs, members).echo() || (rate == 0 && payments == 0 && search == null), "--echo",
             "needs the highest rate; remove --rate, --payments and search");
+        require(!hasTurns() || (rate == 0 && payments == 0 && search == null && ids == IdKind.NUMBERS && !isRival()), "--turns",
+            "compares the highest rates of Suanpan; remove --rate, --payments, --ids, --engine and search");
     }
 
     private void checkRanges() {

@@ -7,6 +7,7 @@ import io.suanpan.benchmarks.cluster.FailoverDrill;
 import io.suanpan.benchmarks.cluster.LocalTarget;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
+import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
 import io.suanpan.benchmarks.remote.CrossingRun;
 import io.suanpan.benchmarks.remote.ImportRun;
@@ -34,6 +35,7 @@ import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.SearchGoal;
 import io.suanpan.benchmarks.run.SnapshotBench;
 import io.suanpan.benchmarks.run.Target;
+import io.suanpan.benchmarks.run.TurnsRun;
 import io.suanpan.benchmarks.statement.StatementRun;
 import io.suanpan.benchmarks.suite.ChildRuns;
 import io.suanpan.benchmarks.suite.Suite;
@@ -46,10 +48,12 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +113,7 @@ public final class BenchVerb extends Verb {
         final boolean isPlain = suite == null && !cluster.drill && !cluster.snapshot && !snapshots.snapshots && !parts.isAny();
         BenchOptions.require(isPlain || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
             "not possible with suites, drills, snapshots or parts");
+        BenchOptions.require(suite == null || !options.hasTurns(), "--turns", "is a single run; remove --suite and --rivals");
         if (parts.micro != null) {
             return MicroBenchmarks.run(parts.micro, err());
         }
@@ -215,6 +220,11 @@ public final class BenchVerb extends Verb {
         }
         if (parts.merchants != null) {
             return new SettleRun(parts.merchants, directory, progress).run();
+        }
+        if (options.hasTurns()) {
+            return new TurnsRun(options.settings(Files.createDirectory(directory.resolve("numbers")), cluster.members),
+                options.settings(Files.createDirectory(directory.resolve("uuidv7")), cluster.members, IdKind.UUIDV7), progress)
+                .run((settings, number) -> OrderNodes.start(settings, TimeoutsName.PATIENT, number));
         }
         if (options.hasOrders()) {
             final RunSettings run = options.settings(directory, cluster.members);

@@ -30,6 +30,11 @@ final class OrderOptions {
             + "echoes as many bytes.")
     private boolean echo;
 
+    @Option(names = "--turns", hidden = true,
+        description = "Compares order numbers with UUIDv7 ids. Each has nodes of its own, which get the load in turns of 2 s, for "
+            + "--seconds each. Members have patient timeouts. Needs twice the memory.")
+    boolean turns;
+
     @Option(names = "--config", paramLabel = "FILE", hidden = true, description = "More settings of the nodes, to try a tuning.")
     private Path config;
 
@@ -47,6 +52,7 @@ final class OrderOptions {
 
     void checkUnused() {
         require(!feed && kafka == null, "--feed and --kafka", "need --scenario orders");
+        require(!turns, "--turns", "needs --scenario orders");
         require(preload == 0 && !echo && Stream.of(fees, durability, config, program).allMatch(Objects::isNull),
             "--fees, --preload, --cluster-durability, --echo, --config and --program", "need --scenario orders");
     }
@@ -62,6 +68,7 @@ final class OrderOptions {
         require(members > 0 || (durability == null && !echo), "--cluster-durability and --echo", "need --members");
         require(config == null || Files.isRegularFile(config), "--config", config + " is no file");
         require(!feed || members == 0, "--feed", "measures a standalone node; remove --members");
+        require(!turns || !(echo || feed), "--turns", "is not possible with --echo or --feed");
         require(kafka == null || (feed && kafka.matches("[\\w.-]+:\\d{1,5}")), "--kafka", "must be HOST:PORT, and needs --feed");
         return new OrderSettings(legs, byRule, preload, durability == null ? "cluster+disk" : durability, echo,
             program == null ? null : ReportOptions.launcher("--program", program), config, feed, kafka);

@@ -87,6 +87,10 @@ class BenchVerbTest {
         "bench --scenario orders --ring 65536              | --ring: is not possible with --scenario orders",
         "bench --scenario orders --feed --members 3        | --feed: measures a standalone node",
         "bench --scenario orders --legs 17                 | --legs: must be 1 to 16",
+        "bench --turns                                     | --turns: needs --scenario orders",
+        "bench --scenario orders --turns --ids uuidv7      | --turns: compares the highest rates",
+        "bench --scenario orders --turns --suite           | --turns: is a single run",
+        "bench --scenario orders --turns --feed            | --turns: is not possible with --echo or --feed",
         "bench --scenario orders --echo                    | need --members",
         "bench --scenario orders --engine redis --legs 2   | --engine: redis and postgresql take only",
         "bench --against nowhere                           | --against: nowhere is no program",
@@ -276,6 +280,17 @@ class BenchVerbTest {
                 assertEquals(Set.of("ok", "exists", "exceeds_credits"), run.numbers("answers").keySet());
             }
         }
+    }
+
+    @Test
+    void shouldGiveNumbersAndIdsTheirOwnBooksInTurns() throws IOException {
+        assertEquals(0, run(SHORT + "--scenario orders --turns --members 1 --format json --data "
+            + directory.resolve("data")), () -> out + "\n" + err);
+        final Report report = Report.read("run", out.toString());
+        assertTrue(report.number("orders_per_s") > 0, out::toString);
+        assertEquals(report.number("orders_per_s") / report.number("uuidv7_orders_per_s"), report.number("share_of_uuidv7"), 0.01);
+        assertTrue(report.parts("checks").stream().map(check -> check.text("name")).toList()
+            .containsAll(List.of("numbers, sampled orders found", "UUIDv7, sampled orders found")), out::toString);
     }
 
     @Test

@@ -34,6 +34,7 @@ final class NodeProcess implements AutoCloseable {
 
     private final RunCertificate tls; // null = the ports are not encrypted
     private final Process process;
+    private volatile boolean expectsPauses;
     private InetSocketAddress tcp;
     private InetSocketAddress http;
 
@@ -42,7 +43,7 @@ final class NodeProcess implements AutoCloseable {
         this.tls = tls;
         process = new ProcessBuilder(
             Stream.concat(program.stream(), Stream.of("serve", "--until-input-ends", "--config", config.toString())).toList()).start();
-        final Thread log = new Thread(() -> passOnLog(process), "bench-node-log");
+        final Thread log = new Thread(this::passOnLog, "bench-node-log");
         log.setDaemon(true);
         log.start();
     }
@@ -63,9 +64,15 @@ final class NodeProcess implements AutoCloseable {
         http = awaitAddress(lines);
     }
 
-    private static void passOnLog(final Process node) {
+    /** Leaves out the node's warnings that it was paused. */
+    void expectPauses() {
+        expectsPauses = true;
+    }
+
+    private void passOnLog() {
         try {
-            node.errorReader(StandardCharsets.UTF_8).lines().filter(ROUTINE.asPredicate().negate()).forEach(System.err::println);
+            process.errorReader(StandardCharsets.UTF_8).lines().filter(ROUTINE.asPredicate().negate())
+                .filter(line -> !(expectsPauses && line.contains(" was paused for "))).forEach(System.err::println);
         } catch (final UncheckedIOException e) {
             // The node has ended.
         }

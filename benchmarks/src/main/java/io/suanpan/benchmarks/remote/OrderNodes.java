@@ -54,11 +54,17 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
 
     /** Starts the nodes of a run, and waits until they take commands. */
     public static OrderNodes start(final RunSettings settings, final TimeoutsName patience) throws IOException {
+        return start(settings, patience, 0);
+    }
+
+    /** As {@link #start(RunSettings, TimeoutsName)}, for one of several runs at the same time, by its number from 0. */
+    public static OrderNodes start(final RunSettings settings, final TimeoutsName patience, final int run) throws IOException {
         final List<NodeProcess> nodes = new ArrayList<>();
         try {
             final Path program = settings.orders().program();
             for (int id = 0; id < Math.max(1, settings.members()); id++) {
-                final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"), config(settings, id, patience));
+                final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"),
+                    config(settings, id, patience, run));
                 nodes.add(new NodeProcess(program == null ? JavaCommand.shipped() : List.of(program.toString()), file, null));
             }
             for (final NodeProcess node : nodes) {
@@ -75,7 +81,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         }
     }
 
-    private static String config(final RunSettings settings, final int id, final TimeoutsName patience) {
+    private static String config(final RunSettings settings, final int id, final TimeoutsName patience, final int run) {
         final OrderSettings orders = settings.orders();
         final List<String> lines = new ArrayList<>();
         if (orders.config() != null) {
@@ -96,7 +102,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
             lines.add("node.durability = " + settings.promise());
         } else {
             lines.addAll(List.of("cluster.durability = " + quoted(settings.promise()), "cluster.member-id = " + id,
-                MemberAddress.local(settings.members(), MemberSettings.anyBasePort()).stream().map(member -> quoted(member.ingress()))
+                MemberAddress.local(settings.members(), MemberSettings.anyBasePort(run)).stream().map(member -> quoted(member.ingress()))
                     .collect(Collectors.joining(", ", "cluster.members = [", "]"))));
         }
         return String.join("\n", lines) + '\n';
@@ -140,6 +146,11 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         return legs.size() == (isSearch ? settings.orders().legs() : 1) && legs.stream().allMatch(leg -> leg.result() == Reason.OK)
             && legs.get(0).debitAccountId() == order.customer() && legs.get(0).creditAccountId() == order.merchant()
             && legs.get(0).amount() == order.amount();
+    }
+
+    @Override
+    public void expectPauses() {
+        nodes.forEach(NodeProcess::expectPauses);
     }
 
     @Override

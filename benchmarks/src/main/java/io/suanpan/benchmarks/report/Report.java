@@ -264,6 +264,8 @@ public final class Report {
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
             case "plan", OrderSummary.SCENARIO -> text("answer");
+            case "turns" -> Unit.NONE.text(number("orders_per_s")) + " orders/s with numbers: "
+                + Math.round(100 * number("share_of_uuidv7")) + " % of the rate with UUIDv7 ids";
             case "orders" -> throughput(number("orders_per_s")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
             default -> throughput(number("tps")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
         };

@@ -40,10 +40,7 @@ public final class OrderRun {
      */
     public Report run(final OrderTarget target, final Target.Factory echo) throws IOException, InterruptedException {
         try (target) {
-            final Phases phases = new Phases(settings, target, audit, progress);
-            flows = phases.workloads().stream().map(OrderFlow.class::cast).toList();
-            phases.openAccounts();
-            target.setFees();
+            final Phases phases = open(target);
             measure(phases, target);
             if (settings.orders().feed() && !settings.isRival()) {
                 new FeedRun(settings, target, report, progress).run(sum(OrderFlow::orders),
@@ -65,12 +62,36 @@ public final class OrderRun {
         return report;
     }
 
+    /** Brings a target to the state in which {@link #run} measures it, for a caller that measures by itself. */
+    Phases warmUp(final OrderTarget target) throws IOException, InterruptedException {
+        final Phases phases = open(target);
+        fillMemory(phases);
+        preloadAndWarmUp(phases);
+        return phases;
+    }
+
+    private Phases open(final OrderTarget target) throws IOException, InterruptedException {
+        final Phases phases = new Phases(settings, target, audit, progress);
+        flows = phases.workloads().stream().map(OrderFlow.class::cast).toList();
+        phases.openAccounts();
+        target.setFees();
+        return phases;
+    }
+
+    private void fillMemory(final Phases phases) throws IOException, InterruptedException {
+        phases.order(settings.retained() / settings.orders().legs() + 1L);
+    }
+
+    private void preloadAndWarmUp(final Phases phases) throws IOException, InterruptedException {
+        phases.order(settings.orders().preload() - sum(OrderFlow::orders));
+        phases.warmUp(report);
+    }
+
     private void measure(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
         try (MemoryLog memory = new MemoryLog(target.servers(), () -> sum(OrderFlow::orders))) {
-            phases.order(settings.retained() / settings.orders().legs() + 1L);
+            fillMemory(phases);
             final long fullBytes = memory.read();
-            phases.order(settings.orders().preload() - sum(OrderFlow::orders));
-            phases.warmUp(report);
+            preloadAndWarmUp(phases);
             if (settings.search() == null) {
                 report.putAll(phases.measure().figures());
             } else {
@@ -99,10 +120,11 @@ public final class OrderRun {
             Math.max(1, rate), shape.idle(), shape.patience());
     }
 
-    private void check(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
+    /** Checks the books and the servers. Returns the report with these checks. */
+    Report check(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
         if (!target.isRunning()) {
             report.check("the servers run", false, "one has ended");
-            return;
+            return report;
         }
         final long paid = sum(OrderFlow::orders) + sum(OrderFlow::refunds);
         audit.expect(sum(OrderFlow::amount), paid * settings.orders().legs(), paid + sum(OrderFlow::declines));
@@ -116,6 +138,7 @@ public final class OrderRun {
         }
         report.check("sampled orders found", found == samples.size() && found > 0, found + " of " + samples.size());
         target.check(report);
+        return report;
     }
 
     private void measureEcho(final Target echo) throws InterruptedException {

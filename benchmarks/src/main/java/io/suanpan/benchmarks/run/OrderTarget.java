@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** Target that takes the scenario {@code orders}, in processes of its own. */
 public interface OrderTarget extends Target {
+    /** Notes that the servers will be suspended on purpose, so that their warnings about it are left out. */
+    default void expectPauses() {}
+
     /** Sets the fees of all orders, after the accounts were opened. */
     default void setFees() throws IOException {
         // The programs of other databases contain them.
