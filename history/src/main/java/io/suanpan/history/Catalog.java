@@ -88,11 +88,11 @@ record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<Run> ru
     }
 
     /**
-     * Last ordinal of the oldest runs whose rows were all written before a time; 0 = none. The newest run always stays.
+     * Last ordinal of the oldest runs whose rows were all written before a time, up to an ordinal; 0 = none. The newest run always stays.
      */
-    long lastBefore(final long ms) {
+    long lastBefore(final long ms, final long most) {
         long last = 0;
-        for (int i = 0; i < runs.size() - 1 && runs.get(i).atMs() < ms; i++) {
+        for (int i = 0; i < runs.size() - 1 && runs.get(i).atMs() < ms && runs.get(i).last() <= most; i++) {
             last = runs.get(i).last();
         }
         return last;

@@ -1,33 +1,41 @@
 package io.suanpan.history;
 
+import java.util.function.IntToLongFunction;
+
 /**
  * Filter of the ids of many runs, for ids that are in no order. Such an id may be in every run. This filter answers for
- * all of them with one access to memory. An id that passes it, three of a hundred, is then searched in each run.
+ * all of them with one access to memory. An id that passes it, up to three of a hundred, is then searched in each run.
  *
- * <p>The writer thread adds ids; any thread asks, for runs that it found in the catalog after their ids were added.
+ * <p>New segments add one {@linkplain IdHash#ofPayment key for all legs of a payment}. A merge has only the hashes of the ids, so it
+ * cannot add to such a filter; its keys are those hashes.
+ *
+ * <p>The writer thread adds keys; any thread asks, for runs that it found in the catalog after their keys were added.
  */
 final class CommonFilter {
-    /** Ids that are added together, so that the processor waits for many lines of memory at once. */
-    private static final int TOGETHER = 64;
-    /** Unused words behind the array's header. With them, the bits of one hash lie in one cache line of a large array. */
+    /** Keys that are added together, so that the processor waits for many lines of memory at once. */
+    private static final int TOGETHER = 256;
+    /** Unused words behind the array's header. With them, the bits of one key lie in one cache line of a large array. */
     private static final int PADDING = 2;
 
     private final long[] words;
-    /** Number of ids that still find room, which is one byte for each. */
+    private final boolean isOfPayments;
+    private final int[] lines = new int[TOGETHER];
+    /** Number of keys that still find room, which is one byte for each. */
     private long room;
     private long touched;
 
-    CommonFilter(final long ids) {
-        words = new long[PADDING + IdFilter.words(ids / 2)];
-        room = ids;
+    CommonFilter(final long keys, final boolean isOfPayments) {
+        this.isOfPayments = isOfPayments;
+        words = new long[PADDING + IdFilter.words(keys / 2)];
+        room = keys;
     }
 
-    /** Reserves room for ids. Returns whether there is enough. */
-    boolean reserve(final long ids) {
-        if (ids > room) {
+    /** Reserves room for keys. Returns whether there is enough. */
+    boolean reserve(final long keys) {
+        if (keys > room) {
             return false;
         }
-        room -= ids;
+        room -= keys;
         return true;
     }
 
@@ -35,14 +43,24 @@ final class CommonFilter {
         return (long) (words.length - PADDING) * Long.BYTES;
     }
 
-    void add(final Entries entries) {
-        for (int from = 0; from < entries.size(); from += TOGETHER) {
-            final int to = Math.min(entries.size(), from + TOGETHER);
-            for (int i = from; i < to; i++) {
-                touched += touch(entries.hash(i));
+    long key(final IdHash hash, final long hi, final long lo) {
+        return isOfPayments ? hash.ofPayment(hi, lo) : hash.of(hi, lo);
+    }
+
+    /** Adds a number of keys, which a function gives by their places. A loop either calculates or reads. */
+    void add(final int count, final IntToLongFunction keys) {
+        for (int from = 0; from < count; from += TOGETHER) {
+            final int size = Math.min(count - from, TOGETHER);
+            for (int i = 0; i < size; i++) {
+                lines[i] = line(keys.applyAsLong(from + i));
             }
-            for (int i = from; i < to; i++) {
-                IdFilter.add(words, line(entries.hash(i)), scrambled(entries.hash(i)));
+            long seen = 0;
+            for (int i = 0; i < size; i++) {
+                seen += words[lines[i]];
+            }
+            touched += seen;
+            for (int i = 0; i < size; i++) {
+                IdFilter.add(words, lines[i], scrambled(keys.applyAsLong(from + i)));
             }
         }
     }
@@ -52,21 +70,26 @@ final class CommonFilter {
         return touched;
     }
 
-    /** Reads the memory that a search for a hash needs first. */
-    long touch(final long hash) {
-        return words[line(hash)];
+    /** Place of the bits of a key. */
+    int line(final long key) {
+        return PADDING + IdFilter.line(IdFilter.place(key, 1), words.length - PADDING);
     }
 
-    boolean mayHave(final long hash) {
-        return IdFilter.mayHave(words, line(hash), scrambled(hash));
+    /** Reads the memory of a {@link #line}. */
+    long touch(final int line) {
+        return words[line];
+    }
+
+    boolean mayHave(final long key) {
+        return mayHave(key, line(key));
+    }
+
+    boolean mayHave(final long key, final int line) {
+        return IdFilter.mayHave(words, line, scrambled(key));
     }
 
     /** Leads to other bits than in the filter of a run. With the same bits, a new id that passes that filter would pass this one too. */
-    private static long scrambled(final long hash) {
-        return hash * 0xD6E8_FEB8_6659_FD93L;
-    }
-
-    private int line(final long hash) {
-        return PADDING + IdFilter.line(IdFilter.place(hash, 1), words.length - PADDING);
+    private static long scrambled(final long key) {
+        return key * 0xD6E8_FEB8_6659_FD93L;
     }
 }

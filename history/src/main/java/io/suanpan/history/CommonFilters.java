@@ -21,18 +21,26 @@ final class CommonFilters {
         return entries * IdFilter.BYTES_PER_ID <= ids * SHARE;
     }
 
-    /** Filter for the ids of a run; null = it needs none, because they are close together, or they are too many. */
-    CommonFilter reserve(final IdRange range, final long entries) {
-        if (!range.isScattered() || entries > 2 * ids) {
+    /** Adds the ids of a segment, before they are sorted. Returns their filter; null = they need none, or are too many. */
+    CommonFilter add(final SegmentIds segment, final IdRange range) {
+        if (!range.isScattered() || segment.payments() > 2 * ids) {
             return null;
         }
-        if (entries > ids / 2) { // the later runs go on with the one that they have begun
-            return new CommonFilter(entries);
-        }
-        if (newest == null || !newest.reserve(entries)) {
-            newest = new CommonFilter(ids);
-            newest.reserve(entries);
+        final CommonFilter filter = segment.payments() > ids / 2 ? new CommonFilter(segment.payments(), true) : reserve(segment.payments());
+        filter.add(segment.payments(), segment::payment);
+        return filter;
+    }
+
+    private CommonFilter reserve(final int keys) {
+        if (newest == null || !newest.reserve(keys)) {
+            newest = new CommonFilter(ids, true);
+            newest.reserve(keys);
         }
         return newest;
+    }
+
+    /** Empty filter for a merge of runs that share none; null = their ids are close together, or too many. */
+    CommonFilter ofMerge(final IdRange range, final long entries) {
+        return range.isScattered() && entries <= 2 * ids ? new CommonFilter(entries, false) : null;
     }
 }

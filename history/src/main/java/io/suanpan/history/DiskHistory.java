@@ -357,6 +357,7 @@ public final class DiskHistory implements RecordHistory {
                     pace.awaitWork();
                 } else {
                     writeListener.run();
+                    references.storeCut();
                     store.write(portion);
                     portion.clear();
                     free.add(portion);

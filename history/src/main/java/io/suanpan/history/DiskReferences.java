@@ -22,7 +22,8 @@ import org.rocksdb.RocksDBException;
  * ones. A history can have both.
  */
 final class DiskReferences implements ReferenceLog, AutoCloseable {
-    private static final long LOOK_NS = 10_000_000;
+    /** Each look begins with cold caches. The ring has room for the references of this time at a million a second. */
+    private static final long LOOK_NS = 30_000_000;
     private static final long WAIT_NS = 100_000;
     private static final int NOTED_AT_ONCE = 1 << 12;
 
@@ -37,7 +38,11 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     private final ReentrantLock writing = new ReentrantLock(true);
     /** Last record of the last entry whose references were all appended. */
     private final AtomicLong covered = new AtomicLong();
+    /** Number of references up to the end of that entry. It is set after the record, and read before it. */
+    private final AtomicLong ended = new AtomicLong();
     private Thread writer;
+    /** Owned by the thread that writes the rows. */
+    private boolean isCutStored;
     /** Whether the records before this opening are known to have no references. */
     private boolean beginsWithNone;
     /** Last record whose reference may be missing, because it was made before this history began or after its files end. */
@@ -54,7 +59,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
         this.onFault = onFault;
         this.rows = rows;
         this.rebuilt = rebuilt;
-        store = new ReferenceStore(rows.files(), rows.hash());
+        store = new ReferenceStore(rows);
         packer = new ReferenceWriter(store, ring, context.segmentRows(), rows::report);
         try {
             covered.set(store.load().catalog().covered());
@@ -159,14 +164,28 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     }
 
     @Override
+    public void outlastRow() {
+        ring.outlastRow();
+    }
+
+    @Override
     public void endEntry(final long ordinal) {
         ring.publish();
         covered.lazySet(ordinal);
+        ended.lazySet(ring.added());
+    }
+
+    @Override
+    public void memoryAfter(final long ordinal) {
+        if (packs && (writer != null || store.catalog().files().last() > 0)) {
+            rows.keepAfter(ordinal); // DerivedSearch needs them
+        }
     }
 
     private void write() {
         while (!closing && fault == null) {
-            if (!write(() -> ring.added() - ring.removed() >= (packs ? packer.room() : 1) && writeSome(ring.added()))) {
+            final long end = packs && !ring.isFull() ? ended.get() : ring.added(); // only an entry that has ended tells its rows
+            if (!write(() -> end - ring.removed() >= (packs ? packer.room() : 1) && writeSome(end))) {
                 LockSupport.parkNanos(LOOK_NS);
             }
         }
@@ -199,13 +218,25 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
         }
         onWrite.run();
         if (packs) {
-            packer.add((int) Math.min(waiting, packer.room()));
+            final int count = (int) Math.min(waiting, packer.room());
+            packer.add(count, ring.removed() + count <= ended.get() ? covered.get() : Long.MAX_VALUE);
         } else {
             final long next = ring.removed() + Math.min(waiting, NOTED_AT_ONCE);
             rows.files().writeReferenceNotes(ring, next);
             ring.remove(next);
         }
         return true;
+    }
+
+    /** Makes {@link #continueAfter} durable. The thread that writes the rows calls it before it writes. */
+    void storeCut() {
+        isCutStored = isCutStored || write(() -> {
+            packer.storeCut();
+            return true;
+        });
+        if (!isCutStored && fault != null) {
+            throw fault;
+        }
     }
 
     @Override
@@ -255,11 +286,14 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
             return null;
         }
         try {
-            return find(reference, most, older == null ? null : storeOf(older));
+            final List<Id128> found = find(reference, most, older == null ? null : storeOf(older));
+            if (older == null || older.lost() == 0) {
+                return lastLost() == lost ? found : find(reference, most); // the search can have met damaged rows
+            }
         } catch (final DamagedHistoryException e) {
             onDamage(e);
-            return rebuilt.rows(older == null ? 1 : older.last() + 1) == null ? null : find(reference, most);
         }
+        return rebuilt.rows(older == null ? 1 : older.last() + 1) == null ? null : find(reference, most);
     }
 
     /** Asks a rebuilt store, if there is one, for all that it has. So damage in that part of this history does not matter. */
@@ -300,7 +334,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     private ReferenceStore storeOf(final RowStore older) {
         ReferenceStore known = rebuiltStore;
         if (known == null || known.files() != older.files()) {
-            known = new ReferenceStore(older.files(), older.hash()).load();
+            known = new ReferenceStore(older).load();
             rebuiltStore = known;
         }
         return known;

@@ -13,8 +13,24 @@ record IdHash(long salt) {
     static final int BITS = 40;
     static final long FNV_PRIME = 0x100_0000_01B3L;
 
+    private static final int VERSION_SHIFT = 12;
+
     long of(final long hi, final long lo) {
         return Mixing.mix(lo + Mixing.mix(hi + salt)) >>> (Long.SIZE - BITS);
+    }
+
+    /** As {@link #of(long, long)}, but equal for {@linkplain #areOfOnePayment all legs of a payment}. No file contains it. */
+    long ofPayment(final long hi, final long lo) {
+        return isVersion8(hi) ? Mixing.mix((hi >>> Short.SIZE) + salt) >>> (Long.SIZE - BITS) : of(hi, lo);
+    }
+
+    /** Whether two ids have the form and the top 48 bits that the legs of a payment with a derived id share. By their high halves. */
+    static boolean areOfOnePayment(final long hi, final long otherHi) {
+        return isVersion8(hi) && (hi ^ otherHi) >>> VERSION_SHIFT == 0;
+    }
+
+    private static boolean isVersion8(final long hi) {
+        return ((hi >>> VERSION_SHIFT) & 0xF) == 8;
     }
 
     /** Hash of a text: FNV-1a from the salt, mixed. It has fewer bits, because searches for texts are rare. */

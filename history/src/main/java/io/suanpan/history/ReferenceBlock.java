@@ -120,11 +120,11 @@ final class ReferenceBlock {
         return new Referenced(timestamp, stepNs(), legs(), id, text);
     }
 
-    /** Text of a record among the next references, up to a place; null = it has none there. */
-    String textOf(final long wanted, final int lastPlace) {
+    /** Moves on to the reference of a record, up to a place. Returns this; null = the record has none there. */
+    ReferenceBlock moveTo(final long wanted, final int lastPlace) {
         while (passed < lastPlace && next() && firstNs() <= wanted) {
             if (Referenced.has(timestamp, stepNs(), legs(), wanted)) {
-                return text();
+                return this;
             }
         }
         return null;
@@ -143,7 +143,8 @@ final class ReferenceBlock {
         return (shape & 1) == 0 ? 1 : -1;
     }
 
-    private String text() {
+    /** Text of the current reference. */
+    String text() {
         final byte[] text = new byte[length];
         bit -= bitsBefore[length];
         for (int position = 0; position < length; position++) {

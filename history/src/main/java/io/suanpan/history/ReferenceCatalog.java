@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * All packed references at one moment. They have ordinals of their own, from 1. Immutable.
  *
- * @param files   stretches of blocks, and runs with the hashes of the texts
+ * @param files   stretches of blocks, and runs with the hashes of the texts that {@link DerivedSearch} does not find
  * @param covered last record of the ledger up to which all references are durable
  * @param lastNs  no record of a reference in the files is younger, and none in an open block is older
  * @param open    blocks after those in the files; they are only in memory
@@ -22,13 +22,19 @@ record ReferenceCatalog(Catalog files, IdHash hash, long covered, long lastNs, L
         final byte[] bytes;
         /** Hash of each text. */
         final int[] hashes;
+        /** For each reference, whether {@link DerivedSearch} finds it as soon as its row is written. */
+        final boolean[] isFoundById;
         /** Timestamp of the youngest record. */
         final long lastNs;
+        /** Ordinal up to which the rows have all its records. */
+        final long lastRow;
 
-        OpenBlock(final byte[] bytes, final int[] hashes, final long lastNs) {
+        OpenBlock(final byte[] bytes, final int[] hashes, final boolean[] isFoundById, final long lastNs, final long lastRow) {
             this.bytes = bytes;
             this.hashes = hashes;
+            this.isFoundById = isFoundById;
             this.lastNs = lastNs;
+            this.lastRow = lastRow;
         }
 
         ReferenceBlock references() {

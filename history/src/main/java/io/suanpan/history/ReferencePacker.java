@@ -44,9 +44,16 @@ final class ReferencePacker {
         this.derived = new DerivedOperations(ring);
     }
 
-    /** Packs from 1 to {@link ReferenceBlock#MOST} references, beginning at a number. */
-    ReferenceCatalog.OpenBlock pack(final long first, final int count, final IdHash hash) {
+    /**
+     * Packs from 1 to {@link ReferenceBlock#MOST} references, beginning at a number.
+     *
+     * @param beforeNs timestamp of the youngest record in earlier blocks
+     * @param lastRow  ordinal up to which the rows have the records of these references
+     */
+    ReferenceCatalog.OpenBlock pack(final long first, final int count, final IdHash hash, final long beforeNs, final long lastRow) {
         final int[] hashes = new int[count];
+        final boolean[] isFoundById = new boolean[count];
+        final int[] operations = derived.find(first, count);
         long lastNs = 0;
         Arrays.fill(isUsed, false);
         Arrays.fill(least, BYTE_VALUES);
@@ -56,12 +63,15 @@ final class ReferencePacker {
         for (int i = 0; i < count; i++) {
             final long number = first + i;
             hashes[i] = IdHash.finish(survey(ring.textAt(number), prefix, lengths[i], begun));
+            // A timestamp leads only to the first reference of a record.
+            isFoundById[i] = operations[i] != ReferenceHasher.NOT_DERIVED && !ring.outlastsRow(number)
+                && Referenced.firstNs(ring.timestamp(number), ring.stepNs(number), ring.legs(number)) > Math.max(beforeNs, lastNs);
             lastNs = Math.max(lastNs, Referenced.lastNs(ring.timestamp(number), ring.stepNs(number), ring.legs(number)));
         }
         putHeader(count, ring.timestamp(first));
-        putReferences(first, count);
+        putReferences(first, count, operations);
         WORDS.set(block, end + 1, 0L);
-        return new ReferenceCatalog.OpenBlock(Arrays.copyOf(block, end + 1 + Long.BYTES), hashes, lastNs);
+        return new ReferenceCatalog.OpenBlock(Arrays.copyOf(block, end + 1 + Long.BYTES), hashes, isFoundById, lastNs, lastRow);
     }
 
     private void measure(final long first, final int count) {
@@ -113,8 +123,7 @@ final class ReferencePacker {
         }
     }
 
-    private void putReferences(final long first, final int count) {
-        final int[] operations = derived.find(first, count);
+    private void putReferences(final long first, final int count, final int[] operations) {
         long timestamp = ring.timestamp(first);
         long distanceNs = 0;
         long shape = 0;

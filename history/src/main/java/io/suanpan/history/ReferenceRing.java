@@ -37,6 +37,7 @@ final class ReferenceRing {
     private final AtomicLong removed = new AtomicLong();
     private long[] fields;
     private byte[] texts;
+    private boolean[] outlastsRow;
     /** Buffer from which the newest reference was copied. */
     private UnsafeBuffer source;
     /** Its offset there, or {@link #NONE} if it is not open. */
@@ -83,6 +84,7 @@ final class ReferenceRing {
     void open(final long timestamp, final int legs, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
         if (texts == null) {
             fields = new long[CAPACITY * FIELDS];
+            outlastsRow = new boolean[CAPACITY];
             texts = new byte[CAPACITY * TEXT_BYTES];
         }
         final long number = added.getPlain();
@@ -90,11 +92,17 @@ final class ReferenceRing {
         fields[at(number) + ID_HI] = idHi;
         fields[at(number) + ID_LO] = idLo;
         fields[at(number) + LEGS] = legs;
+        outlastsRow[slot(number)] = false;
         buffer.getBytes(offset, texts, textAt(number), ReferenceFrames.MAX_BYTES);
         if (source != buffer) { // for most references, this saves the collector's memory fence
             source = buffer;
         }
         sourceOffset = offset;
+    }
+
+    /** Notes that the open reference must be found without its row. The ledger's thread only. */
+    void outlastRow() {
+        outlastsRow[slot(added.getPlain())] = true;
     }
 
     /** Shows the open reference to other threads, if there is one. The ledger's thread only. */
@@ -177,6 +185,10 @@ final class ReferenceRing {
 
     long idLo(final long number) {
         return fields[at(number) + ID_LO];
+    }
+
+    boolean outlastsRow(final long number) {
+        return outlastsRow[slot(number)];
     }
 
     /** Memory with all texts. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Search for the records of one text among the packed references, oldest first. One thread; reads the disk. */
+/** Search for the records of one text in the runs and the open blocks of references, oldest first. One thread; reads the disk. */
 final class ReferenceSearch {
     private final BlockFiles files;
     private final Supplier<ReferenceCatalog> newest;
@@ -66,7 +66,7 @@ final class ReferenceSearch {
     /** Returns false if a merge has replaced a run while it was read. */
     private boolean searchRuns(final long hash, final long after) {
         for (final Run run : catalog.files().runs()) {
-            if (run.last() > after && ids.size() < most) {
+            if (run.last() > after && run.entries() > 0 && ids.size() < most) {
                 try {
                     search(run, hash, after);
                 } catch (final DamagedHistoryException e) {

@@ -16,21 +16,23 @@ final class ReferenceStore {
     /** Chain whose only note, at time 0, is the catalog. */
     static final long CATALOG = BLOCKS + 1;
 
+    private final RowStore rows;
     private final BlockFiles files;
     private volatile ReferenceCatalog catalog;
     private volatile TimedBlock lastRead;
 
     /** Block with the place of its last valid reference, and the times that it covers. */
     private record TimedBlock(ByteBuffer bytes, int lastPlace, long firstNs, long lastNs) {
-        String textOf(final long timestamp) {
-            return timestamp < firstNs || timestamp > lastNs ? null : new ReferenceBlock(bytes).textOf(timestamp, lastPlace);
+        ReferenceBlock at(final long timestamp) {
+            return timestamp < firstNs || timestamp > lastNs ? null : new ReferenceBlock(bytes).moveTo(timestamp, lastPlace);
         }
     }
 
     /** Begins without references; see {@link #load}. */
-    ReferenceStore(final BlockFiles files, final IdHash hash) {
-        this.files = files;
-        catalog = ReferenceCatalog.empty(hash);
+    ReferenceStore(final RowStore rows) {
+        this.rows = rows;
+        this.files = rows.files();
+        catalog = ReferenceCatalog.empty(rows.hash());
     }
 
     /** Reads the catalog, if there is one. */
@@ -40,6 +42,11 @@ final class ReferenceStore {
             catalog = ReferenceCatalog.load(stored, files.directory());
         }
         return this;
+    }
+
+    /** Rows of the same database. */
+    RowStore rows() {
+        return rows;
     }
 
     BlockFiles files() {
@@ -56,13 +63,19 @@ final class ReferenceStore {
 
     /** Text of a record's reference; null = it has none here. */
     String of(final long timestamp) {
+        final ReferenceBlock block = at(timestamp);
+        return block == null ? null : block.text();
+    }
+
+    /** Block that stands at the first reference of a record; null = it has none here. */
+    ReferenceBlock at(final long timestamp) {
         final ReferenceCatalog now = catalog;
         if (timestamp > now.lastNs()) {
             return now.open().stream().filter(block -> block.lastNs >= timestamp).findFirst()
-                .map(block -> block.references().textOf(timestamp, ReferenceBlock.MOST)).orElse(null);
+                .map(block -> block.references().moveTo(timestamp, ReferenceBlock.MOST)).orElse(null);
         }
         final TimedBlock last = lastRead;
-        final String known = last == null ? null : last.textOf(timestamp);
+        final ReferenceBlock known = last == null ? null : last.at(timestamp);
         if (known != null) {
             return known;
         }
@@ -77,12 +90,17 @@ final class ReferenceStore {
         final TimedBlock read = new TimedBlock(packed.bytes(), (int) (block.count() - (packed.ordinal() - ordinal)), block.firstNs(),
             Math.min(note[0], now.lastNs()));
         lastRead = read;
-        return read.textOf(timestamp);
+        return read.at(timestamp);
     }
 
-    /** Adds the oldest records of a text, see {@link ReferenceSearch}. It may leave out those up to a time. */
+    /**
+     * Adds at least the oldest records of a text. It may leave out those up to a time, and those whose {@linkplain RowStore#lost rows are
+     * lost}.
+     */
     void find(final String text, final int most, final long afterNs, final Map<Long, Id128> found) {
+        // In this order: a reference that leaves the open blocks meanwhile has its row by then.
         new ReferenceSearch(files, this::catalog, text, most, found).run(afterNs == 0 ? 0 : lastUpTo(afterNs));
+        DerivedSearch.find(this, text, afterNs, found);
     }
 
     /** Ordinal of the last reference in the files whose records were made up to a time; 0 = none. */

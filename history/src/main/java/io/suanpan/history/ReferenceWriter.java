@@ -12,6 +12,9 @@ import org.rocksdb.RocksDBException;
 /**
  * Writer of a {@link ReferenceStore}. It collects packed blocks in memory, writes a segment of them with its run, and merges runs. One
  * thread at a time.
+ *
+ * <p>A run leaves out what {@link DerivedSearch} finds, if the row is already on disk. So a segment waits in memory until the next one is
+ * full too: by then its rows are usually written.
  */
 final class ReferenceWriter implements AutoCloseable {
     /** Bytes of open blocks for each reference that a segment can have. */
@@ -25,13 +28,19 @@ final class ReferenceWriter implements AutoCloseable {
     private final BlockFiles files;
     private final ReferenceRing ring;
     private final int segment;
+    private final int segmentBytes;
     private final Consumer<DamagedHistoryException> onDamage;
     // The first reference allocates these.
     private ReferencePacker packer;
     private SegmentIds hashes;
     private ByteBuffer buffer;
 
+    private int openReferences;
     private int openBytes;
+    /** Timestamp of the youngest record in the open blocks. */
+    private long openNs;
+    /** Whether the disk still has references that were cut off. */
+    private boolean isCutPending;
     /** Time of a cut after which the disk still has notes about blocks; 0 = there was none. */
     private long cutNs;
     /** Last used number. */
@@ -48,12 +57,13 @@ final class ReferenceWriter implements AutoCloseable {
         this.files = store.files();
         this.ring = ring;
         this.segment = segment;
+        this.segmentBytes = Math.max(ReferencePacker.MOST_BYTES, OPEN_BYTES * segment);
         this.onDamage = onDamage;
     }
 
     /** References that the next block can take. */
     int room() {
-        return Math.min(ReferenceBlock.MOST, segment - (hashes == null ? 0 : hashes.size()));
+        return Math.min(ReferenceBlock.MOST, segment);
     }
 
     /**
@@ -66,27 +76,38 @@ final class ReferenceWriter implements AutoCloseable {
         final ReferenceCatalog before = store.catalog();
         final long last = store.lastUpTo(timeNs);
         cutNs = timeNs < before.lastNs() ? timeNs : cutNs;
+        isCutPending |= last < before.files().last();
         store.replace(new ReferenceCatalog(before.files().cutAfter(last), before.hash(), Math.min(before.covered(), covered),
             last == 0 ? 0 : Math.min(before.lastNs(), timeNs), List.of()));
     }
 
-    /** Packs the oldest references of the ring as one block. They must find {@link #room}. */
-    void add(final int count) throws RocksDBException {
+    /** Stores the cut, before that of the rows. Otherwise a later start could have references again that only lost rows lead to. */
+    void storeCut() throws RocksDBException {
+        if (isCutPending && stretch == null) {
+            begin();
+        }
+    }
+
+    /**
+     * Packs the oldest references of the ring as one block. They must find {@link #room}.
+     *
+     * @param lastRow ordinal up to which the rows have their records
+     */
+    void add(final int count, final long lastRow) throws RocksDBException {
         if (packer == null) {
             packer = new ReferencePacker(ring);
             hashes = new SegmentIds(segment, store.catalog().hash(), Steps.NONE);
-            hashes.clear();
             buffer = ByteBuffer.allocateDirect(Math.max(ReferencePacker.MOST_BYTES, RunWriter.BLOCK_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
         }
-        final ReferenceCatalog.OpenBlock block = packer.pack(ring.removed(), count, store.catalog().hash());
+        final ReferenceCatalog.OpenBlock block = packer.pack(ring.removed(), count, store.catalog().hash(),
+            Math.max(openNs, store.catalog().lastNs()), lastRow);
         store.replace(store.catalog().with(block));
         ring.remove(ring.removed() + count); // only now: a search looks at the ring first
-        for (final int hash : block.hashes) {
-            hashes.addHash(IdHash.widened(hash));
-        }
+        openNs = Math.max(openNs, block.lastNs);
+        openReferences += count;
         openBytes += block.bytes.length;
-        if (room() == 0 || openBytes >= Math.max(ReferencePacker.MOST_BYTES, OPEN_BYTES * segment)) {
-            write(store.catalog().covered());
+        while (openReferences >= 2 * segment || openBytes >= 2 * segmentBytes) {
+            writeOldest(store.catalog().covered());
         }
         if (merge != null) {
             merge(MERGED_AT_LEAST + count * MERGED_PER_REFERENCE);
@@ -99,28 +120,51 @@ final class ReferenceWriter implements AutoCloseable {
      * @param covered last record of the ledger whose reference is among them, if it has one
      */
     void write(final long covered) throws RocksDBException {
-        final ReferenceCatalog before = store.catalog();
-        if (before.open().isEmpty() && covered == before.covered()) {
-            return;
+        while (openReferences > 0) {
+            writeOldest(covered);
         }
+        if (covered != store.catalog().covered()) {
+            if (stretch == null) {
+                begin();
+            }
+            replace(store.catalog().covering(covered), List.of());
+        }
+    }
+
+    /**
+     * Writes the oldest open blocks as a segment.
+     *
+     * @param covered counts only if no block stays open
+     */
+    private void writeOldest(final long covered) throws RocksDBException {
         if (stretch == null) {
             begin();
         }
-        if (before.open().isEmpty()) {
-            replace(before.covering(covered), List.of());
-            return;
-        }
+        final ReferenceCatalog before = store.catalog();
+        final int count = oldestSegment(before.open());
+        final List<ReferenceCatalog.OpenBlock> rest = List.copyOf(before.open().subList(count, before.open().size()));
         final List<Notes.Note> notes = new ArrayList<>();
-        final Catalog longer = writeSegment(before, notes);
-        replace(new ReferenceCatalog(longer, before.hash(), covered,
-            notes.isEmpty() ? before.lastNs() : notes.get(notes.size() - 1).timestamp(), List.of()), notes);
-        hashes.clear();
-        openBytes = 0;
+        final Catalog longer = writeSegment(before, count, notes);
+        replace(new ReferenceCatalog(longer, before.hash(), rest.isEmpty() ? covered : before.covered(),
+            notes.isEmpty() ? before.lastNs() : notes.get(notes.size() - 1).timestamp(), rest), notes);
+        openReferences = rest.stream().mapToInt(block -> block.hashes.length).sum();
+        openBytes = rest.stream().mapToInt(block -> block.bytes.length).sum();
         if (merge == null) {
             merge = RunMerge.begin(longer.runs().stream().filter(run -> run.after() >= damaged).toList(), segment, files, nextNumber(),
                 null,
                 buffer);
         }
+    }
+
+    /** Number of the first blocks that fit into a segment. */
+    private int oldestSegment(final List<ReferenceCatalog.OpenBlock> open) {
+        int count = 0;
+        int references = 0;
+        for (int bytes = 0; count < open.size() && bytes < segmentBytes && references + open.get(count).hashes.length <= segment; count++) {
+            references += open.get(count).hashes.length;
+            bytes += open.get(count).bytes.length;
+        }
+        return count;
     }
 
     /** Stores the cut. Then deletes the files that remained from it, from an interrupted write, or from a merge. */
@@ -141,13 +185,14 @@ final class ReferenceWriter implements AutoCloseable {
         stretch = new Catalog.Stretch(nextNumber(), stored.last());
     }
 
-    private Catalog writeSegment(final ReferenceCatalog now, final List<Notes.Note> notes) throws RocksDBException {
+    private Catalog writeSegment(final ReferenceCatalog now, final int count, final List<Notes.Note> notes) throws RocksDBException {
         final long after = now.files().last();
+        collectHashes(now.open().subList(0, count));
         try (BlockWriter blocks = files.create(stretch.number());
             RunWriter run = new RunWriter(files, nextNumber(), hashes.size(), false, null, buffer)) {
             long ordinal = after;
             long lastNs = now.lastNs();
-            for (final ReferenceCatalog.OpenBlock block : now.open()) {
+            for (final ReferenceCatalog.OpenBlock block : now.open().subList(0, count)) {
                 ordinal += block.hashes.length;
                 blocks.put(stretch.number(), 0, ordinal, buffer.clear().put(block.bytes).flip());
                 if (block.lastNs > lastNs) { // otherwise it has only second references of records
@@ -158,6 +203,20 @@ final class ReferenceWriter implements AutoCloseable {
             hashes.write(run, after);
             files.add(List.of(blocks.finish(), run.finish()));
             return now.files().with(run.run(after, ordinal, NO_IDS, 0), stretch);
+        }
+    }
+
+    private void collectHashes(final List<ReferenceCatalog.OpenBlock> blocks) {
+        final long writtenRows = store.rows().last();
+        int first = 0;
+        hashes.clear();
+        for (final ReferenceCatalog.OpenBlock block : blocks) {
+            for (int i = 0; i < block.hashes.length; i++) {
+                if (!block.isFoundById[i] || block.lastRow > writtenRows) {
+                    hashes.addHash(IdHash.widened(block.hashes[i]), first + i);
+                }
+            }
+            first += block.hashes.length;
         }
     }
 

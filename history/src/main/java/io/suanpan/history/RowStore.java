@@ -40,8 +40,9 @@ final class RowStore implements AutoCloseable {
     private final Columns columns = new Columns(block, BLOCK, ROW);
     private volatile Catalog catalog = Catalog.EMPTY;
     /** Follows the catalog when somebody searches. */
-    private volatile RunFilters filters = new RunFilters(catalog);
+    private volatile RunFilters filters;
     private volatile long deleteBeforeMs;
+    private final AtomicLong keptAfter = new AtomicLong(Long.MAX_VALUE);
     private volatile boolean isVersioned;
     private volatile NumberedBlock lastRead;
     /** Last used number; 0 = none. */
@@ -71,6 +72,7 @@ final class RowStore implements AutoCloseable {
             final byte[] stored = files.catalog();
             hash = stored == null ? new IdHash(context.salts().getAsLong()) : Catalog.hashOf(stored, context.directory());
             ids = new SegmentIds(segmentRows, hash, steps);
+            filters = new RunFilters(catalog, hash);
             if (stored != null) {
                 catalog = filterPlaces.load(Catalog.load(stored));
             }
@@ -117,9 +119,14 @@ final class RowStore implements AutoCloseable {
         deleteBeforeMs = ms;
     }
 
+    /** Keeps the rows after an ordinal, however old they are. */
+    void keepAfter(final long ordinal) {
+        keptAfter.lazySet(ordinal);
+    }
+
     /** As {@link RecordHistory#sift}, if no row is lost. */
     long sift(final long[] asked, final int count, final long upTo) {
-        return filters().sift(hash, asked, count, upTo);
+        return filters().sift(asked, count, upTo);
     }
 
     @SuppressWarnings("ReferenceEquality") // every change makes a new catalog
@@ -127,7 +134,7 @@ final class RowStore implements AutoCloseable {
         final Catalog now = catalog;
         RunFilters known = filters;
         if (known.catalog != now) {
-            known = new RunFilters(now);
+            known = new RunFilters(now, hash);
             filters = known;
         }
         return known;
@@ -270,14 +277,15 @@ final class RowStore implements AutoCloseable {
     private void finishSegment(final boolean isFull) throws RocksDBException {
         final long after = segment.after();
         final IdRange range = ids.range();
-        try (SegmentWriter rows = segment;
-            RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, commonFilters.reserve(range, ids.size()), block)) {
+        final CommonFilter common = commonFilters.add(ids, range);
+        try (SegmentWriter rows = segment; RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, null, block)) {
             segment = null;
             ids.write(run, after);
             groups.add(ids, after, isFull && hasGroups(), run);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
-            replace(catalog.with(run.run(after, after + ids.size(), range, Math.max(clockMs.getAsLong(), rows.newestMs())), stretch));
+            final Run written = run.run(after, after + ids.size(), range, Math.max(clockMs.getAsLong(), rows.newestMs()));
+            replace(catalog.with(written.with(written.filter(), common), stretch));
         }
         forgetOld();
         try {
@@ -316,7 +324,8 @@ final class RowStore implements AutoCloseable {
     /** Deletes the oldest files if all their rows are too old. */
     private void forgetOld() throws RocksDBException {
         final Catalog before = catalog;
-        final long old = merge != null ? 0 : before.lastBefore(keepForMs == 0 ? deleteBeforeMs : clockMs.getAsLong() - keepForMs);
+        final long old = merge != null ? 0
+            : before.lastBefore(keepForMs == 0 ? deleteBeforeMs : clockMs.getAsLong() - keepForMs, keptAfter.get());
         if (old > 0) {
             replace(before.forget(old));
             final Set<Long> used = catalog.numbers();
@@ -342,7 +351,7 @@ final class RowStore implements AutoCloseable {
         files.writeCatalog(next.store(hash, isVersioned));
         catalog = next; // first, because moving a large filter takes a moment
         catalog = filterPlaces.fit(next);
-        filters = new RunFilters(catalog); // releases the filters of merged runs, also if nobody searches
+        filters = new RunFilters(catalog, hash); // releases the filters of merged runs, also if nobody searches
     }
 
     /** Reports damage that hides no row. */

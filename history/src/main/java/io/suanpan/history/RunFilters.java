@@ -4,12 +4,14 @@ import io.suanpan.engine.log.RecordHistory;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Filters of a catalog's runs, arranged so that one look at a {@link CommonFilter} skips all neighbours that share it. Immutable. */
+/** Filters of a catalog's runs, arranged so that one look at a {@link CommonFilter} skips all neighbours that share it. Any thread. */
 final class RunFilters {
     private static final int WORDS = RecordHistory.SIFTED_WORDS;
-    private static final int HASH = WORDS - 1;
+    private static final int KEY = 2;
+    private static final int LINE = 3;
 
     final Catalog catalog;
+    private final IdHash hashes;
     private final Run[] runs;
     /** For each run, the first of the neighbours with the same common filter. */
     private final int[] firsts;
@@ -19,7 +21,11 @@ final class RunFilters {
     /** Filters that nearly every search asks. */
     private final RunFilter[] asked;
 
-    RunFilters(final Catalog catalog) {
+    /** Receives the values of reads, so that the compiler does not remove them. */
+    long sink;
+
+    RunFilters(final Catalog catalog, final IdHash hashes) {
+        this.hashes = hashes;
         this.catalog = catalog;
         runs = catalog.runs().toArray(Run[]::new);
         groups = RunGroup.filters(catalog.runs());
@@ -38,17 +44,9 @@ final class RunFilters {
     }
 
     /** Bits of the ids that have a {@link #candidate}, as in {@link RecordHistory#sift}. Short loops let many reads overlap. */
-    long sift(final IdHash hash, final long[] ids, final int count, final long upTo) {
-        for (int at = 0; at < WORDS * count; at += WORDS) {
-            ids[at + HASH] = hash.of(ids[at + 1], ids[at]);
-        }
-        long seen = 0;
+    long sift(final long[] ids, final int count, final long upTo) {
+        long seen = asked.length == 0 ? 0 : touchAsked(ids, count);
         long passed = 0;
-        for (final RunFilter filter : asked) {
-            for (int at = HASH; at < WORDS * count; at += WORDS) {
-                seen += filter.touch(ids[at]);
-            }
-        }
         for (int last = runs.length - 1; last >= 0; last = firsts[last] - 1) {
             final CommonFilter common = runs[last].common();
             seen += common == null ? 0 : touch(common, ids, count);
@@ -56,18 +54,35 @@ final class RunFilters {
         }
         for (long rest = passed; rest != 0; rest &= rest - 1) {
             final int at = WORDS * Long.numberOfTrailingZeros(rest);
-            if (candidate(runs.length, upTo, ids[at + 1], ids[at], ids[at + HASH]) < 0) {
+            if (candidate(runs.length, upTo, ids[at + 1], ids[at], hashes.of(ids[at + 1], ids[at])) < 0) {
                 passed ^= Long.lowestOneBit(rest);
             }
         }
-        ids[HASH] = seen; // so that the compiler does not remove the reads
+        ids[KEY] = seen; // so that the compiler does not remove the reads
         return passed;
     }
 
-    private static long touch(final CommonFilter common, final long[] ids, final int count) {
+    private long touchAsked(final long[] ids, final int count) {
+        for (int at = 0; at < WORDS * count; at += WORDS) {
+            ids[at + KEY] = hashes.of(ids[at + 1], ids[at]);
+        }
         long seen = 0;
-        for (int id = 0; id < count; id++) {
-            seen += common.touch(ids[WORDS * id + HASH]);
+        for (final RunFilter filter : asked) {
+            for (int at = KEY; at < WORDS * count; at += WORDS) {
+                seen += filter.touch(ids[at]);
+            }
+        }
+        return seen;
+    }
+
+    private long touch(final CommonFilter common, final long[] ids, final int count) {
+        for (int at = 0; at < WORDS * count; at += WORDS) {
+            ids[at + KEY] = common.key(hashes, ids[at + 1], ids[at]);
+            ids[at + LINE] = common.line(ids[at + KEY]);
+        }
+        long seen = 0;
+        for (int at = LINE; at < WORDS * count; at += WORDS) {
+            seen += common.touch((int) ids[at]);
         }
         return seen;
     }
@@ -75,7 +90,7 @@ final class RunFilters {
     private static long passed(final CommonFilter common, final long[] ids, final int count) {
         long passed = 0;
         for (int id = 0; id < count; id++) {
-            passed |= common.mayHave(ids[WORDS * id + HASH]) ? 1L << id : 0;
+            passed |= common.mayHave(ids[WORDS * id + KEY], (int) ids[WORDS * id + LINE]) ? 1L << id : 0;
         }
         return passed;
     }
@@ -83,7 +98,8 @@ final class RunFilters {
     /** Index of the newest run below another one that may have an id in a row up to an ordinal; -1 = there is none. */
     int candidate(final int below, final long upTo, final long hi, final long lo, final long hash) {
         for (int last = below - 1; last >= 0; last = firsts[last] - 1) {
-            if (runs[last].common() == null || runs[last].common().mayHave(hash)) {
+            final CommonFilter common = runs[last].common();
+            if (common == null || common.mayHave(common.key(hashes, hi, lo))) {
                 final int found = candidate(firsts[last], last, upTo, hi, lo, hash);
                 if (found >= 0) {
                     return found;
@@ -94,7 +110,15 @@ final class RunFilters {
     }
 
     private int candidate(final int first, final int last, final long upTo, final long hi, final long lo, final long hash) {
+        boolean areTouched = false;
         for (int end = last; end >= first; end = groupFirsts[end] - 1) {
+            if (runs[groupFirsts[end]].after() >= upTo) {
+                continue;
+            }
+            if (groups[end] != null && !areTouched) {
+                areTouched = true;
+                touchGroups(first, end, hash);
+            }
             if (groups[end] == null || groups[end].mayHave(hash)) {
                 for (int i = end; i >= Math.max(first, groupFirsts[end]); i--) {
                     if (runs[i].after() < upTo && runs[i].mayHave(hi, lo, hash)) {
@@ -104,5 +128,16 @@ final class RunFilters {
             }
         }
         return -1;
+    }
+
+    /** Lets the processor wait for the filters of all groups at once. */
+    private void touchGroups(final int first, final int last, final long hash) {
+        long seen = 0;
+        for (int end = last; end >= first; end = groupFirsts[end] - 1) {
+            seen += groups[end] == null ? 0 : groups[end].touch(hash);
+        }
+        if (seen == 1) { // nearly never, because a write would take the cache line from other threads
+            sink++;
+        }
     }
 }

@@ -43,7 +43,7 @@ final class RunMerge implements AutoCloseable {
         this.common = runs.stream().allMatch(run -> run.common() == first) ? first : null;
         final long entries = runs.stream().mapToLong(Run::rows).sum();
         this.writer = new RunWriter(files, number, entries, filters != null,
-            common == null && filters != null ? filters.reserve(IdRange.of(runs), entries) : null, block);
+            common == null && filters != null ? filters.ofMerge(IdRange.of(runs), entries) : null, block);
         for (int i = runs.size() - 1; i >= 0; i--) {
             sources.add(new Source(runs.get(i), files));
         }
@@ -203,7 +203,7 @@ final class RunMerge implements AutoCloseable {
         private boolean read() {
             if (packed == null || next == Columns.rows(packed)) {
                 final Block block = files.block(blocks, run.number());
-                if (block == null) {
+                if (block == null || Columns.rows(block.bytes()) == 0) { // a run of references can be empty
                     return false;
                 }
                 packed = block.bytes();

@@ -24,8 +24,9 @@ final class RunWriter implements AutoCloseable {
     /**
      * Begins a run.
      *
-     * @param common filter to which the ids are added; null = none
-     * @param block  memory of {@link #BLOCK_BYTES}, used only during a call
+     * @param entries number of entries, for which the filter is made; without a filter, there can be fewer
+     * @param common  filter to which the hashes are added; null = none
+     * @param block   memory of {@link #BLOCK_BYTES}, used only during a call
      */
     RunWriter(
         final BlockFiles files, final long number, final long entries, final boolean hasFilter, final CommonFilter common,
@@ -52,7 +53,7 @@ final class RunWriter implements AutoCloseable {
             filter.add(open.hash(i));
         }
         if (common != null) {
-            common.add(open);
+            common.add(open.size(), open::hash);
         }
         file.put(number, hash, ~ordinal, open.pack(columns));
         written += open.size();
@@ -68,7 +69,7 @@ final class RunWriter implements AutoCloseable {
     /** Finishes the file. Returns its path. */
     String finish() throws RocksDBException {
         writeBlock(-1, 0); // the largest key, so that a search always finds a block of this run
-        if (written != entries) {
+        if (filter == null ? written > entries : written != entries) {
             throw new IllegalStateException(written + " ids came instead of " + entries);
         }
         writeFilter(filter, Run.OWN_FILTER);
@@ -84,7 +85,7 @@ final class RunWriter implements AutoCloseable {
     }
 
     Run run(final long after, final long last, final IdRange ids, final long atMs) {
-        return new Run(number, after, last, entries, ids, atMs, filter, common, group);
+        return new Run(number, after, last, written, ids, atMs, filter, common, group);
     }
 
     @Override

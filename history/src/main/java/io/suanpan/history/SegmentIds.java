@@ -23,12 +23,15 @@ final class SegmentIds {
     private final Steps steps;
     /** Hash of each row, and below it the inverted number of the row. They fill the array from its end, so the newest is first. */
     private final long[] keys;
+    /** Until the sort needs it, it has the {@link #payment keys of the payments}. */
     private final long[] halfSorted;
     /** Number of keys with each value of the highest digit, and of the second one. */
     private final int[] highest = new int[1 << DIGIT_BITS];
     private final int[] second = new int[1 << DIGIT_BITS];
     private final long[] sample;
     private int rows;
+    private int payments;
+    private long lastHi;
     private long minHi;
     private long minLo;
     private long maxHi;
@@ -44,6 +47,7 @@ final class SegmentIds {
 
     void clear() {
         rows = 0;
+        payments = 0;
         Arrays.fill(highest, 0);
         Arrays.fill(second, 0);
         minHi = -1;
@@ -63,12 +67,16 @@ final class SegmentIds {
             maxLo = lo;
         }
         sample[rows / SAMPLED] = hi ^ Long.MIN_VALUE; // makes the signed order of a sort an unsigned one
-        addHash(hash.of(hi, lo));
+        if (payments == 0 || !IdHash.areOfOnePayment(hi, lastHi)) {
+            halfSorted[payments++] = hash.ofPayment(hi, lo);
+        }
+        lastHi = hi;
+        addHash(hash.of(hi, lo), rows);
     }
 
-    /** Adds only the hash of the next row; {@link #range} then has no meaning. */
-    void addHash(final long hashed) {
-        final long key = hashed << ROW_BITS | (~rows & (MOST_ROWS - 1));
+    /** Adds only the hash of a row, by its rising number from 0. Rows can be left out. {@link #range} then has no meaning. */
+    void addHash(final long hashed, final int row) {
+        final long key = hashed << ROW_BITS | (~row & (MOST_ROWS - 1));
         keys[keys.length - 1 - rows] = key;
         highest[digit(key, HIGHEST_DIGIT)]++;
         second[digit(key, SECOND_DIGIT)]++;
@@ -77,6 +85,15 @@ final class SegmentIds {
 
     int size() {
         return rows;
+    }
+
+    int payments() {
+        return payments;
+    }
+
+    /** {@link IdHash#ofPayment} of the rows, without the repeats of neighbours. Only before they are sorted. */
+    long payment(final int place) {
+        return halfSorted[place];
     }
 
     IdRange range() {

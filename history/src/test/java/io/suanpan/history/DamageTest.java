@@ -171,7 +171,7 @@ class DamageTest {
             history.append(ROWS + 1, 1, row(2), 0, row(2), RecordTable.ROW);
             history.force();
             assertEquals(RecordHistory.LOST, history.find(1, 1, row));
-            assertEquals(1, history.sift(new long[] {1, 1, 0}, 1, Long.MAX_VALUE), "no id is certainly new");
+            assertEquals(1, history.sift(new long[] {1, 1, 0, 0}, 1, Long.MAX_VALUE), "no id is certainly new");
             try (DiskHistory rebuilt = RebuiltHistory.begin(context)) {
                 for (int i = 0; i < ROWS; i++) {
                     rebuilt.append(i + 1, 1, expected().get(i), 0, expected().get(i), RecordTable.ROW);

@@ -56,13 +56,14 @@ class PackedReferencesTest {
         }
     }
 
-    /** Rebuilds the first payments. Only the number of the rows matters. */
+    /** Rebuilds the first payments. The rows come last, so that no reference relies on them and only their number matters. */
     private void rebuild(final String name) {
         final ReferenceModel replay = new ReferenceModel(1);
         try (DiskHistory rebuilt = continued(RebuiltHistory.begin(context(name).segmentRows(10_000)), replay)) {
             while (replay.ordinal() < model.ordinal()) {
                 replay.pay(rebuilt.references());
             }
+            rebuilt.references().force();
             for (long ordinal = 1; ordinal <= replay.ordinal(); ordinal++) {
                 rebuilt.append(ordinal, 1, new long[RecordHistory.ROW], 0, new long[RecordHistory.ROW], RecordTable.ROW);
             }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.stream.Campaign;
@@ -104,7 +105,7 @@ class RandomHistoryTest {
         final long before = history.written();
         final long ordinal = history.find(id[0], id[1], row);
         if (ordinal != 0) {
-            assertEquals(1, history.sift(new long[] {id[0], id[1], 0}, 1, ordinal));
+            assertEquals(1, history.sift(new long[] {id[0], id[1], 0, 0}, 1, ordinal));
         }
         final long after = history.written();
         if (ordinal > 0) {
@@ -122,7 +123,7 @@ class RandomHistoryTest {
         return i;
     }
 
-    /** A row with nothing but its id: small numbers, times, random ones, and those at the ends of the range. */
+    /** A row with nothing but its id: small numbers, times, random ones, legs of a few payments, and the ends of the range. */
     private static long[] id(final int number) {
         final SplittableRandom own = new SplittableRandom(number);
         final long[] words = new long[RecordHistory.ROW];
@@ -130,7 +131,7 @@ class RandomHistoryTest {
         switch (number % 5) {
             case 0 -> words[0] = number;
             case 1 -> words[1] = (1_790_000_000_000L + number) << 16 | 0x7000;
-            case 2 -> words[1] = own.nextLong();
+            case 2 -> words[1] = number % 2 == 0 ? own.nextLong() : Mixing.mix(number % 7) << 16 | 0x8000 | number;
             case 3 -> words[1] = 7;
             default -> {
                 words[0] = own.nextInt(2) - 1L;

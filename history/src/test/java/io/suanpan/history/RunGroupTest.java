@@ -72,7 +72,7 @@ class RunGroupTest {
             history.force();
             for (int i = 0; i < ids.size(); i++) {
                 assertEquals(i + 1, history.find(0, ids.get(i), new long[RecordHistory.ROW]));
-                assertEquals(1, history.sift(new long[] {0, ids.get(i), 0}, 1, i + 1));
+                assertEquals(1, history.sift(new long[] {0, ids.get(i), 0, 0}, 1, i + 1));
             }
         }
     }

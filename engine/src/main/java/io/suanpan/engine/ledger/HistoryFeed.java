@@ -62,6 +62,7 @@ final class HistoryFeed {
         }
         passRules();
         history.references().continueAfter(records.inserted(), timestamp);
+        history.references().memoryAfter(memoryAfter);
         if (books.rules().has(RuleChange.HISTORY) && !books.rules().has(RuleChange.PACKED_REFERENCES)) {
             requireNewestReference();
         }
@@ -109,6 +110,7 @@ final class HistoryFeed {
             history.lineage(lineage);
         }
         history.references().endEntry(records.inserted());
+        history.references().memoryAfter(records.inserted() - records.size());
     }
 
     /** Passes on the records since the last call. No chain may be open. */

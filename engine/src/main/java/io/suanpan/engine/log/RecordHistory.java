@@ -23,7 +23,7 @@ public interface RecordHistory extends AutoCloseable {
     /** Answer of {@link #find}: the history has lost rows, and the id may be that of one of them. */
     long LOST = -1;
     /** Words of an id for {@link #sift}. */
-    int SIFTED_WORDS = 3;
+    int SIFTED_WORDS = 4;
 
     /**
      * Appends rows. Waits while the disk cannot keep up. The ledger's thread only.
@@ -66,7 +66,7 @@ public interface RecordHistory extends AutoCloseable {
     /**
      * Tests many ids together, so that the processor waits for all their memory at once. Any thread; reads only memory.
      *
-     * @param ids   for each id: its low half, its high half, and a word that this method may overwrite
+     * @param ids   for each id: its low half, its high half, and two words that this method may overwrite
      * @param count number of ids, from 1 to 64
      * @return a bit for each id, the lowest first; 0 = it has no row up to the ordinal, and none is lost
      */

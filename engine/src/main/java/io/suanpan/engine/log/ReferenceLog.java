@@ -63,11 +63,24 @@ public interface ReferenceLog {
     }
 
     /**
+     * Notes that the reference which was appended last must be found even after its row was deleted for its age. The ledger keeps an
+     * open hold for any time. The ledger's thread only.
+     */
+    default void outlastRow() {}
+
+    /**
      * Ends a journal entry. Its references are found from now on. The ledger's thread only.
      *
      * @param ordinal of the ledger's last record; the references of all records up to it were appended
      */
     default void endEntry(final long ordinal) {}
+
+    /**
+     * Notes which records the ledger has in memory. Their references must be found, however old they are. The ledger's thread only.
+     *
+     * @param ordinal last record that has left the memory
+     */
+    default void memoryAfter(final long ordinal) {}
 
     /**
      * Reads the reference of a record. Any thread; reads the disk.

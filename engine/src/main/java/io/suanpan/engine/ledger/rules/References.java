@@ -20,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class References {
     private static final int OK = ResultCode.OK.number();
+    private static final int HOLD = Operation.HOLD.number();
     private static final int PAY = Operation.PAY.number();
 
     private final LegWalk walk;
@@ -27,6 +28,7 @@ public final class References {
     private FrameWindow commands;
     private FrameWindow results;
     private ReferenceLog log;
+    private long frames;
 
     public References(final LegWalk walk) {
         this.walk = walk;
@@ -43,8 +45,14 @@ public final class References {
         results = answers;
     }
 
+    /** Number of references and details that this object has taken. */
+    public long frames() {
+        return frames;
+    }
+
     /** Takes a reference, whose command was applied before. */
     public void take(final UnsafeBuffer buffer, final int offset) {
+        frames++;
         if (log == null || DetailFrames.kind(buffer, offset) != 0) {
             return;
         }
@@ -65,6 +73,9 @@ public final class References {
             } else if (code == OK || ResultCode.ofNumber(code).isTransient() || (i == first && isBurntAsPayment(buffer, command, code))) {
                 log.append(CommandFrame.timestamp(buffer, command), CommandFrame.idLo(buffer, command),
                     CommandFrame.idHi(buffer, command), buffer, offset + ReferenceFrames.TEXT);
+                if (CommandFrame.operation(buffer, command) == HOLD) {
+                    log.outlastRow();
+                }
             }
         }
     }

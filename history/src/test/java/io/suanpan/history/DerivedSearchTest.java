@@ -1,0 +1,262 @@
+package io.suanpan.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.OrderStream;
+import io.suanpan.engine.stream.Seeds;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Order numbers that have no index of their own, because the index of ids finds their rows. */
+@Tag(Campaign.SCALED)
+class DerivedSearchTest {
+    private static final int WORLDS = Campaign.size(2, 6);
+    private static final int BATCHES = 300;
+    private static final int ORDERS = 60;
+    private static final long START_NS = 1_790_000_000_000_000_000L;
+
+    @TempDir
+    private Path directory;
+
+    private HistoryContext context(final String name) {
+        return new HistoryContext().directory(directory.resolve(name)).segmentRows(20).cacheBytes(1 << 20);
+    }
+
+    private static Suanpan open(final RecordHistory history, final LedgerContext ledger) {
+        final AtomicLong clockNs = new AtomicLong(START_NS);
+        return Suanpan.open(new SuanpanContext().history(history).ledger(ledger).clock(clockNs::get));
+    }
+
+    private static LedgerContext ledger() {
+        return new LedgerContext().accounts(16).holds(2_000).transfers(1_000).remembersAll(true);
+    }
+
+    /** References in the files of a closed history that no run has. */
+    private long unindexed(final String name) {
+        try (RowStore rows = new RowStore(context(name).conclude(), Steps.NONE)) {
+            return new ReferenceStore(rows).load().catalog().files().runs().stream().mapToLong(run -> run.rows() - run.entries()).sum();
+        }
+    }
+
+    @Test
+    void shouldFindWhatAListFindsInRandomOrders() {
+        final long first = Seeds.next(DerivedSearchTest.class);
+        for (long seed = first; seed < first + WORLDS; seed++) {
+            final MapHistory list = new MapHistory();
+            final Set<String> texts = new TreeSet<>();
+            try (DiskHistory disk = new DiskHistory(context("world" + seed).segmentRows(seed % 2 == 0 ? 100 : 2_000));
+                Suanpan measured = open(disk, ledger());
+                Suanpan model = open(list, ledger())) {
+                final OrderStream stream = new OrderStream(seed);
+                List<Command> batch = OrderStream.opening();
+                for (int done = 0; done < BATCHES; done++, batch = stream.batch(RulesVersion.NEWEST)) {
+                    measured.execute(batch);
+                    stream.onResults(model.execute(batch));
+                    batch.stream().map(Command::merchantReference).filter(text -> !text.isEmpty()).forEach(texts::add);
+                    if (done % 25 == 24) {
+                        compare(list, disk, texts, seed);
+                        forceRows(measured, disk);
+                        disk.references().force();
+                        compare(list, disk, texts, seed);
+                    }
+                }
+            }
+            assertTrue(unindexed("world" + seed) > 10, "-Dsuanpan.seed=" + seed);
+        }
+    }
+
+    private static void forceRows(final Suanpan suanpan, final DiskHistory history) {
+        final AtomicBoolean isDone = new AtomicBoolean();
+        suanpan.onLedger(ledger -> {
+            history.force();
+            isDone.set(true);
+        });
+        Await.until("the rows are written", isDone::get);
+    }
+
+    private static void compare(final RecordHistory list, final RecordHistory disk, final Set<String> texts, final long seed) {
+        for (final String text : texts) {
+            final List<Id128> expected = list.references().find(text, Integer.MAX_VALUE);
+            assertEquals(expected, disk.references().find(text, Integer.MAX_VALUE), "-Dsuanpan.seed=" + seed + ", " + text);
+            assertEquals(expected.stream().limit(1).toList(), disk.references().find(text, 1), "-Dsuanpan.seed=" + seed + ", " + text);
+        }
+    }
+
+    private static CommandBuilder payment(final Operation operation) {
+        return Command.of(operation).debitAccountId(1).creditAccountId(2).amount(1).ledger(156).code(1);
+    }
+
+    private static Id128 id(final int order) {
+        return ReferenceIds.id("transfer", "N-" + order, 1);
+    }
+
+    private static void pay(final Suanpan suanpan, final long firstId, final int count) {
+        suanpan.execute(IntStream.range(0, count).mapToObj(i -> payment(Operation.TRANSFER).id(firstId + i).build()).toList())
+            .forEach(result -> assertEquals(ResultCode.OK, result.code()));
+    }
+
+    @Test
+    void shouldNotFindADerivedIdThatCameWithoutItsNumber() {
+        try (DiskHistory history = new DiskHistory(context("history"))) {
+            try (Suanpan suanpan = open(history, ledger())) {
+                suanpan.execute(OrderStream.opening());
+                suanpan.execute(List.of(payment(Operation.TRANSFER).id(id(1)).build(),
+                    payment(Operation.TRANSFER).id(id(2)).merchantReference("OTHER").build()));
+                forceRows(suanpan, history);
+                history.references().force();
+                assertEquals(List.of(), history.references().find("N-1", 10));
+                assertEquals(List.of(), history.references().find("N-2", 10));
+                assertEquals(List.of(id(2)), history.references().find("OTHER", 10));
+            }
+        }
+    }
+
+    /** The ledger knows an open hold, and the records in its memory, for longer than {@code keep-for}. */
+    @Test
+    void shouldFindWhatTheLedgerStillKnowsWhenOldRowsAreDeleted() {
+        final AtomicLong nowMs = new AtomicLong(START_NS / 1_000_000);
+        final LedgerContext small = ledger();
+        MapHistory.configure(small, 4_000);
+        final Command hold = payment(Operation.HOLD).merchantReference("HELD").build();
+        final long[] row = new long[RecordHistory.ROW];
+        try (DiskHistory history = new DiskHistory(context("history").segmentRows(2_000).keepForMs(1_000).clockMs(nowMs::incrementAndGet));
+            Suanpan suanpan = open(history, small)) {
+            suanpan.execute(OrderStream.opening());
+            suanpan.execute(List.of(hold, payment(Operation.TRANSFER).merchantReference("N-1").build()));
+            long nextId = 1;
+            forceRows(suanpan, history);
+            history.references().force();
+            for (; history.find(hold.id().lo(), hold.id().hi(), row) > 0; nextId += 4_000) {
+                nowMs.addAndGet(10_000);
+                pay(suanpan, nextId, 4_000);
+                assertTrue(history.references().find("N-1", 10).equals(List.of(id(1))) || nextId > 1 << 16, "at id " + nextId);
+            }
+            assertEquals(List.of(hold.id()), history.references().find("HELD", 10));
+        }
+    }
+
+    /** Appends one row and one reference for each order, as a ledger does. */
+    private static void append(final DiskHistory history, final int from, final int to) {
+        for (int order = from + 1; order <= to; order++) {
+            final long[] row = new long[RecordHistory.ROW];
+            row[RecordHistory.ID_LO] = id(order).lo();
+            row[RecordHistory.ID_HI] = id(order).hi();
+            row[RecordTable.TIMESTAMP] = START_NS + order;
+            history.append(order, 1, row, 0, row, RecordTable.ROW);
+        }
+        history.force();
+        for (int order = from + 1; order <= to; order++) {
+            history.references().append(START_NS + order, id(order).lo(), id(order).hi(),
+                new UnsafeBuffer(Arrays.copyOf(("N-" + order).getBytes(StandardCharsets.UTF_8), 128)), 0);
+        }
+        history.references().endEntry(to);
+    }
+
+    private static DiskHistory continued(final DiskHistory history, final int orders) {
+        history.continueAfter(Math.min(orders, history.durable()));
+        history.rules(RulesVersion.NEWEST);
+        history.references().continueAfter(orders, orders == 0 ? 0 : START_NS + orders);
+        return history;
+    }
+
+    private void write(final String name) {
+        try (DiskHistory history = continued(new DiskHistory(context(name)), 0)) {
+            append(history, 0, ORDERS);
+        }
+        assertEquals(ORDERS, unindexed(name));
+    }
+
+    /** A start from an older snapshot has cut the rows, and was killed. The next start takes the newer snapshot. */
+    @Test
+    void shouldNotTrustReferencesWhoseRowsWereCutOff() {
+        write("history");
+        try (DiskHistory history = continued(new DiskHistory(context("history")), ORDERS / 2)) {
+            final long[] row = new long[RecordHistory.ROW];
+            history.append(ORDERS / 2 + 1, 1, row, 0, row, RecordTable.ROW);
+            history.force();
+            history.copy();
+        }
+        try (DiskHistory history = continued(new DiskHistory(context("history-copy")), ORDERS)) {
+            assertTrue(history.lacksReferences());
+        }
+    }
+
+    @Test
+    void shouldAnswerWhollyOrNotAtAllAfterAFlippedBitAndAgainAfterARebuild() throws IOException {
+        write("history");
+        continued(new DiskHistory(context("history")), ORDERS).close(); // moves the notes from the log to a file
+        int refused = 0;
+        for (final Path file : files("history").stream().filter(file -> file.toString().endsWith(".sst")).toList()) {
+            final String name = "copy-" + file.getFileName();
+            Files.createDirectory(directory.resolve(name));
+            for (final Path each : files("history")) {
+                final byte[] bytes = Files.readAllBytes(each);
+                if (each.equals(file)) {
+                    bytes[20] ^= 1;
+                }
+                Files.write(directory.resolve(name).resolve(each.getFileName()), bytes);
+            }
+            refused += searchAndRebuild(name);
+        }
+        assertTrue(refused > 0);
+    }
+
+    private int searchAndRebuild(final String name) {
+        int refused = 0;
+        try (DiskHistory history = continued(new DiskHistory(context(name)), ORDERS)) {
+            for (int order = 1; order <= ORDERS; order++) {
+                final List<Id128> found = history.references().find("N-" + order, 10);
+                refused += found == null ? 1 : 0;
+                assertTrue(found == null || found.equals(List.of(id(order))), name + ", order " + order + ": " + found);
+            }
+        }
+        try (DiskHistory rebuilt = continued(RebuiltHistory.begin(context(name).segmentRows(ORDERS)), 0)) {
+            append(rebuilt, 0, ORDERS);
+        }
+        RebuiltHistory.finish(context(name));
+        try (DiskHistory history = continued(new DiskHistory(context(name)), ORDERS)) {
+            for (int order = 1; order <= ORDERS; order++) {
+                assertEquals(List.of(id(order)), history.references().find("N-" + order, 10), name);
+            }
+            assertFalse(history.lacksReferences());
+        }
+        return refused;
+    }
+
+    private List<Path> files(final String name) throws IOException {
+        try (Stream<Path> all = Files.list(directory.resolve(name))) {
+            return all.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+}
