@@ -247,7 +247,8 @@ public final class CommandFrame {
 
     /** Most legs that a command can make, under rules with {@link RuleChange#ORDERS}. */
     public static int mostLegs(final UnsafeBuffer buffer, final int offset) {
-        if (operation(buffer, offset) <= Operation.HOLD.number()) {
+        final int operation = operation(buffer, offset);
+        if (operation <= Operation.HOLD.number() || operation == Operation.REFERENCE.number()) {
             return 1;
         }
         return namesLegs(buffer, offset) ? Payment.MAX_LEGS : ruleKey(buffer, offset) == 0 ? 1 : 1 + Fee.MAX_FEES;

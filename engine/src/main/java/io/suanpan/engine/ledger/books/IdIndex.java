@@ -82,6 +82,33 @@ public final class IdIndex {
     }
 
     /**
+     * Reads the memory that {@link #mayHave} needs for some hashes. A loop either calculates or reads, so that many reads overlap.
+     *
+     * @param places memory that this method overwrites, as long as the hashes
+     */
+    public long touch(final long[] hashes, final int from, final int to, final int[] places) {
+        for (int i = from; i < to; i++) {
+            places[i] = home(hashes[i]);
+        }
+        final long seen = touch(places, from, to);
+        int further = from;
+        for (int i = from; i < to; i++) {
+            final int bucket = places[i];
+            places[further] = next(bucket);
+            further += wentOn(bucket) ? 1 : 0;
+        }
+        return seen + touch(places, from, further);
+    }
+
+    private long touch(final int[] places, final int from, final int to) {
+        long seen = 0;
+        for (int i = from; i < to; i++) {
+            seen += words[places[i]];
+        }
+        return seen;
+    }
+
+    /**
      * The record of an id, or {@link #NONE}. There can be two: a hold that is live again because its chain was undone, and a
      * declined command that used the same id meanwhile. The hold counts first; after its end, the declined command.
      */
@@ -111,7 +138,7 @@ public final class IdIndex {
 
     /** False if no id with a hash has a record. Quicker than {@link #find}, and true for about one of a million other hashes. */
     public boolean mayHave(final long hash) {
-        for (int bucket = home(hash); matches(bucket, hash) == 0; bucket = next(bucket)) {
+        for (int bucket = home(hash); !hasMatch(bucket, hash); bucket = next(bucket)) {
             if (!wentOn(bucket)) {
                 return false;
             }
@@ -202,6 +229,16 @@ public final class IdIndex {
         return matches;
     }
 
+    /** As {@link #matches}, for hashes that nearly never match. A branch that is predicted takes fewer instructions. */
+    private boolean hasMatch(final int bucket, final long hash) {
+        for (int i = 0; i < ENTRIES; i++) {
+            if ((words[bucket + i] ^ (hash << HASH_SHIFT)) >>> HASH_SHIFT == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean placed(final int bucket, final long entry) {
         int free = NONE;
         for (int i = 0; i < ENTRIES; i++) {
@@ -232,9 +269,10 @@ public final class IdIndex {
             : records.rowOf(entry & RecordTable.ORDINALS);
     }
 
+    @SuppressWarnings("ShortCircuitBoolean") // as above
     private boolean wentOn(final int bucket) {
         final long word = words[bucket + WENT_ON];
-        return word >= ONE_KEPT_WENT_ON || records.isRemembered(word);
+        return word >= ONE_KEPT_WENT_ON | records.isRemembered(word);
     }
 
     private int home(final long hash) {

@@ -15,7 +15,7 @@ final class FirstPayments {
     private static final int GROUP = ReferenceLanes.MOST;
     private static final int IDS = FrameGuesses.IDS;
     /** Payments whose memory is read together: so few that it is still in the nearest caches when they are judged. */
-    private static final int AHEAD = 32;
+    private static final int AHEAD = 64;
 
     private final IdIndex index;
     private final OpenBatch batch;
@@ -23,6 +23,7 @@ final class FirstPayments {
     private final GuessedIds guesser = new GuessedIds();
     private final FrameGuesses own = new FrameGuesses(GROUP);
     private final long[] hashes = new long[IDS * GROUP];
+    private final int[] places = new int[IDS * GROUP];
     private final boolean[] isGuessed = new boolean[GROUP];
 
     /** Index in the entry of the first reference of the group. */
@@ -82,10 +83,6 @@ final class FirstPayments {
 
     private void touch(final int from) {
         touched = Math.min(count, from + AHEAD);
-        long seen = 0;
-        for (int at = IDS * from; at < IDS * touched; at++) {
-            seen += index.touch(hashes[at]);
-        }
-        sink += seen;
+        sink += index.touch(hashes, IDS * from, IDS * touched, places);
     }
 }

@@ -163,14 +163,16 @@ public final class Recalls {
     }
 
     /**
-     * Frames of a {@linkplain IdSieve group} that may name a record, in memory or in the history. Valid until the ledger applies a command.
-     * Members can differ in the frames that they name needlessly.
+     * Frames of a {@linkplain IdSieve group} that may need a record, from memory or from the history. Valid until the ledger applies a
+     * command. Members can differ in the frames that they name needlessly.
      *
      * @param guesses has a place for each frame of the window
      */
     public int sift(final FrameWindow commands, final int first, final int end, final FrameGuesses guesses) {
         sieve.take(commands, first, end, guesses, books.retention.pastNs());
-        return sieve.inHistory(history, Long.MAX_VALUE) | sieve.inMemory(books.ids);
+        // A guessed id leads to no legs. So its record matters only if it may leave memory, and a history that forgets nothing has those.
+        final boolean hasAllThatLeave = history.written() >= upTo() && books.retention.historySinceNs() == 0;
+        return sieve.inHistory(history, Long.MAX_VALUE) | sieve.inMemory(books.ids, !hasAllThatLeave);
     }
 
     /** Last record that a {@code recall} names if {@link #find} was asked for all ids that may need it. */
