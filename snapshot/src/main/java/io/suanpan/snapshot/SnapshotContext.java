@@ -140,7 +140,7 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     }
 
     /**
-     * Sets the number of commands after which a snapshot is taken.
+     * Sets the number of commands after which a snapshot is taken. The reference of a command does not count as another one.
      *
      * @param value commands; 0 = never
      */

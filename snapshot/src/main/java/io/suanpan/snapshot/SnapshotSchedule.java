@@ -6,6 +6,9 @@ import io.suanpan.snapshot.format.SnapshotFacts;
 final class SnapshotSchedule {
     private final SnapshotContext context;
     private long lastSequence;
+    /** {@link io.suanpan.engine.ledger.Ledger#attached} at the last question, and at the one before the last snapshot. */
+    private long attached;
+    private long lastAttached;
     private int lastBookDate;
     private long lastMs;
     private long notBeforeMs;
@@ -33,6 +36,7 @@ final class SnapshotSchedule {
         switch (outcome.kind()) {
             case TAKEN -> {
                 lastSequence = outcome.facts().sequence();
+                lastAttached = attached;
                 lastBookDate = outcome.facts().bookDate();
                 lastMs = nowMs;
             }
@@ -41,15 +45,16 @@ final class SnapshotSchedule {
         }
     }
 
-    /** Reason why a snapshot is due; null = none is due. */
-    SnapshotTrigger due(final long sequence, final int bookDate, final long nowMs) {
+    /** Reason why a snapshot is due; null = none is due. References and details do not count as commands. */
+    SnapshotTrigger due(final long sequence, final long nowAttached, final int bookDate, final long nowMs) {
+        attached = nowAttached;
         if (sequence == lastSequence || nowMs < notBeforeMs) {
             return null;
         }
         if (context.atDayCut() && bookDate != lastBookDate) {
             return SnapshotTrigger.DAY_CUT;
         }
-        if (context.everyCommands() > 0 && sequence - lastSequence >= context.everyCommands()) {
+        if (context.everyCommands() > 0 && sequence - lastSequence - (attached - lastAttached) >= context.everyCommands()) {
             return SnapshotTrigger.COMMANDS;
         }
         return context.everyMs() > 0 && nowMs - lastMs >= context.everyMs() ? SnapshotTrigger.TIME : null;

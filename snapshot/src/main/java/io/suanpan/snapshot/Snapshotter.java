@@ -126,7 +126,7 @@ public final class Snapshotter implements AutoCloseable {
 
     private SnapshotTrigger due() throws InterruptedException {
         final long nowMs = context.clock().time();
-        return ledger.ask(asked -> schedule.due(asked.sequence(), asked.bookDate(), nowMs));
+        return ledger.ask(asked -> schedule.due(asked.sequence(), asked.attached(), asked.bookDate(), nowMs));
     }
 
     private SnapshotOutcome take(final SnapshotTrigger trigger) {

@@ -36,26 +36,36 @@ class SnapshotScheduleTest {
         """)
     void shouldBeDueAfterDayCutCommandsOrTime(
         final long sequence, final int bookDate, final long nowMs, final SnapshotTrigger expected) {
-        assertEquals(expected, new SnapshotSchedule(context(), facts(500, 10), 10, 0).due(sequence, bookDate, nowMs));
+        assertEquals(expected, new SnapshotSchedule(context(), facts(500, 10), 10, 0).due(sequence, 0, bookDate, nowMs));
     }
 
     @Test
     void shouldCountFromTheLastOneTaken() {
         final SnapshotSchedule schedule = new SnapshotSchedule(context(), null, 10, 0);
-        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(100, 10, 5));
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(100, 0, 10, 5));
         schedule.onOutcome(new SnapshotOutcome(SnapshotTrigger.COMMANDS, Kind.TAKEN, facts(120, 11), null, 1, 1, null), 10);
         assertEquals(120, schedule.lastSequence());
-        assertNull(schedule.due(219, 11, 1_009));
-        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(220, 11, 10));
-        assertEquals(SnapshotTrigger.TIME, schedule.due(121, 11, 1_010));
+        assertNull(schedule.due(219, 0, 11, 1_009));
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(220, 0, 11, 10));
+        assertEquals(SnapshotTrigger.TIME, schedule.due(121, 0, 11, 1_010));
+    }
+
+    @Test
+    void shouldNotCountReferencesAsCommands() {
+        final SnapshotSchedule schedule = new SnapshotSchedule(context(), null, 10, 0);
+        assertNull(schedule.due(198, 99, 10, 5));
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(200, 100, 10, 5));
+        schedule.onOutcome(new SnapshotOutcome(SnapshotTrigger.COMMANDS, Kind.TAKEN, facts(200, 10), null, 1, 1, null), 10);
+        assertNull(schedule.due(398, 199, 10, 10));
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(399, 199, 10, 10));
     }
 
     @Test
     void shouldWaitAfterOneThatWasNotTaken() {
         final SnapshotSchedule schedule = new SnapshotSchedule(context(), null, 10, 0);
         schedule.onOutcome(new SnapshotOutcome(SnapshotTrigger.COMMANDS, Kind.GAVE_UP, null, null, 0, 1, "busy"), 100);
-        assertNull(schedule.due(1_000, 11, 149));
-        assertEquals(SnapshotTrigger.DAY_CUT, schedule.due(1_000, 11, 150));
+        assertNull(schedule.due(1_000, 0, 11, 149));
+        assertEquals(SnapshotTrigger.DAY_CUT, schedule.due(1_000, 0, 11, 150));
     }
 
     @Test

@@ -345,6 +345,11 @@ public final class Ledger {
         return judge.declined();
     }
 
+    /** References and details applied by this object. Each has a sequence, but is only a part of its command. */
+    public long attached() {
+        return judge.references().frames();
+    }
+
     /** Memory of the tables, in bytes. */
     public LedgerMemory memory() {
         return LedgerMemory.of(books, rows);
@@ -353,11 +358,6 @@ public final class Ledger {
     /** The last checkpoint among the commands. Ledger's thread only. */
     public Checkpoints checkpoints() {
         return checkpoints;
-    }
-
-    /** Number of rows that reads of statements have visited. */
-    long visited() {
-        return books.visited();
     }
 
     /**

@@ -60,6 +60,7 @@ public final class LedgerProgress {
 
     private final long[] values = new long[VALUES];
     private final AtomicLong lastToSearch = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong commands = new AtomicLong();
     private volatile LedgerMemory memory;
     /** Changes only when tables grow, so it need not belong to the other values. */
     private volatile TableRows sizes = TableRows.NONE;
@@ -169,6 +170,7 @@ public final class LedgerProgress {
         values[VELOCITIES] = ledger.velocities();
         VERSION.setRelease(this, before + 2);
         lastToSearch.lazySet(ledger.lastToSearch());
+        commands.lazySet(ledger.sequence() - ledger.attached());
         if (codeNames != LedgerNames.ofCodes(ledger) || accountNames != LedgerNames.accountTexts(ledger)) {
             codeNames = LedgerNames.ofCodes(ledger);
             accountNames = LedgerNames.accountTexts(ledger);
@@ -213,6 +215,12 @@ public final class LedgerProgress {
     /** {@link Ledger#lastToSearch}, as it was a moment ago. Any thread. */
     long lastToSearch() {
         return lastToSearch.get();
+    }
+
+    /** Last sequence less {@link Ledger#attached}, as it was a moment ago: it rises by one for each command. Any thread. */
+    @Internal
+    public long commands() {
+        return commands.get();
     }
 
     /** Version of the rules, as it was a moment ago. Any thread; allocates nothing. */

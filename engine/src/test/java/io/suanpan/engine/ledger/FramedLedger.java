@@ -140,7 +140,7 @@ final class FramedLedger implements LedgerUnderTest {
 
     /** Cost of statement reads. */
     long visited() {
-        return ledger.visited();
+        return ledger.books.visited();
     }
 
     @Override

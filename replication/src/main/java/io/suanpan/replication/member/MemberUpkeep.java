@@ -54,8 +54,8 @@ final class MemberUpkeep implements UpkeptMember {
     }
 
     @Override
-    public long sequence() {
-        return service.progress().sequence();
+    public long commands() {
+        return service.commands();
     }
 
     @Override

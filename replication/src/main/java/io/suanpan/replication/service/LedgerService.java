@@ -129,6 +129,11 @@ public final class LedgerService implements ClusteredService {
         return host.progress().read();
     }
 
+    /** See {@link LedgerProgress#commands}. Any thread. */
+    public long commands() {
+        return host.progress().commands();
+    }
+
     /** Sequence of the snapshot from which this node started; 0 = it started without a snapshot. Any thread. */
     public long startedFrom() {
         return host.atStart().sequence();

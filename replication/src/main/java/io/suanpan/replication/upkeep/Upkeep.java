@@ -37,7 +37,7 @@ public final class Upkeep implements Agent, AutoCloseable {
     private ClusterSnapshotSchedule schedule;
     private long counted;
     private boolean asked;
-    private long askedSequence;
+    private long askedCommands;
     private boolean tidied;
     private boolean validated;
     private long nextPeriodNs;
@@ -171,7 +171,7 @@ public final class Upkeep implements Agent, AutoCloseable {
         final long count = member.snapshots();
         if (count != counted) {
             counted = count;
-            schedule.onTaken(asked ? askedSequence : member.sequence(), nowNs);
+            schedule.onTaken(asked ? askedCommands : member.commands(), nowNs);
             asked = false;
             tidied = false;
             nextPeriodNs = nowNs;
@@ -181,8 +181,8 @@ public final class Upkeep implements Agent, AutoCloseable {
             schedule.onFailed(nowNs);
             LOG.warn("The cluster did not take the requested snapshot. The next attempt is in {} s",
                 TimeUnit.NANOSECONDS.toSeconds(context.retryNs()));
-        } else if (!asked && member.leads() && !member.isReadOnly() && schedule.isDue(member.sequence(), nowNs)) {
-            askedSequence = member.sequence();
+        } else if (!asked && member.leads() && !member.isReadOnly() && schedule.isDue(member.commands(), nowNs)) {
+            askedCommands = member.commands();
             asked = member.requestSnapshot();
         }
     }

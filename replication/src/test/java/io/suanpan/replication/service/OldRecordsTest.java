@@ -24,6 +24,7 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.ledger.rules.IdSieve;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.replication.wire.EgressMessage;
@@ -35,6 +36,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members with a history and little memory: they know old payments, and apply the same as each other. */
 class OldRecordsTest {
@@ -44,29 +47,31 @@ class OldRecordsTest {
     /** Each message takes a second. */
     private static final int KEEP_FOR_S = 100;
 
-    private final Member one = new Member();
-    private final Member other = new Member();
+    private Member one = new Member(100, KEEP_FOR_S);
+    private Member other = new Member(100, KEEP_FOR_S);
     private long messages;
 
     /** Member that writes down what it journals. */
     private static final class Member {
         private final MapHistory history = new MapHistory();
-        private final Ledger ledger = new Ledger(context());
+        private final Ledger ledger;
         private final List<byte[]> journal = new ArrayList<>();
+        private final LedgerProgress progress = new LedgerProgress();
         private final CommandApplier applier;
 
-        Member() {
+        Member(final int inMemory, final int keepForS) {
+            ledger = new Ledger(context(inMemory, keepForS));
             ledger.history(history);
             applier = new CommandApplier(ledger, (frames, digestSequence, digest, bookDate, logPosition) -> {
                 final byte[] entry = new byte[frames.bytes()];
                 frames.copyTo(new UnsafeBuffer(entry), 0);
                 journal.add(entry);
-            }, new LedgerProgress());
+            }, progress);
         }
 
-        static LedgerContext context() {
-            final LedgerContext context = new LedgerContext().accounts(10).holds(10).keepForS(KEEP_FOR_S);
-            MapHistory.configure(context, 100);
+        static LedgerContext context(final int inMemory, final int keepForS) {
+            final LedgerContext context = new LedgerContext().accounts(10).holds(10).keepForS(keepForS);
+            MapHistory.configure(context, inMemory);
             return context;
         }
     }
@@ -166,6 +171,45 @@ class OldRecordsTest {
         assertArrayEquals(one.journal.toArray(), other.journal.toArray());
     }
 
+    /** The other form is among the newest records, or still in the ring, or only in the history. One member's history is far behind. */
+    @ParameterizedTest
+    @CsvSource({"100, 0", "80000, 0", "80000, 100"})
+    void shouldRecallTheOtherFormAlikeAtEveryAge(final int inMemory, final int keepForS) {
+        one = new Member(inMemory, keepForS);
+        other = new Member(inMemory, keepForS);
+        send(List.of(List.of(open(1), open(2))));
+        payOthers(1_000_000);
+        long nextId = 2_000_000;
+        int number = 0;
+        for (final int later : new int[] {1, 20, 200, 8_000}) {
+            send(List.of(List.of(order(++number, false))));
+            send(List.of(transfers(nextId, later)));
+            nextId += later;
+            assertRefusedAfterNewOrders(number);
+        }
+        payOthers(3_000_000);
+        assertRefusedAfterNewOrders(1);
+        assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+    }
+
+    /** The schedule of snapshots counts these commands. */
+    @Test
+    void shouldCountAnOrderWithItsNumberAsOneCommand() {
+        send(List.of(List.of(open(1), open(2))));
+        final long sequence = one.ledger.sequence();
+        final long commands = one.progress.commands();
+        send(List.of(List.of(order(1, false), order(2, false), transfer(3))));
+        assertEquals(one.ledger.sequence() - sequence - 2, one.progress.commands() - commands);
+    }
+
+    /** With so many orders before it, the number is tested among other numbers only. */
+    private void assertRefusedAfterNewOrders(final int number) {
+        final List<Command> batch = new ArrayList<>();
+        IntStream.range(0, IdSieve.GROUP).forEach(i -> batch.add(order(1_000 * (int) messages + i, false)));
+        batch.add(order(number, true));
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS, send(List.of(batch)).get(IdSieve.GROUP).code());
+    }
+
     private static List<Command> transfers(final long firstId, final int count) {
         return LongStream.range(firstId, firstId + count).mapToObj(OldRecordsTest::transfer).toList();
     }
@@ -206,7 +250,7 @@ class OldRecordsTest {
         payOthers(1_000_000);
         send(List.of(List.of(refund(8, 7, 3)), List.of(transfer(9))));
         assertEquals(one.journal.size(), other.journal.size());
-        final Ledger reader = new Ledger(Member.context());
+        final Ledger reader = new Ledger(Member.context(100, KEEP_FOR_S));
         final long empty = reader.digest();
         final LedgerReplay replay = new LedgerReplay(reader);
         for (int i = 0; i < one.journal.size(); i++) {
