@@ -131,7 +131,7 @@ final class Portion implements Supplier<List<Slip>> {
             if (slip.account == null || slip.account.ledger() != plan.ledger()) {
                 slip.problem = "the account does not exist in the plan's ledger";
             } else if (!slip.isBooked && slip.merchant.reserveAccount() == 0) {
-                slip.takings.endIfEmpty(slip.account);
+                slip.takings.limitIfEmpty(slip.account, schedule.settledNs(slip.merchant.terms()));
             }
         }
     }

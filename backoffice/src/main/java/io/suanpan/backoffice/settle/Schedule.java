@@ -16,6 +16,7 @@ final class Schedule {
 
     private final Runs runs;
     private final Map<String, LocalDate> cutoffs = new HashMap<>();
+    private final Map<String, Long> settledNs = new HashMap<>();
 
     Schedule(final Plan plan, final Runs runs, final LocalDate date) {
         this.plan = plan;
@@ -26,8 +27,10 @@ final class Schedule {
         previousNs = previous == null ? 0 : previous.begunNs();
         for (final Terms terms : plan.terms()) {
             final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
-            if (cutoff.isAfter(terms.cycle().cutoff(previous == null ? date.minusDays(1) : previous.bookDate(), plan.calendar()))) {
+            final LocalDate before = terms.cycle().cutoff(previous == null ? date.minusDays(1) : previous.bookDate(), plan.calendar());
+            if (cutoff.isAfter(before)) {
                 cutoffs.put(terms.name(), cutoff);
+                settledNs.put(terms.name(), dueNs(before));
             }
         }
     }
@@ -35,6 +38,11 @@ final class Schedule {
     /** Last book date whose takings are due; null = these merchants have had no payday since the run before. */
     LocalDate cutoff(final Terms terms) {
         return cutoffs.get(terms.name());
+    }
+
+    /** Time before which all postings of these merchants were due in earlier runs; 0 = none is known. */
+    long settledNs(final Terms terms) {
+        return settledNs.getOrDefault(terms.name(), 0L);
     }
 
     /** Time up to which all that went into a reserve is due; 0 = nothing is. */
@@ -51,6 +59,10 @@ final class Schedule {
 
     /** Whether all postings before a time are known to have a book date that is not after the cutoff. */
     boolean isDue(final long timeNs, final LocalDate cutoff) {
-        return runs.all().stream().anyMatch(run -> run.begunNs() >= timeNs && !run.begin().bookDate().isAfter(cutoff));
+        return dueNs(cutoff) >= timeNs;
+    }
+
+    private long dueNs(final LocalDate cutoff) {
+        return runs.all().stream().filter(run -> !run.begin().bookDate().isAfter(cutoff)).mapToLong(Run::begunNs).max().orElse(0);
     }
 }

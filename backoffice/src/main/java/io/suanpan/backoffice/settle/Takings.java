@@ -18,6 +18,7 @@ final class Takings {
     /** Rows of the first page, and of a first page that has no earliest time. */
     static final int FIRST_ROWS = 15;
     private static final int FEW_ROWS = 4;
+    private static final long NOT_EMPTY = -1;
 
     final long[] lines = new long[Line.ALL.size()];
 
@@ -36,6 +37,8 @@ final class Takings {
     /** All rows from this time on were read. */
     private long reachedNs;
     private long fromNs;
+    /** An account without money is done if it has no row from this time on. */
+    private long emptyFromNs = NOT_EMPTY;
     private int openRows = FEW_ROWS;
     private boolean isDone;
     private String problem;
@@ -55,9 +58,9 @@ final class Takings {
 
     /** Request for the next page. Without an earliest time, pages begin small, because older rows come from the disk. */
     Statement next(final int mostRows) {
-        fromNs = previous != null ? floorNs : reachedNs > schedule.previousNs ? schedule.previousNs : 0;
+        fromNs = previous != null ? floorNs : reachedNs > schedule.previousNs ? schedule.previousNs : seemsEmpty() ? emptyFromNs : 0;
         int rows = mostRows;
-        if (fromNs == 0 && schedule.previousNs != 0) {
+        if ((fromNs == 0 || seemsEmpty()) && schedule.previousNs != 0) {
             rows = Math.min(rows, openRows);
             openRows = Math.min(Books.ROWS, openRows * FEW_ROWS);
         }
@@ -72,6 +75,7 @@ final class Takings {
         for (int i = 0; i < page.rows().size() && !isDone; i++) {
             onRow(page.rows().get(i));
         }
+        isDone |= seemsEmpty();
         final boolean isFull = page.next() != null;
         reachedNs = isFull ? page.rows().get(page.rows().size() - 1).timestampNs() : fromNs;
         if (!isDone && !isFull && page.truncatedAtNs() > floorNs) {
@@ -80,9 +84,21 @@ final class Takings {
         isDone |= reachedNs <= floorNs;
     }
 
-    /** Ends the reading of an account that has no new posting and no money. */
-    void endIfEmpty(final Account now) {
-        isDone |= newest == null && now.creditsPosted() - now.debitsPosted() == now.debitsPending();
+    /**
+     * Limits the reading of an account that has no money, and no posting since the run before. That run can have left out postings that
+     * cancel each other.
+     *
+     * @param settledNs earlier postings were due before
+     */
+    void limitIfEmpty(final Account now, final long settledNs) {
+        if (newest == null && now.creditsPosted() - now.debitsPosted() == now.debitsPending()) {
+            emptyFromNs = settledNs;
+            isDone |= reachedNs <= settledNs;
+        }
+    }
+
+    private boolean seemsEmpty() {
+        return newest == null && emptyFromNs != NOT_EMPTY;
     }
 
     /** Whether the rows so far do not show the free money: there are none, or a hold may have expired since. */

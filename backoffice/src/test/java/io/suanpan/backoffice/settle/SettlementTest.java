@@ -49,6 +49,21 @@ class SettlementTest extends OnLedger {
             Files.readString(books.home.resolve("out/statements-" + date + "/" + books.account(1) + ".csv")).contains("payout,84.33"));
     }
 
+    /** The account has no money, and no posting since the run before. */
+    @Test
+    void shouldListPostingsThatCancelEachOtherOnTheirPayday() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        assertEquals(Map.of(), books.night());
+        final LocalDate before = books.cut();
+        books.send(books.refund(books.pay(1, 500), 500));
+        books.settlement().run(before);
+        assertEquals(Map.of(), books.statements(before));
+        assertEquals(Map.of(), books.night());
+        assertEquals(Map.of(1, Map.of("payments", 500L, "refunds", -500L)), books.statements(before.plusDays(1)));
+        assertEquals(Map.of(), books.night());
+        assertEquals(Map.of(), books.statements(before.plusDays(2)));
+    }
+
     @Test
     void shouldKeepAReserveAndReleaseItWhenDue() throws IOException {
         final Acquirer books = acquirer(Acquirer.DAILY + ", terms.default.reserve { percent = 12.5, days = 2 }").merchant("default", true);
