@@ -54,6 +54,11 @@ final class MemberUpkeep implements UpkeptMember {
     }
 
     @Override
+    public long sequence() {
+        return service.progress().sequence();
+    }
+
+    @Override
     public long commands() {
         return service.commands();
     }

@@ -22,8 +22,13 @@ public interface UpkeptMember {
     /** Member id of the last known leader; -1 before the first term. */
     int leader();
 
-    /** Sequence of the last applied command, less the references and details that the member has applied since its start. */
-    long commands();
+    /** Sequence of the last applied command. */
+    long sequence();
+
+    /** As {@link #sequence}, less the references and details that the member has applied since its start. */
+    default long commands() {
+        return sequence();
+    }
 
     /** Sequence of the snapshot from which the member started; 0 = it started without a snapshot. */
     long startedFrom();
