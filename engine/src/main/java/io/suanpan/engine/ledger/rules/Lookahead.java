@@ -40,6 +40,8 @@ public final class Lookahead {
     private final RecordTable records;
     private final HoldTable holds;
     private final IdIndex ids;
+    /** Place of each frame of the group among its commands. References read nothing, and have {@link #RUN}. */
+    private final int[] places = new int[RUN];
     private final long[] idHashes = new long[RUN];
     private final long[] referenceHashes = new long[RUN];
     private final long[] feeHashes = new long[FEES * RUN];
@@ -51,6 +53,7 @@ public final class Lookahead {
     /** Fees of the last {@code pay}. The next ones probably have as many. */
     private int usualFees;
     private int fees;
+    private int count;
     private int first;
     private int end;
     private int current = RUN;
@@ -69,17 +72,12 @@ public final class Lookahead {
     /** Reads ahead for commands {@code from} to {@code to} - 1, at most {@link #RUN} of them. */
     public void run(final FrameWindow commands, final int from, final int to) {
         first = from;
-        if (CommandFrame.operation(commands.buffer(), commands.offset(from)) == REFERENCE
-            && CommandFrame.operation(commands.buffer(), commands.offset(to - 1)) == REFERENCE) {
-            end = from; // most likely all are references, which read nothing
-            return;
-        }
         end = to;
         final int named = hash(commands, from, to);
-        touchIndexes(to - from, named);
-        resolve(to - from, named);
-        touchRows(to - from);
-        touchNextRecords(to - from + fees);
+        touchIndexes(named);
+        resolve(named);
+        touchRows();
+        touchNextRecords();
         if (named > 0) {
             touchReferences(named);
         }
@@ -87,7 +85,7 @@ public final class Lookahead {
 
     /** Names the command that is about to be applied. */
     public void at(final int index) {
-        current = index >= first && index < end ? index - first : RUN;
+        current = index >= first && index < end ? places[index - first] : RUN;
     }
 
     /** Names the leg of the current command that is about to be applied. Only a first leg that comes first was read ahead. */
@@ -127,13 +125,19 @@ public final class Lookahead {
         final UnsafeBuffer buffer = commands.buffer();
         int named = 0;
         fees = 0;
+        count = 0;
         for (int i = from; i < to; i++) {
             final int offset = commands.offset(i);
             final int operation = CommandFrame.operation(buffer, offset);
-            final int at = 2 * (i - from);
+            if (operation == REFERENCE) {
+                places[i - from] = RUN;
+                continue;
+            }
+            places[i - from] = count;
+            final int at = 2 * count;
             final long idLo = CommandFrame.idLo(buffer, offset);
             final long idHi = CommandFrame.idHi(buffer, offset);
-            idHashes[i - from] = Mixing.mix(idLo, idHi);
+            idHashes[count++] = Mixing.mix(idLo, idHi);
             if (operation == PAY) {
                 hashFees(idLo, idHi);
             }
@@ -159,7 +163,7 @@ public final class Lookahead {
         }
     }
 
-    private void touchIndexes(final int count, final int named) {
+    private void touchIndexes(final int named) {
         long seen = 0;
         for (int i = 0; i < count; i++) {
             seen += ids.touch(idHashes[i]);
@@ -176,7 +180,7 @@ public final class Lookahead {
         sink += seen;
     }
 
-    private void resolve(final int count, final int named) {
+    private void resolve(final int named) {
         for (int i = 0; i < 2 * count; i++) {
             accountRows[i] = accounts.candidate(accountHashes[i]);
         }
@@ -186,7 +190,7 @@ public final class Lookahead {
     }
 
     /** Reads the accounts and their credit limits. The guards need them, and the results. */
-    private void touchRows(final int count) {
+    private void touchRows() {
         final long[] rows = accounts.rows;
         long seen = 0;
         for (int i = 0; i < 2 * count; i++) {
@@ -197,9 +201,9 @@ public final class Lookahead {
     }
 
     /** Reads the rows of the ring that the next records overwrite. */
-    private void touchNextRecords(final int count) {
+    private void touchNextRecords() {
         final long[] words = records.words;
-        final int last = Math.min(records.head() + count, records.ringRows());
+        final int last = Math.min(records.head() + count + fees, records.ringRows());
         long seen = 0;
         for (int row = records.head(); row < last; row++) {
             seen += words[records.at(row)] + words[records.at(row) + RecordTable.ROW / 2] + records.balances[records.balancesAt(row)];
