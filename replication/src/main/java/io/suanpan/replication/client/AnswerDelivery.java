@@ -73,11 +73,12 @@ final class AnswerDelivery {
 
     private boolean onResults(final DirectBuffer buffer, final long correlationId, final long nowNs) {
         final int count = inFlight.count(correlationId);
-        if (message.count() != count) {
+        final int answered = message.count();
+        if (answered != count && answered != withoutReferences(inFlight.first(correlationId), count)) {
             return false;
         }
-        frames.wrap(buffer, message.framesOffset(), count * ResultFrame.BYTES);
-        results.frames().wrap(frames, count);
+        frames.wrap(buffer, message.framesOffset(), answered * ResultFrame.BYTES);
+        results.frames().wrap(frames, answered);
         final int rows = results.rowCount();
         if (!collector.isComplete(message.firstSequence(), rows)) {
             return false;
@@ -86,15 +87,23 @@ final class AnswerDelivery {
             giveUp(new DeadlineException("unknown: the answer has more rows than this client has memory for", true, null));
             return true;
         }
-        if (inFlight.is(correlationId, InFlight.CONTROL) && inFlight.is(correlationId, InFlight.RESENT) && isAmbiguous(count)) {
+        if (inFlight.is(correlationId, InFlight.CONTROL) && inFlight.is(correlationId, InFlight.RESENT) && isAmbiguous(answered)) {
             giveUp(new DeadlineException(
                 "unknown: the command was sent twice, and the second answer does not show the result of the first", true, null));
             return true;
         }
-        seen.onResults(message.identity(), frames, count);
+        seen.onResults(message.identity(), frames, answered);
         status.onAnswered(message.firstSequence() + count - 1, count, nowNs - inFlight.madeNs(correlationId));
-        handOver(buffer, message.framesOffset(), inFlight.first(correlationId), count);
+        handOver(buffer, message.framesOffset(), inFlight.first(correlationId), count, answered == count);
         return true;
+    }
+
+    private int withoutReferences(final long first, final int count) {
+        int commands = 0;
+        for (long batch = first; batch < first + count; batch += intake.count(batch)) {
+            commands += intake.results(batch);
+        }
+        return commands;
     }
 
     private boolean isAmbiguous(final int count) {
@@ -109,13 +118,15 @@ final class AnswerDelivery {
         return false;
     }
 
-    private void handOver(final DirectBuffer buffer, final int offset, final long first, final int count) {
+    private void handOver(final DirectBuffer buffer, final int offset, final long first, final int count, final boolean hasReferences) {
         int done = 0;
+        int at = offset;
         while (done < count) {
             final int commands = intake.count(first + done);
             final int answered = intake.results(first + done);
             final ResultHandler handler = intake.take(first + done);
-            frames.wrap(buffer, offset + done * ResultFrame.BYTES, answered * ResultFrame.BYTES);
+            frames.wrap(buffer, at, answered * ResultFrame.BYTES);
+            at += (hasReferences ? commands : answered) * ResultFrame.BYTES;
             results.frames().wrap(frames, answered);
             done += commands;
             handler.onResults(results);

@@ -56,6 +56,7 @@ public final class CommandApplier {
     private final IngressMessage message = new IngressMessage();
     private final PackedFrames received = new PackedFrames(IngressMessage.MAX_COMMANDS);
     private final UnsafeBuffer commands = received.frames();
+    private final MessageBatches batches = new MessageBatches();
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final UnsafeBuffer answer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(EgressMessage.MAX_BYTES, ALIGNMENT));
     private final UnsafeBuffer results = new UnsafeBuffer(answer, EgressMessage.HEADER_BYTES,
@@ -203,7 +204,7 @@ public final class CommandApplier {
     }
 
     /**
-     * Checks the frames. Their marks for the end of a batch are cleared meanwhile, because the check allows none.
+     * Checks the frames, and notes the batches. The marks for the end of a batch are cleared meanwhile, because the check allows none.
      *
      * @return one bit for each operation that occurs; 0 = malformed
      */
@@ -212,6 +213,7 @@ public final class CommandApplier {
         int control = 0;
         int start = 0;
         int references = 0;
+        batches.clear();
         for (int offset = 0; offset < bytes; offset += CommandFrame.BYTES) {
             control = CommandFrame.control(commands, offset);
             if ((control & ~CommandFrame.END_OF_BATCH) != 0) {
@@ -230,6 +232,7 @@ public final class CommandApplier {
                     return 0;
                 }
                 start = offset + CommandFrame.BYTES;
+                batches.add(start >> CommandFrame.SHIFT, references);
                 references = 0;
             }
         }
@@ -246,23 +249,38 @@ public final class CommandApplier {
         }
         timestamp = timestampNs;
         positionAfter = logPosition;
+        final boolean isShortened = message.isPacked() && (operations & 1 << REFERENCE) != 0;
         final boolean needsOldRecords = oldRecords != null && oldRecords.mayBeNeeded(commands, count);
         if (!needsOldRecords) {
             applyEntry(commandWindow.wrap(commands, count), resultWindow.wrap(results, count));
         }
         if (oldRecords != null) {
-            oldRecords.apply(commands, count, needsOldRecords, results);
+            oldRecords.apply(commands, batches, needsOldRecords, results, !isShortened);
         }
         progress.publish(ledger, logPosition);
-        counts.add(resultWindow.wrap(results, count));
+        final int answered = isShortened ? removeResultsOfReferences() : count;
+        counts.add(resultWindow.wrap(results, answered));
         if (caller.wantsAnswers()) {
-            answer(count, caller);
+            answer(answered, ledger.sequence() - count + 1, caller);
         }
         ledger.rows().freeAll();
     }
 
-    private void answer(final int count, final MessageSender caller) {
-        final long firstSequence = ledger.sequence() - count + 1;
+    /** Moves the results of the other commands together. Returns their number. */
+    private int removeResultsOfReferences() {
+        int kept = 0;
+        for (int batch = 0; batch < batches.count(); batch++) {
+            final int first = batches.start(batch);
+            final int size = batches.firstReference(batch) - first;
+            if (kept != first) {
+                results.putBytes(kept * ResultFrame.BYTES, results, first * ResultFrame.BYTES, size * ResultFrame.BYTES);
+            }
+            kept += size;
+        }
+        return kept;
+    }
+
+    private void answer(final int count, final long firstSequence, final MessageSender caller) {
         if (ledger.rows().isInUse() || (operations & PAGES) != 0) {
             withRows.frames().wrap(results, count);
             if (PastStatements.areNeeded(withRows) && caller.completes(withRows, message.correlationId(), firstSequence)) {

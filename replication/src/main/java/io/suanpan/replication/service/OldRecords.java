@@ -44,10 +44,8 @@ final class OldRecords {
     private final Recalls recalls;
     private final EntryHandler handler;
     private final CommandBatch entry = CommandBatch.recall(ROOM - 1, 0);
-    /** For each command of the entry, its index in the client's message; {@link #NOBODY} = this class added it. */
+    /** For each command of the entry, its index in the client's message; {@link #NOBODY} = nobody wants its result. */
     private final int[] origins = new int[ROOM];
-    /** Index in the client's message of the first command of each batch, and behind the last batch. */
-    private final int[] starts = new int[ROOM];
     private final UnsafeBuffer entryResults = new UnsafeBuffer(BufferUtil.allocateDirectAligned(ROOM * ResultFrame.BYTES, Long.BYTES));
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
@@ -94,22 +92,25 @@ final class OldRecords {
      * Applies batches of a message after the records that they need. One pass is usually enough. It repeats batches
      * whose records have left memory again meanwhile, because very many holds expired.
      *
-     * @param isNew  true = apply all batches; false = only those that the ledger refused because records are missing
-     * @param target receives the results of all commands of the message
+     * @param isNew          true = apply all batches; false = only those that the ledger refused because records are missing
+     * @param target         receives the results, each at the index of its command
+     * @param withReferences false = it may leave out the results of references
      */
-    void apply(final UnsafeBuffer commands, final int count, final boolean isNew, final UnsafeBuffer target) {
+    void apply(
+        final UnsafeBuffer commands, final MessageBatches batches, final boolean isNew, final UnsafeBuffer target,
+        final boolean withReferences) {
         results = target;
         isGuessed = false;
-        message.wrap(commands, count);
-        final int batches = findBatches(commands, count);
+        message.wrap(commands, batches.start(batches.count()));
         boolean isFirst = isNew;
         boolean isComplete = false;
         while (!isComplete) {
             isComplete = true;
             final long upTo = recalls.upTo();
-            for (int batch = 0; batch < batches; batch++) {
-                if (isFirst || ResultFrame.resultCode(target, starts[batch] * ResultFrame.BYTES) == NEEDED) {
-                    add(commands, starts[batch], starts[batch + 1], upTo);
+            for (int batch = 0; batch < batches.count(); batch++) {
+                if (isFirst || ResultFrame.resultCode(target, batches.start(batch) * ResultFrame.BYTES) == NEEDED) {
+                    final int end = batches.start(batch + 1);
+                    add(commands, batches.start(batch), withReferences ? end : batches.firstReference(batch), end, upTo);
                     isComplete = false;
                 }
             }
@@ -118,17 +119,7 @@ final class OldRecords {
         }
     }
 
-    private int findBatches(final UnsafeBuffer commands, final int count) {
-        int batches = 0;
-        for (int i = 0; i < count; i++) {
-            if ((CommandFrame.control(commands, i << CommandFrame.SHIFT) & CommandFrame.END_OF_BATCH) != 0) {
-                starts[++batches] = i + 1;
-            }
-        }
-        return batches;
-    }
-
-    private void add(final UnsafeBuffer commands, final int first, final int end, final long upTo) {
+    private void add(final UnsafeBuffer commands, final int first, final int answeredEnd, final int end, final long upTo) {
         if (!isGuessed) {
             isGuessed = true;
             guesser.guess(message, 0, message.count(), messageGuesses);
@@ -143,7 +134,7 @@ final class OldRecords {
             entry.lookup(Operation.RECALL).idLo(upTo).idHi(named.areLegsMissing() ? 1 : 0);
         }
         entryGuesses.replace(entry.count(), end - first, messageGuesses, first);
-        for (int i = first; i < end; i++) {
+        for (int i = first; i < answeredEnd; i++) {
             origins[entry.count() + i - first] = i;
         }
         entry.addAll(commands, first << CommandFrame.SHIFT, end - first);

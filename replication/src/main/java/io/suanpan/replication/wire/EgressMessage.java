@@ -21,7 +21,8 @@ import org.agrona.MutableDirectBuffer;
  *               number of commands before it: the sequence of the first one, unless old records came between them;
  *               0 otherwise
  *      32    8  {@link #RESULTS}: identity of the ledger, if it has one; 0 otherwise
- *      40       {@link #RESULTS}: result frames, one for each command
+ *      40       {@link #RESULTS}: result frames, one for each command. The references of an {@link IngressMessage#PACKED}
+ *               message have none
  *               {@link #ROWS}: rows of page reads, of {@link io.suanpan.engine.command.RowMemory#ROW_BYTES} each
  * </pre>
  *

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
@@ -23,6 +24,7 @@ import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.replication.client.ClusterSession.Offer;
 import io.suanpan.replication.service.Principal;
+import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.MessageRefusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,9 +70,16 @@ class ClusterClientTest {
     }
 
     private static CommandBatch transfers(final long firstId, final int count) {
-        final CommandBatch batch = new CommandBatch(count);
+        return transfers(firstId, count, 0);
+    }
+
+    private static CommandBatch transfers(final long firstId, final int count, final int references) {
+        final CommandBatch batch = new CommandBatch(count + references);
         for (int i = 0; i < count; i++) {
             batch.transfer(Operation.TRANSFER).idLo(firstId + i).debitAccountId(1).creditAccountId(2).amount(5).ledger(156).code(1);
+        }
+        for (int i = 0; i < references; i++) {
+            batch.reference(i, "N-" + (firstId + i));
         }
         return batch;
     }
@@ -129,6 +138,26 @@ class ClusterClientTest {
         assertEquals(List.of(OK, OK), pay(30));
         assertEquals(List.of(false, false, false, true),
             cluster.sent.stream().map(bytes -> FakeCluster.message(bytes).isPacked()).toList());
+    }
+
+    /** The first message is plain, so its references have results. The second is packed, and they have none. */
+    @Test
+    void shouldAnswerEachBatchWithReferencesInBothFormsOfMessages() {
+        submit(accounts(1, 2));
+        for (int message = 0; message < 2; message++) {
+            final long id = 10 + 10L * message;
+            final Answer first = submit(transfers(id, 2, 1));
+            final Answer second = submit(transfers(id + 2, 1, 1));
+            work();
+            assertEquals(message == 1, FakeCluster.message(cluster.sent.get(message)).isPacked());
+            cluster.applyAndAnswer(message);
+            work();
+            assertEquals(EgressMessage.bytes(message == 0 ? 7 : 3), cluster.answers.get(0).length);
+            assertEquals(List.of(Id128.of(id), Id128.of(id + 1)), first.results().stream().map(Result::id).toList());
+            assertEquals(List.of(Id128.of(id + 2)), second.results().stream().map(Result::id).toList());
+            assertEquals(cluster.ledger().sequence(), client.status().lastSequence());
+        }
+        assertEquals(0, client.status().inFlight());
     }
 
     private List<ResultCode> pay(final long firstId) {

@@ -50,6 +50,7 @@ class OldRecordsTest {
     private Member one = new Member(100, KEEP_FOR_S);
     private Member other = new Member(100, KEEP_FOR_S);
     private long messages;
+    private boolean packs;
 
     /** Member that writes down what it journals. */
     private static final class Member {
@@ -90,7 +91,8 @@ class OldRecordsTest {
 
     /** Sends a message to both members, which give the same answer. */
     private List<Result> send(final List<List<Command>> batches) {
-        final UnsafeBuffer message = Messages.of(++messages, batches);
+        final UnsafeBuffer plain = Messages.of(++messages, batches);
+        final UnsafeBuffer message = packs ? Messages.packed(plain) : plain;
         one.history.force(); // the other one writes as late as it may
         final List<UnsafeBuffer> answers = new ArrayList<>();
         for (final Member member : List.of(one, other)) {
@@ -131,8 +133,10 @@ class OldRecordsTest {
     }
 
     /** The records of old orders come between the batches of a message, so each batch stands elsewhere than its guessed ids did. */
-    @Test
-    void shouldPayEachNumberOnceInEitherFormAmongManyNewOnes() {
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void shouldPayEachNumberOnceInEitherFormAmongManyNewOnes(final boolean isPacked) {
+        packs = isPacked;
         send(List.of(List.of(open(1), open(2))));
         send(List.of(IntStream.range(0, 1_000).filter(number -> number % 7 == 0).mapToObj(number -> order(number, false)).toList()));
         payOthers(1_000_000);
@@ -149,7 +153,7 @@ class OldRecordsTest {
             for (final int end = number + batch.size(); number < end; number++) {
                 expected.add(number % 7 == 0 || number > 1_000 ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS : ResultCode.OK);
             }
-            expected.addAll(Collections.nCopies(batch.size(), ResultCode.OK)); // of the references
+            expected.addAll(Collections.nCopies(isPacked ? 0 : batch.size(), ResultCode.OK)); // of the references
         }
         assertEquals(expected, codes(send(batches)));
         assertEquals(one.ledger.digest(), other.ledger.digest());
