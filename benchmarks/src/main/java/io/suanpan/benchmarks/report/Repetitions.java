@@ -24,7 +24,9 @@ public final class Repetitions {
         if (runs.size() == 1 || !worst.isGood()) {
             return worst;
         }
-        final Report middle = runs.stream().sorted(Comparator.comparingDouble(run -> run.number("p99_us"))).toList().get(runs.size() / 2);
+        final Comparator<Report> byLatency = Comparator.comparingDouble(run -> run.number("p99_us"));
+        final Comparator<Report> order = byLatency.thenComparingDouble(run -> run.number("share_of_uuidv7")); // turns have no latency
+        final Report middle = runs.stream().sorted(order).toList().get(runs.size() / 2);
         final Report all = Report.of(middle.name(), middle.members());
         all.hlogs().putAll(middle.hlogs());
         final Map<String, List<Double>> values = new LinkedHashMap<>();

@@ -1,0 +1,19 @@
+package io.suanpan.benchmarks.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Repetitions of a comparison in turns. */
+class RepeatedTurnsTest {
+    private static Report turns(final double share) {
+        return Report.of("run", Map.of("scenario", "turns", "share_of_uuidv7", share, "valid", true));
+    }
+
+    @Test
+    void shouldShowTheMedianRatio() {
+        assertEquals(0.81, Repetitions.combine(List.of(turns(0.83), turns(0.80), turns(0.81))).number("share_of_uuidv7"));
+    }
+}
