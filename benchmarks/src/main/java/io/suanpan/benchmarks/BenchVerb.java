@@ -39,6 +39,7 @@ import io.suanpan.benchmarks.run.TurnsRun;
 import io.suanpan.benchmarks.statement.StatementRun;
 import io.suanpan.benchmarks.suite.ChildRuns;
 import io.suanpan.benchmarks.suite.Suite;
+import io.suanpan.client.UnansweredException;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExitCode;
@@ -129,6 +130,8 @@ public final class BenchVerb extends Verb {
             return report.against != null ? compare() : suite == null ? runOnce() : runSuite(suite);
         } catch (final IOException e) {
             throw VerbException.failed(e instanceof FileSystemException ? e.toString() : e.getMessage(), e);
+        } catch (final UnansweredException e) {
+            throw VerbException.failed("a node does not answer, so the run is not valid: " + e.getMessage(), e);
         }
     }
 

@@ -51,7 +51,7 @@ public final class TurnsRun {
             try (OrderTarget second = nodes.start(ids, 1)) {
                 second.expectPauses();
                 final Phases ofIds = withIds.warmUp(second);
-                measure(seconds -> turn(ofNumbers, second, seconds), seconds -> turn(ofIds, first, seconds), report);
+                measure(seconds -> turn(ofNumbers, first, second, seconds), seconds -> turn(ofIds, second, first, seconds), report);
                 addChecks("numbers", withNumbers.check(ofNumbers, first), report);
                 addChecks("UUIDv7", withIds.check(ofIds, second), report);
             }
@@ -59,7 +59,12 @@ public final class TurnsRun {
         return report;
     }
 
-    private double turn(final Phases phases, final OrderTarget other, final double seconds) throws IOException, InterruptedException {
+    /** When a server has ended, the remaining turns are left out. Each would wait for answers that never come. */
+    private double turn(final Phases phases, final OrderTarget own, final OrderTarget other, final double seconds)
+        throws IOException, InterruptedException {
+        if (!own.isRunning() || !other.isRunning()) {
+            return 0;
+        }
         final Standstill standstill = new Standstill(other.servers());
         try (standstill) {
             return phases.measure("taking turns", numbers.shape(), seconds).figures().number("orders_per_s");
