@@ -16,6 +16,8 @@ public final class Repetitions {
     /** Member with all values of each figure. */
     static final String VALUES = "repetitions";
 
+    private static final String SHARE = "share_of_uuidv7";
+
     private Repetitions() {}
 
     /** Returns one report. If a repetition failed, it is that one: no median may hide a failure. */
@@ -25,7 +27,7 @@ public final class Repetitions {
             return worst;
         }
         final Comparator<Report> byLatency = Comparator.comparingDouble(run -> run.number("p99_us"));
-        final Comparator<Report> order = byLatency.thenComparingDouble(run -> run.number("share_of_uuidv7")); // turns have no latency
+        final Comparator<Report> order = byLatency.thenComparingDouble(run -> run.number(SHARE)); // turns have no latency
         final Report middle = runs.stream().sorted(order).toList().get(runs.size() / 2);
         final Report all = Report.of(middle.name(), middle.members());
         all.hlogs().putAll(middle.hlogs());
@@ -34,13 +36,19 @@ public final class Repetitions {
             if (value instanceof Number && Unit.of(figure).direction() != 0 && !Report.CONDITIONS.contains(figure)) {
                 final List<Double> sorted = runs.stream().map(run -> run.number(figure)).sorted().toList();
                 values.put(figure, sorted);
-                all.put(figure, (sorted.get((runs.size() - 1) / 2) + sorted.get(runs.size() / 2)) / 2);
+                all.put(figure, median(sorted));
+            } else if (figure.equals(SHARE)) {
+                all.put(figure, median(runs.stream().map(run -> run.number(figure)).sorted().toList()));
             }
         });
         all.put(VALUES, values);
         final String intervals = values.containsKey("tps") && values.containsKey("p99_us")
             ? " They reached " + interval(all, "tps") + ", with p99 " + interval(all, "p99_us") + "." : "";
         return all.put("remarks", List.of("Medians of " + runs.size() + " runs." + intervals));
+    }
+
+    private static double median(final List<Double> sorted) {
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
     /** All values of a figure: one, if the run was not repeated. */

@@ -16,4 +16,9 @@ class RepeatedTurnsTest {
     void shouldShowTheMedianRatio() {
         assertEquals(0.81, Repetitions.combine(List.of(turns(0.83), turns(0.80), turns(0.81))).number("share_of_uuidv7"));
     }
+
+    @Test
+    void shouldFavourNeitherOfTwoMiddleRatios() {
+        assertEquals(0.79, Repetitions.combine(List.of(turns(0.82), turns(0.76))).number("share_of_uuidv7"), 1e-9);
+    }
 }
