@@ -261,6 +261,6 @@ public final class MemberNode extends WatchedNode {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(trim, client, sessions, member);
+        CloseHelper.closeAll(trim, client, sessions, member, this::noteBooks);
     }
 }

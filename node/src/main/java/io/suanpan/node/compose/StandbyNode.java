@@ -83,6 +83,6 @@ public final class StandbyNode extends WatchedNode {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(trim, standby);
+        CloseHelper.closeAll(trim, standby, this::noteBooks);
     }
 }

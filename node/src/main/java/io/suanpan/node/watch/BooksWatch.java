@@ -33,10 +33,7 @@ final class BooksWatch {
     /** Looks at the ledger. While a node is not ready, it may replay restores of the past. */
     void look(final boolean isReady, final long nowNs) {
         final Lineage lineage = host.lineage();
-        if (data != null && !lineage.equals(noted)) {
-            noted = lineage;
-            LineageNote.writeAll(data, lineage);
-        }
+        note(lineage);
         if (isReady && lineage.isClosed() != wasClosed) {
             wasClosed = lineage.isClosed();
             if (wasClosed) {
@@ -47,6 +44,14 @@ final class BooksWatch {
             }
         }
         tellMismatches(host.booksCheck(), nowNs);
+    }
+
+    /** Writes the notes, if the lineage has changed. */
+    void note(final Lineage lineage) {
+        if (data != null && !lineage.equals(noted)) {
+            noted = lineage;
+            LineageNote.writeAll(data, lineage);
+        }
     }
 
     private void tellMismatches(final BooksCheck check, final long nowNs) {
