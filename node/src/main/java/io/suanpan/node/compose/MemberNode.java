@@ -13,6 +13,7 @@ import io.suanpan.engine.ring.Submission;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.file.DirectoryInUseException;
+import io.suanpan.journal.file.LineageNote;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.watch.WatchedNode;
 import io.suanpan.replication.client.AeronSessions;
@@ -261,6 +262,6 @@ public final class MemberNode extends WatchedNode {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(trim, client, sessions, member, this::noteBooks);
+        CloseHelper.closeAll(trim, client, sessions, member, () -> LineageNote.writeAll(data(), host().lineage()));
     }
 }

@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.journal.file.LineageNote;
 import io.suanpan.node.config.DiskLimits;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.watch.WatchedNode;
@@ -83,6 +84,6 @@ public final class StandbyNode extends WatchedNode {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(trim, standby, this::noteBooks);
+        CloseHelper.closeAll(trim, standby, () -> LineageNote.writeAll(data(), host().lineage()));
     }
 }

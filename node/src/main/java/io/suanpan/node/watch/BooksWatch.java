@@ -33,7 +33,10 @@ final class BooksWatch {
     /** Looks at the ledger. While a node is not ready, it may replay restores of the past. */
     void look(final boolean isReady, final long nowNs) {
         final Lineage lineage = host.lineage();
-        note(lineage);
+        if (data != null && !lineage.equals(noted)) {
+            noted = lineage;
+            LineageNote.writeAll(data, lineage);
+        }
         if (isReady && lineage.isClosed() != wasClosed) {
             wasClosed = lineage.isClosed();
             if (wasClosed) {
@@ -44,14 +47,6 @@ final class BooksWatch {
             }
         }
         tellMismatches(host.booksCheck(), nowNs);
-    }
-
-    /** Writes the notes, if the lineage has changed. */
-    void note(final Lineage lineage) {
-        if (data != null && !lineage.equals(noted)) {
-            noted = lineage;
-            LineageNote.writeAll(data, lineage);
-        }
     }
 
     private void tellMismatches(final BooksCheck check, final long nowNs) {

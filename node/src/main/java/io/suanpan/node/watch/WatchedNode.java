@@ -117,11 +117,6 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         return disk;
     }
 
-    /** Writes the ledger's identity into the directory. Call it when the node closes: the ledger may have got it since the last look. */
-    protected final void noteBooks() {
-        books.note(host().lineage());
-    }
-
     @Override
     public abstract void close();
 }
