@@ -29,8 +29,9 @@ final class DerivedOperations {
         final UnsafeBuffer texts = ring.buffer();
         lanes.begin(texts);
         for (int i = 0; i < count; i++) {
-            operations[i] = ReferenceHasher.NOT_DERIVED;
-            if (ReferenceIds.mayBeDerived(ring.idHi(first + i), ring.idLo(first + i))) {
+            final boolean isKnown = ring.isFirstEntry(first + i);
+            operations[i] = isKnown ? Operation.PAY.number() : ReferenceHasher.NOT_DERIVED;
+            if (!isKnown && ReferenceIds.mayBeDerived(ring.idHi(first + i), ring.idLo(first + i))) {
                 indexes[lanes.add(ring.textAt(first + i))] = i;
             }
             if (lanes.size() == ReferenceLanes.MOST || i == count - 1) {

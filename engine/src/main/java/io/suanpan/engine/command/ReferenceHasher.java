@@ -59,6 +59,12 @@ public final class ReferenceHasher {
         return isFound ? usual : NOT_DERIVED;
     }
 
+    /** Whether an id is that of the first attempt of one operation with a text. */
+    public boolean isFirstAttempt(final UnsafeBuffer buffer, final int at, final int operation, final long idLo, final long idHi) {
+        text(buffer, at);
+        return isId(operation, 1, idLo, idHi);
+    }
+
     /** Name of an operation, as its ids hash it. The array is shared. */
     static byte[] name(final int operation) {
         return NAMES[operation];

@@ -50,6 +50,9 @@ final class ClientAgent implements ClusterSession.Events {
     private int preparedBytes;
     private long gapAt;
     private long keepAliveDueNs;
+    /** Null = the client is not that of a member. */
+    volatile OwnHistory own;
+
     private volatile long closeDeadlineNs;
     private volatile boolean isToClose;
     private volatile boolean isOver;
@@ -207,7 +210,9 @@ final class ClientAgent implements ClusterSession.Events {
             prepared = correlationId;
             intake.commands(frames, inFlight.first(correlationId), inFlight.count(correlationId));
             if (seen.takesPackedMessages()) {
-                preparedBytes = IngressMessage.putPacked(message, correlationId, frames, packer);
+                final int packed = IngressMessage.putPacked(message, correlationId, frames, packer);
+                final OwnHistory history = own;
+                preparedBytes = history == null ? packed : history.addFindings(frames, message, packed);
             } else {
                 preparedBytes = IngressMessage.putCommandsHeader(message, 0, correlationId, frames.count());
                 frames.copyTo(message, IngressMessage.HEADER_BYTES);

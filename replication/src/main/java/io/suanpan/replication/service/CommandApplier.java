@@ -188,7 +188,8 @@ public final class CommandApplier {
             return MessageRefusal.MALFORMED;
         }
         operations = checkFrames(message.count() << CommandFrame.SHIFT);
-        if (operations == 0 || (principal != Principal.NODE && !isAccepted(operations))) {
+        if (operations == 0 || (message.findings() != 0 && message.findings() != batches.references())
+            || (principal != Principal.NODE && !isAccepted(operations))) {
             return MessageRefusal.MALFORMED;
         }
         final boolean isForged = !Principal.isOperator(principal) && KeyFrames.areIn(commands, 0, message.count());
@@ -255,7 +256,8 @@ public final class CommandApplier {
             applyEntry(commandWindow.wrap(commands, count), resultWindow.wrap(results, count));
         }
         if (oldRecords != null) {
-            oldRecords.apply(commands, batches, needsOldRecords, results, !isShortened);
+            final boolean isOfMember = Principal.isOperator(caller.principal()) && message.hasFindingsOf(ledger.lineage());
+            oldRecords.apply(commands, batches, isOfMember ? message : null, needsOldRecords, results, !isShortened);
         }
         progress.publish(ledger, logPosition);
         final int answered = isShortened ? removeResultsOfReferences() : count;

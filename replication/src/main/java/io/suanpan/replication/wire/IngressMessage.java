@@ -1,8 +1,12 @@
 package io.suanpan.replication.wire;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.ledger.rules.Finder;
+import io.suanpan.engine.ledger.rules.Findings;
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.PackedFrames;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -18,11 +22,14 @@ import org.agrona.MutableDirectBuffer;
  *       6    2  kind: {@link #COMMANDS} or {@link #PACKED}
  *       8    8  correlation id: chosen by the client, never 0, rises by 1 from message to message
  *      16    4  count of command frames
- *      20    4  zero
+ *      20    4  count of findings; 0, unless the kind is {@link #PACKED}
  *      24    8  zero; older clients write a number here that nobody reads
  *      32       command frames without sequence and timestamp: one or more whole batches. The last frame of each
  *               batch has the mark {@link CommandFrame#END_OF_BATCH}, and no frame has another mark
  * </pre>
+ *
+ * <p>The port of a member can end a packed message with {@link Findings}: 4 bytes for each frame of the operation {@code reference}, then
+ * 8 bytes for the last record of the history that it has searched, and 8 bytes for the {@link Lineage#mark mark} of its books.
  *
  * <p>A flyweight: wrap it over the next message instead of keeping it. Single thread; does not allocate.
  */
@@ -46,8 +53,9 @@ public final class IngressMessage {
     private static final int KIND_OFFSET = 6;
     private static final int CORRELATION_ID_OFFSET = 8;
     private static final int COUNT_OFFSET = 16;
-    private static final int RESERVED_OFFSET = 20;
+    private static final int FINDINGS_OFFSET = 20;
     private static final int UNUSED_OFFSET = 24;
+    private static final int SEARCH_BYTES = 2 * Long.BYTES;
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
     private DirectBuffer buffer;
@@ -74,7 +82,7 @@ public final class IngressMessage {
         target.putShort(start + KIND_OFFSET, (short) COMMANDS, ORDER);
         target.putLong(start + CORRELATION_ID_OFFSET, correlationId, ORDER);
         target.putInt(start + COUNT_OFFSET, count, ORDER);
-        target.putInt(start + RESERVED_OFFSET, 0, ORDER);
+        target.putInt(start + FINDINGS_OFFSET, 0, ORDER);
         target.putLong(start + UNUSED_OFFSET, 0, ORDER);
         return bytes(count);
     }
@@ -85,6 +93,30 @@ public final class IngressMessage {
         putCommandsHeader(target, 0, correlationId, frames.count());
         target.putShort(KIND_OFFSET, (short) PACKED, ORDER);
         return packer.pack(frames, target, HEADER_BYTES);
+    }
+
+    /**
+     * Adds the last findings of a finder to the {@link #PACKED} message at the start of a buffer, if it then is no longer than unpacked.
+     *
+     * @param end   size of the message in bytes
+     * @param count number of the findings
+     * @param books lineage of the searched history
+     * @return its size now
+     */
+    @Internal
+    public static int putFindings(final MutableDirectBuffer target, final int end, final Finder finder, final int count,
+        final Lineage books) {
+        final int search = end + count * Integer.BYTES;
+        if (count == 0 || search + SEARCH_BYTES > bytes(target.getInt(COUNT_OFFSET, ORDER))) {
+            return end;
+        }
+        target.putInt(FINDINGS_OFFSET, count, ORDER);
+        for (int i = 0; i < count; i++) {
+            target.putInt(end + i * Integer.BYTES, finder.finding(i), ORDER);
+        }
+        target.putLong(search, finder.searched(), ORDER);
+        target.putLong(search + Long.BYTES, books.mark(), ORDER);
+        return search + SEARCH_BYTES;
     }
 
     /**
@@ -115,8 +147,8 @@ public final class IngressMessage {
         }
         final int count = count();
         final boolean fits = count > 0 && count <= MAX_COMMANDS && (isPacked() ? length <= bytes(count) : length == bytes(count));
-        final boolean isKnown = (unsignedShort(KIND_OFFSET) == COMMANDS || isPacked())
-            && buffer.getInt(offset + RESERVED_OFFSET, ORDER) == 0;
+        final boolean isKnown = isPacked() ? findings() >= 0 && findings() < count && framesEnd() >= HEADER_BYTES
+            : unsignedShort(KIND_OFFSET) == COMMANDS && findings() == 0;
         return fits && isKnown ? null : MessageRefusal.MALFORMED;
     }
 
@@ -138,7 +170,7 @@ public final class IngressMessage {
     /** Reads the command frames of either kind into {@link PackedFrames#frames}. Returns false if they cannot be unpacked. */
     public boolean readFrames(final PackedFrames target) {
         if (isPacked()) {
-            return target.unpack(buffer, offset + HEADER_BYTES, length - HEADER_BYTES, count());
+            return target.unpack(buffer, offset + HEADER_BYTES, framesEnd() - HEADER_BYTES, count());
         }
         copyFrames(target.frames());
         return true;
@@ -147,6 +179,34 @@ public final class IngressMessage {
     /** Copies command frames that are not packed to the start of a buffer. */
     public void copyFrames(final MutableDirectBuffer target) {
         target.putBytes(0, buffer, offset + HEADER_BYTES, count() << CommandFrame.SHIFT);
+    }
+
+    /** Number of findings. */
+    @Internal
+    public int findings() {
+        return buffer.getInt(offset + FINDINGS_OFFSET, ORDER);
+    }
+
+    /** One of them, by its index. */
+    @Internal
+    public int finding(final int index) {
+        return buffer.getInt(offset + length - SEARCH_BYTES - (findings() - index) * Integer.BYTES, ORDER);
+    }
+
+    /** Last record of the history in which the findings were made. */
+    @Internal
+    public long searched() {
+        return buffer.getLong(offset + length - SEARCH_BYTES, ORDER);
+    }
+
+    /** Whether the message has findings that were made in the history of these books. */
+    @Internal
+    public boolean hasFindingsOf(final Lineage books) {
+        return findings() > 0 && buffer.getLong(offset + length - Long.BYTES, ORDER) == books.mark();
+    }
+
+    private int framesEnd() {
+        return findings() == 0 ? length : length - SEARCH_BYTES - findings() * Integer.BYTES;
     }
 
     private int unsignedShort(final int field) {

@@ -3,9 +3,13 @@ package io.suanpan.replication.service;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.ledger.rules.Finder;
+import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.PackedFrames;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.List;
@@ -38,21 +42,30 @@ final class Messages {
     /** The same message, packed. */
     static UnsafeBuffer packed(final UnsafeBuffer plain) {
         final IngressMessage message = new IngressMessage().wrap(plain, 0, plain.capacity());
-        final UnsafeBuffer frames = new UnsafeBuffer(plain, IngressMessage.HEADER_BYTES, message.count() * CommandFrame.BYTES);
         final UnsafeBuffer target = new UnsafeBuffer(new byte[plain.capacity()]);
-        return new UnsafeBuffer(target, 0, IngressMessage.putPacked(target, message.correlationId(),
-            new FrameWindow(CommandFrame.BYTES).wrap(frames, message.count()), new PackedFrames(message.count())));
+        return new UnsafeBuffer(target, 0, IngressMessage.putPacked(target, message.correlationId(), frames(plain),
+            new PackedFrames(message.count())));
+    }
+
+    /** The same message as a member sends it: packed, and with the findings that it makes in a history. */
+    static UnsafeBuffer found(final UnsafeBuffer plain, final RecordHistory history, final Lineage books) {
+        final UnsafeBuffer packed = packed(plain);
+        final UnsafeBuffer target = new UnsafeBuffer(packed.byteArray());
+        final Finder finder = new Finder();
+        final int count = finder.find(frames(plain), history);
+        return new UnsafeBuffer(target, 0, IngressMessage.putFindings(target, packed.capacity(), finder, count, books));
+    }
+
+    private static FrameWindow frames(final UnsafeBuffer plain) {
+        final int bytes = plain.capacity() - IngressMessage.HEADER_BYTES;
+        return new FrameWindow(CommandFrame.BYTES).wrap(new UnsafeBuffer(plain, IngressMessage.HEADER_BYTES, bytes),
+            bytes / CommandFrame.BYTES);
     }
 
     private static CommandBatch batch(final List<Command> commands) {
-        final CommandBatch batch = new CommandBatch(Math.min(CommandBatch.MAX_COMMANDS, 2 * commands.size()));
+        final CommandBatch batch = CommandBatch.onHeap(commands.stream().mapToInt(command -> 3 + Fee.lines(command.fees())).sum());
         commands.forEach(command -> command.encode(batch));
-        for (int i = 0; i < commands.size(); i++) {
-            if (!commands.get(i).merchantReference().isEmpty()) {
-                batch.reference(i, commands.get(i).merchantReference());
-            }
-        }
-        return batch;
+        return batch.references(commands);
     }
 
     static UnsafeBuffer checkpoint(final long correlationId, final long sequence, final long digest) {

@@ -21,11 +21,9 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.ledger.rules.IdSieve;
-import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
@@ -47,35 +45,10 @@ class OldRecordsTest {
     /** Each message takes a second. */
     private static final int KEEP_FOR_S = 100;
 
-    private Member one = new Member(100, KEEP_FOR_S);
-    private Member other = new Member(100, KEEP_FOR_S);
+    private HistoryMember one = new HistoryMember(100, KEEP_FOR_S);
+    private HistoryMember other = new HistoryMember(100, KEEP_FOR_S);
     private long messages;
     private boolean packs;
-
-    /** Member that writes down what it journals. */
-    private static final class Member {
-        private final MapHistory history = new MapHistory();
-        private final Ledger ledger;
-        private final List<byte[]> journal = new ArrayList<>();
-        private final LedgerProgress progress = new LedgerProgress();
-        private final CommandApplier applier;
-
-        Member(final int inMemory, final int keepForS) {
-            ledger = new Ledger(context(inMemory, keepForS));
-            ledger.history(history);
-            applier = new CommandApplier(ledger, (frames, digestSequence, digest, bookDate, logPosition) -> {
-                final byte[] entry = new byte[frames.bytes()];
-                frames.copyTo(new UnsafeBuffer(entry), 0);
-                journal.add(entry);
-            }, progress);
-        }
-
-        static LedgerContext context(final int inMemory, final int keepForS) {
-            final LedgerContext context = new LedgerContext().accounts(10).holds(10).keepForS(keepForS);
-            MapHistory.configure(context, inMemory);
-            return context;
-        }
-    }
 
     private static Command open(final long id) {
         return Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build();
@@ -95,7 +68,7 @@ class OldRecordsTest {
         final UnsafeBuffer message = packs ? Messages.packed(plain) : plain;
         one.history.force(); // the other one writes as late as it may
         final List<UnsafeBuffer> answers = new ArrayList<>();
-        for (final Member member : List.of(one, other)) {
+        for (final HistoryMember member : List.of(one, other)) {
             final Hearing hearing = new Hearing(Principal.ANYONE);
             member.applier.onMessage(message, 0, message.capacity(), messages * 1_000_000_000L, messages, hearing);
             answers.addAll(hearing.take());
@@ -179,8 +152,8 @@ class OldRecordsTest {
     @ParameterizedTest
     @CsvSource({"100, 0", "80000, 0", "80000, 100"})
     void shouldRecallTheOtherFormAlikeAtEveryAge(final int inMemory, final int keepForS) {
-        one = new Member(inMemory, keepForS);
-        other = new Member(inMemory, keepForS);
+        one = new HistoryMember(inMemory, keepForS);
+        other = new HistoryMember(inMemory, keepForS);
         send(List.of(List.of(open(1), open(2))));
         payOthers(1_000_000);
         long nextId = 2_000_000;
@@ -254,7 +227,7 @@ class OldRecordsTest {
         payOthers(1_000_000);
         send(List.of(List.of(refund(8, 7, 3)), List.of(transfer(9))));
         assertEquals(one.journal.size(), other.journal.size());
-        final Ledger reader = new Ledger(Member.context(100, KEEP_FOR_S));
+        final Ledger reader = new Ledger(HistoryMember.context(100, KEEP_FOR_S));
         final long empty = reader.digest();
         final LedgerReplay replay = new LedgerReplay(reader);
         for (int i = 0; i < one.journal.size(); i++) {

@@ -75,7 +75,7 @@ public final class Attempts {
         final int reference = batch.reference(offset);
         if (reference == OpenBatch.NONE) {
             derived.clear();
-        } else if (AttemptIds.isGuessed(buffer, offset) && firstPayments.isAlone(reference)) {
+        } else if (isAlone(buffer, offset, reference)) {
             return ResultCode.OK;
         } else {
             derived.derive(buffer, offset, batch.entry().offset(reference));
@@ -109,6 +109,13 @@ public final class Attempts {
     /** Ends a chain that has left no trace. */
     public void onUndone() {
         claimed = 0;
+    }
+
+    /** Whether a command is the first attempt of a payment whose reference certainly leads to no other record. */
+    private boolean isAlone(final UnsafeBuffer buffer, final int offset, final int reference) {
+        final int finding = recalls.finding(buffer, batch.entry().offset(reference));
+        recalls.findings().onCommand(finding, buffer, offset);
+        return AttemptIds.isGuessed(buffer, offset) && (recalls.findings().clears(finding) || firstPayments.isAlone(reference));
     }
 
     private ResultCode judgeForms(final UnsafeBuffer buffer, final int offset, final long now) {

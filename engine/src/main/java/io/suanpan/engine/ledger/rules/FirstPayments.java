@@ -75,8 +75,9 @@ final class FirstPayments {
         for (int place = 0; place < count; place++) {
             final int at = areGiven ? entry.offset(from + place) >> CommandFrame.SHIFT : place;
             isGuessed[place] = source.has(at);
-            hashes[IDS * place] = Mixing.mix(source.lo(at, AttemptIds.OTHER_FORM), source.hi(at, AttemptIds.OTHER_FORM));
-            hashes[IDS * place + 1] = Mixing.mix(source.lo(at, AttemptIds.NEXT), source.hi(at, AttemptIds.NEXT));
+            for (int which = 0; which < IDS; which++) {
+                hashes[IDS * place + which] = isGuessed[place] ? Mixing.mix(source.lo(at, which), source.hi(at, which)) : 0;
+            }
         }
         touched = 0;
     }

@@ -24,12 +24,22 @@ public final class GuessedIds {
 
     /** Gives each of some frames its place, from the first one on. The frames need not be checked yet. */
     public void guess(final FrameWindow commands, final int from, final int to, final FrameGuesses target) {
-        final UnsafeBuffer buffer = commands.buffer();
         target.replace(0, to - from, null, 0);
+        fill(commands, from, to, target, null);
+    }
+
+    /** Gives ids to the places of all frames, which have none yet, unless their findings spare the search. */
+    public void guessUnclear(final FrameWindow commands, final FrameGuesses target, final Findings findings) {
+        fill(commands, 0, commands.count(), target, findings);
+    }
+
+    private void fill(final FrameWindow commands, final int from, final int to, final FrameGuesses target, final Findings findings) {
+        final UnsafeBuffer buffer = commands.buffer();
         lanes.begin(buffer);
         for (int i = from; i < to; i++) {
             final int offset = commands.offset(i);
-            if (CommandFrame.operation(buffer, offset) != REFERENCE || DetailFrames.kind(buffer, offset) != 0) {
+            final boolean isClear = findings != null && findings.clears(target.finding(i - from));
+            if (isClear || CommandFrame.operation(buffer, offset) != REFERENCE || DetailFrames.kind(buffer, offset) != 0) {
                 continue;
             }
             final int command = i - ReferenceFrames.distance(buffer, offset);

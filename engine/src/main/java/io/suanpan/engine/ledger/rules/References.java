@@ -24,13 +24,15 @@ public final class References {
     private static final int PAY = Operation.PAY.number();
 
     private final LegWalk walk;
+    private final Recalls recalls;
 
     private FrameWindow commands;
     private FrameWindow results;
     private ReferenceLog log;
     private long frames;
 
-    public References(final LegWalk walk) {
+    public References(final LegWalk walk, final Recalls recalls) {
+        this.recalls = recalls;
         this.walk = walk;
     }
 
@@ -68,15 +70,26 @@ public final class References {
             }
             if (code == OK && CommandFrame.operation(buffer, command) == PAY && ResultFrame.legs(results.buffer(), result) > 0) {
                 takePayment(buffer, command, ResultFrame.legs(results.buffer(), result), offset);
+                passFinding(buffer, offset);
             } else if (code == OK && CommandFrame.mostLegs(buffer, command) > 1) {
                 takeLegs(buffer, command, offset);
             } else if (code == OK || ResultCode.ofNumber(code).isTransient() || (i == first && isBurntAsPayment(buffer, command, code))) {
                 log.append(CommandFrame.timestamp(buffer, command), CommandFrame.idLo(buffer, command),
                     CommandFrame.idHi(buffer, command), buffer, offset + ReferenceFrames.TEXT);
+                if (i == first) {
+                    passFinding(buffer, offset);
+                }
                 if (CommandFrame.operation(buffer, command) == HOLD) {
                     log.outlastRow();
                 }
             }
+        }
+    }
+
+    /** Passes on what is known about the id of the command that a reference belongs to. */
+    private void passFinding(final UnsafeBuffer buffer, final int reference) {
+        if (Findings.isEntry(recalls.finding(buffer, reference))) {
+            log.markFirstEntry();
         }
     }
 

@@ -1,0 +1,236 @@
+package io.suanpan.replication.service;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.access.Role;
+import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.engine.stream.Seeds;
+import io.suanpan.replication.wire.EgressMessage;
+import io.suanpan.replication.wire.IngressMessage;
+import io.suanpan.replication.wire.MessageRefusal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The findings of the member that sends a message spare all members searches, and change no answer and no journal. */
+class FindingsTest {
+    private static final long PENNILESS = 4;
+    private static final int ORDERS = 300;
+    /** Orders from "new-0" on whose ids happen to contain a time. These are not sifted. */
+    private static final int WITH_TIME = 23;
+
+    private HistoryMember member = new HistoryMember(100, 0);
+    private long messages;
+
+    private static Command open(final long id) {
+        return Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1)
+            .flags(id == PENNILESS ? AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS : 0).build();
+    }
+
+    private static CommandBuilder payment(final Operation operation) {
+        return Command.of(operation).debitAccountId(1).creditAccountId(2).amount(500).ledger(156).code(1);
+    }
+
+    private static Command pay(final String number) {
+        return payment(Operation.PAY).rule("r").merchantReference(number).build();
+    }
+
+    private UnsafeBuffer message(final List<Command> commands) {
+        return Messages.of(++messages, List.of(commands));
+    }
+
+    private UnsafeBuffer found(final UnsafeBuffer plain) {
+        return Messages.found(plain, member.history, member.ledger.lineage());
+    }
+
+    private static List<UnsafeBuffer> send(final HistoryMember target, final UnsafeBuffer message, final long principal) {
+        final Hearing hearing = new Hearing(principal);
+        final long number = new IngressMessage().wrap(message, 0, message.capacity()).correlationId();
+        target.applier.onMessage(message, 0, message.capacity(), number * 1_000_000_000L, number, hearing);
+        return hearing.take();
+    }
+
+    private static EgressMessage last(final List<UnsafeBuffer> answers) {
+        final UnsafeBuffer answer = answers.get(answers.size() - 1);
+        return new EgressMessage().wrap(answer, 0, answer.capacity());
+    }
+
+    private ResultCode firstCode(final UnsafeBuffer message, final long principal) {
+        final List<UnsafeBuffer> answers = send(member, message, principal);
+        return ResultCode.ofNumber(ResultFrame.resultCode(answers.get(answers.size() - 1), last(answers).framesOffset()));
+    }
+
+    /** Opens the books, with findings in use. Afterwards the histories have all records. */
+    private void begin(final HistoryMember... members) {
+        final Command rule = Command.of(Operation.SET_RULE).rule("r").fees(List.of(Fee.to(3, 2).withFixed(1), Fee.to(3, 3).withFixed(2)))
+            .build();
+        final UnsafeBuffer books = message(List.of(open(1), open(2), open(3), open(PENNILESS), rule));
+        final UnsafeBuffer orders = message(IntStream.range(0, ORDERS).mapToObj(number -> pay("first-" + number)).toList());
+        final UnsafeBuffer first = message(List.of(pay("first")));
+        for (final HistoryMember each : members) {
+            send(each, books, Principal.ANYONE);
+            send(each, orders, Principal.ANYONE);
+        }
+        final UnsafeBuffer withFindings = found(first);
+        for (final HistoryMember each : members) {
+            send(each, each.equals(member) ? withFindings : Messages.packed(first), Principal.ANYONE);
+            each.history.force();
+        }
+    }
+
+    /** The findings are made up to eight messages before they are used. One member gets none, and one gets them only later. */
+    @ParameterizedTest
+    @CsvSource({"100", "33000"})
+    void shouldAnswerAndJournalAsWithoutFindings(final int inMemory) {
+        final Random random = new Random(Seeds.next(FindingsTest.class));
+        member = new HistoryMember(inMemory, 0);
+        final HistoryMember without = new HistoryMember(inMemory, 0);
+        final List<HistoryMember> late = List.of(new HistoryMember(inMemory, 0), new HistoryMember(inMemory, 0));
+        begin(member, without, late.get(0), late.get(1));
+        final Queue<UnsafeBuffer[]> waiting = new ArrayDeque<>();
+        for (int step = 0; step < 1_500; step++) {
+            final UnsafeBuffer plain = Messages.of(++messages, batches(random, step));
+            waiting.add(new UnsafeBuffer[] {Messages.packed(plain), found(plain)});
+            while (waiting.size() > random.nextInt(9)) {
+                final UnsafeBuffer[] forms = waiting.remove();
+                final List<UnsafeBuffer> expected = send(without, forms[0], Principal.ANYONE);
+                assertNull(last(expected).refusal());
+                assertEquals(expected, send(member, forms[1], Principal.ANYONE));
+                assertEquals(expected, send(late.get(0), forms[step < 700 ? 0 : 1], Principal.ANYONE));
+                assertEquals(expected, send(late.get(1), forms[random.nextInt(2)], Principal.ANYONE));
+            }
+            if (random.nextInt(10) == 0) {
+                member.history.force();
+            }
+        }
+
+        for (final HistoryMember each : List.of(member, late.get(0), late.get(1))) {
+            assertArrayEquals(without.journal.toArray(), each.journal.toArray());
+            assertEquals(without.ledger.digest(), each.ledger.digest());
+        }
+        assertTrue(member.history.references().marked() > ORDERS);
+    }
+
+    /** Numbers come again soon, or after they have left the memory. */
+    private static List<List<Command>> batches(final Random random, final int step) {
+        final List<List<Command>> batches = new ArrayList<>();
+        for (int batch = random.nextInt(3); batch >= 0; batch--) {
+            final List<Command> commands = new ArrayList<>();
+            for (int i = random.nextInt(3); i >= 0; i--) {
+                commands.addAll(order(random, "N-" + (2 * step - random.nextInt(random.nextInt(10) == 0 ? 400 : 12))));
+            }
+            batches.add(commands);
+        }
+        return batches;
+    }
+
+    private static List<Command> order(final Random random, final String number) {
+        final Id128 anyForm = ReferenceIds.id(random.nextBoolean() ? "transfer" : "entry", number, 1 + random.nextInt(2));
+        final CommandBuilder transfer = payment(Operation.TRANSFER);
+        return switch (random.nextInt(16)) {
+            case 0 -> List.of(transfer.merchantReference(number).build());
+            case 1 -> List.of(transfer.id(anyForm).build());
+            case 2 -> List.of(transfer.id(anyForm).merchantReference("other-" + number).build());
+            case 3 -> List.of(Command.of(Operation.REVERSE).reference(anyForm).merchantReference(number).build());
+            case 4 -> List.of(Command.of(Operation.REFUND).reference(anyForm).amount(1).merchantReference(number).build());
+            case 5 -> List.of(pay(number).toBuilder().debitAccountId(PENNILESS).build());
+            case 6 -> List.of(payment(Operation.PAY).rule("r").merchantReference(number).attempt(2).build());
+            case 7 -> Payment.of(number, 1, transfer.build(), transfer.debitAccountId(random.nextBoolean() ? 3 : PENNILESS).build())
+                .commands();
+            case 8 -> List.of(transfer.id(anyForm).flags(TransferFlags.LINKED).build(),
+                pay("linked-" + number).toBuilder().debitAccountId(random.nextBoolean() ? 1 : PENNILESS).build());
+            case 9 -> List.of(pay("linked-" + number).toBuilder().flags(TransferFlags.LINKED).build(), transfer.id(anyForm).build());
+            case 10 -> List.of(payment(Operation.HOLD).timeoutS(2).merchantReference(number).build());
+            default -> List.of(pay(number));
+        };
+    }
+
+    /** Legs, declines, refunds and holds of earlier messages are no strays, although the sender's history lacks them. */
+    @Test
+    void shouldSearchOnlyTheOwnIdOfEachOrder() {
+        begin(member);
+        final List<Command> mixed = new ArrayList<>();
+        for (int i = 0; i < ORDERS; i++) {
+            mixed.add(pay("paid-" + i));
+            mixed.add(pay("declined-" + i).toBuilder().debitAccountId(PENNILESS).build());
+            mixed.add(Command.of(Operation.REFUND).reference(pay("first-" + i).id()).amount(500).flags(TransferFlags.PROPORTIONAL)
+                .merchantReference("refund-" + i).build());
+            mixed.addAll(Payment.of("legs-" + i, 1, payment(Operation.TRANSFER).build(), payment(Operation.TRANSFER).build()).commands());
+        }
+        mixed.add(payment(Operation.HOLD).merchantReference("hold").build());
+        final UnsafeBuffer earlier = found(message(mixed));
+        final UnsafeBuffer orders = found(message(IntStream.range(0, 4 * ORDERS).mapToObj(i -> pay("new-" + i)).toList()));
+        send(member, earlier, Principal.ANYONE);
+        final long sifted = member.history.sifted();
+
+        assertEquals(ResultCode.OK, firstCode(orders, Principal.ANYONE));
+
+        assertEquals(4 * ORDERS - WITH_TIME, member.history.sifted() - sifted);
+    }
+
+    /** The findings are of a history that is as long as the member's, and lacks the other form. */
+    @ParameterizedTest
+    @CsvSource({"0, 0, TRANSACT", "1, 0, OPERATE", "0, 1, OPERATE"})
+    void shouldIgnoreTheFindingsOfClientsAndOfOtherBooks(final long identity, final long epoch, final Role role) {
+        final HistoryMember foreign = new HistoryMember(100, 0);
+        begin(member, foreign);
+        send(member, message(List.of(payment(Operation.TRANSFER).merchantReference("A").build())), Principal.ANYONE);
+        send(foreign, message(List.of(payment(Operation.TRANSFER).merchantReference("B").build())), Principal.ANYONE);
+        foreign.history.force();
+        final Lineage books = new Lineage(member.ledger.lineage().identity() + identity, epoch, 0, 0, false);
+
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS,
+            firstCode(Messages.found(message(List.of(pay("A"))), foreign.history, books), Principal.of(0, role)));
+    }
+
+    /** The ledger keeps an open hold whose row is deleted. */
+    @Test
+    void shouldFindNothingInAHistoryThatHasDeletedRows() {
+        begin(member);
+        final UnsafeBuffer plain = message(List.of(pay("A")));
+        assertTrue(found(plain).capacity() > Messages.packed(plain).capacity());
+
+        member.history.deleteBefore(1);
+
+        assertEquals(Messages.packed(plain), found(plain));
+    }
+
+    @Test
+    void shouldRefuseEveryOtherNumberOfFindings() {
+        begin(member);
+        final UnsafeBuffer message = found(message(List.of(pay("A"), pay("B"))));
+        final UnsafeBuffer packed = Messages.packed(message(List.of(pay("A"), pay("B"))));
+        final int entries = member.journal.size();
+
+        for (final int count : new int[] {Integer.MIN_VALUE, -1, 0, 1, 3, 4, Integer.MAX_VALUE}) {
+            message.putInt(20, count);
+            assertEquals(MessageRefusal.MALFORMED, last(send(member, message, Principal.ANYONE)).refusal());
+        }
+        final UnsafeBuffer oneFinding = new UnsafeBuffer(packed.byteArray(), 0, packed.capacity() + Integer.BYTES + 2 * Long.BYTES);
+        oneFinding.putInt(20, 1);
+
+        assertEquals(MessageRefusal.MALFORMED, last(send(member, oneFinding, Principal.ANYONE)).refusal());
+        assertEquals(entries, member.journal.size());
+    }
+}
