@@ -11,6 +11,7 @@ import io.suanpan.engine.ledger.rules.FrameGuesses;
 import io.suanpan.engine.ledger.rules.GuessedIds;
 import io.suanpan.engine.ledger.rules.IdSieve;
 import io.suanpan.engine.ledger.rules.NamedRecords;
+import io.suanpan.engine.ledger.rules.Recalls;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,8 +27,7 @@ public final class FoundRecords {
     static final ThreadLocal<IdSieve> SIEVE = ThreadLocal.withInitial(IdSieve::new);
 
     private static final int REFERENCE = Operation.REFERENCE.number();
-    /** Most records by which a first leg, which leads to the others, can follow them. A refund gives it back last. */
-    private static final int FIRST_LEG_AFTER = 1 << 12;
+    private static final int FIRST_LEG_AFTER = Recalls.FIRST_LEG_AFTER;
     private static final ThreadLocal<NamedRecords> NAMED = ThreadLocal.withInitial(NamedRecords::new);
     private static final ThreadLocal<GuessedIds> GUESSER = ThreadLocal.withInitial(GuessedIds::new);
 

@@ -29,6 +29,11 @@ public final class PackedFrames {
         return frames;
     }
 
+    /** A new view of {@link #frames} that begins one frame earlier. The caller may overwrite that one too. */
+    public UnsafeBuffer withSpareFrame() {
+        return new UnsafeBuffer(unpacked);
+    }
+
     /**
      * Packs frames. They need no more room in the target than they would unpacked.
      *

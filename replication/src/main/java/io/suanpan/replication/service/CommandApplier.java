@@ -45,6 +45,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class CommandApplier {
     private static final int ALIGNMENT = 64;
+    private static final int BEFORE_ANSWER = ResultFrame.BYTES - EgressMessage.HEADER_BYTES;
     private static final int PAGES = 1 << Operation.ACCOUNT_TRANSFERS.number() | 1 << Operation.ACCOUNT_BALANCES.number()
         | 1 << Operation.TRIAL_BALANCE.number();
     private static final int UPGRADE = 1 << Operation.UPGRADE.number();
@@ -58,7 +59,10 @@ public final class CommandApplier {
     private final UnsafeBuffer commands = received.frames();
     private final MessageBatches batches = new MessageBatches();
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
-    private final UnsafeBuffer answer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(EgressMessage.MAX_BYTES, ALIGNMENT));
+    /** The results, behind a spare one whose end is the header of the answer. */
+    private final UnsafeBuffer answerMemory = new UnsafeBuffer(
+        BufferUtil.allocateDirectAligned(BEFORE_ANSWER + EgressMessage.MAX_BYTES, ALIGNMENT));
+    private final UnsafeBuffer answer = new UnsafeBuffer(answerMemory, BEFORE_ANSWER, EgressMessage.MAX_BYTES);
     private final UnsafeBuffer results = new UnsafeBuffer(answer, EgressMessage.HEADER_BYTES,
         EgressMessage.MAX_BYTES - EgressMessage.HEADER_BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
@@ -97,7 +101,8 @@ public final class CommandApplier {
         this.applied = applied;
         this.progress = progress;
         this.withRows = new ResultBatch(ledger.rows());
-        this.oldRecords = ledger.recalls() == null ? null : new OldRecords(ledger.recalls(), this::applyEntry);
+        this.oldRecords = ledger.recalls() == null ? null
+            : new OldRecords(ledger.recalls(), new BatchInPlace(received.withSpareFrame(), answerMemory), this::applyEntry);
     }
 
     /**

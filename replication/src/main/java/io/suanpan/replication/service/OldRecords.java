@@ -38,10 +38,13 @@ final class OldRecords {
 
     /** The largest batch, and the command {@code recall} before it. */
     private static final int ROOM = IngressMessage.MAX_COMMANDS + 1;
+    /** With so many references, a batch takes longer to copy than an entry of its own does. Only in packed messages. */
+    private static final int LEAST_IN_PLACE = 64;
     private static final int NOBODY = -1;
     private static final int NEEDED = ResultCode.RECALL_NEEDED.number();
 
     private final Recalls recalls;
+    private final BatchInPlace inPlace;
     private final EntryHandler handler;
     private final CommandBatch entry = CommandBatch.recall(ROOM - 1, 0);
     /** For each command of the entry, its index in the client's message; {@link #NOBODY} = nobody wants its result. */
@@ -63,8 +66,9 @@ final class OldRecords {
     /** Frames of the current group that may name a record. */
     private int mayBeKnown;
 
-    OldRecords(final Recalls recalls, final EntryHandler handler) {
+    OldRecords(final Recalls recalls, final BatchInPlace inPlace, final EntryHandler handler) {
         this.recalls = recalls;
+        this.inPlace = inPlace;
         this.handler = handler;
         recalls.guessesOf(entry.buffer(), entryGuesses);
         entry.clear();
@@ -143,9 +147,13 @@ final class OldRecords {
         for (int group = first; group < end; group += IdSieve.GROUP) {
             addRecords(group, Math.min(end, group + IdSieve.GROUP));
         }
+        if (isNeeded && end - answeredEnd >= LEAST_IN_PLACE) {
+            applyInPlace(first, end, upTo);
+            return;
+        }
         reserve(end - first + 1);
         if (isNeeded || named.areLegsMissing()) {
-            entry.lookup(Operation.RECALL).idLo(upTo).idHi(named.areLegsMissing() ? 1 : 0);
+            addRecall(upTo);
         }
         entryGuesses.replace(entry.count(), end - first, messageGuesses, first);
         for (int i = first; i < answeredEnd; i++) {
@@ -155,7 +163,21 @@ final class OldRecords {
         endBatch();
     }
 
-    /** A frame with new ids can only show that its batch needs a {@code recall}. So it is skipped once that is known. */
+    private void applyInPlace(final int first, final int end, final long upTo) {
+        flush();
+        addRecall(upTo);
+        entryGuesses.replace(first + 1, end - first, messageGuesses, first);
+        recalls.guessesOf(inPlace.commands, entryGuesses);
+        inPlace.apply(entry.buffer(), first, end, handler);
+        recalls.guessesOf(entry.buffer(), entryGuesses);
+        entry.clear();
+    }
+
+    private void addRecall(final long upTo) {
+        entry.lookup(Operation.RECALL).idLo(upTo).idHi(named.areLegsMissing() ? 1 : 0);
+    }
+
+    /** A frame with new or young ids can only show that its batch needs a {@code recall}. So it is skipped once that is known. */
     private void addRecords(final int first, final int end) {
         mayBeKnown = recalls.sift(message, first, end, messageGuesses);
         for (int i = first; i < end; i++) {
@@ -168,7 +190,8 @@ final class OldRecords {
     /** Adds the record of an id as a separate batch, if the history has one. */
     private int addRecord(final long idLo, final long idHi) {
         if (!recalls.mayBeNeeded(idLo, idHi)) {
-            return recalls.link();
+            // Without a recall, the ledger counts all legs that the batch names. So they must be counted here too.
+            return isNeeded && recalls.staysWithLegs() ? RecordRows.LAST : recalls.link();
         }
         isNeeded = true;
         if (!recalls.findNeeded(idLo, idHi, record)) {

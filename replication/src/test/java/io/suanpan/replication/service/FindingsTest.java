@@ -99,15 +99,19 @@ class FindingsTest {
         }
     }
 
-    /** The findings are made up to eight messages before they are used. One member gets none, and one gets them only later. */
+    /**
+     * The findings are made up to eight messages before they are used. One member gets none, one gets them only later, and one now and
+     * then. Their histories differ in what they have written, and in what their filters pass.
+     */
     @ParameterizedTest
-    @CsvSource({"100", "33000"})
+    @CsvSource({"100", "33000", "37200"})
     void shouldAnswerAndJournalAsWithoutFindings(final int inMemory) {
         final Random random = new Random(Seeds.next(FindingsTest.class));
         member = new HistoryMember(inMemory, 0);
         final HistoryMember without = new HistoryMember(inMemory, 0);
         final List<HistoryMember> late = List.of(new HistoryMember(inMemory, 0), new HistoryMember(inMemory, 0));
         begin(member, without, late.get(0), late.get(1));
+        late.get(1).history.dropFilter();
         final Queue<UnsafeBuffer[]> waiting = new ArrayDeque<>();
         for (int step = 0; step < 1_500; step++) {
             final UnsafeBuffer plain = Messages.of(++messages, batches(random, step));
@@ -129,6 +133,7 @@ class FindingsTest {
             assertArrayEquals(without.journal.toArray(), each.journal.toArray());
             assertEquals(without.ledger.digest(), each.ledger.digest());
         }
+        assertEquals(member.ledger.digest(), member.replayed().digest());
         assertTrue(member.history.references().marked() > ORDERS);
     }
 
@@ -137,6 +142,10 @@ class FindingsTest {
         final List<List<Command>> batches = new ArrayList<>();
         for (int batch = random.nextInt(3); batch >= 0; batch--) {
             final List<Command> commands = new ArrayList<>();
+            if (random.nextInt(100) == 0) { // so many that the batch is applied in its place
+                final String many = "many-" + step + "-" + batch + "-";
+                IntStream.range(0, 64).forEach(i -> commands.add(payment(Operation.TRANSFER).merchantReference(many + i).build()));
+            }
             for (int i = random.nextInt(3); i >= 0; i--) {
                 commands.addAll(order(random, "N-" + (2 * step - random.nextInt(random.nextInt(10) == 0 ? 400 : 12))));
             }
@@ -161,7 +170,8 @@ class FindingsTest {
             case 8 -> List.of(transfer.id(anyForm).flags(TransferFlags.LINKED).build(),
                 pay("linked-" + number).toBuilder().debitAccountId(random.nextBoolean() ? 1 : PENNILESS).build());
             case 9 -> List.of(pay("linked-" + number).toBuilder().flags(TransferFlags.LINKED).build(), transfer.id(anyForm).build());
-            case 10 -> List.of(payment(Operation.HOLD).timeoutS(2).merchantReference(number).build());
+            case 10 -> List.of(Command.of(Operation.LOOKUP_TRANSFER).id(anyForm).build());
+            case 11 -> List.of(payment(Operation.HOLD).timeoutS(2).merchantReference(number).build());
             default -> List.of(pay(number));
         };
     }

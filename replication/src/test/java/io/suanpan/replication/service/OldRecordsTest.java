@@ -3,6 +3,7 @@ package io.suanpan.replication.service;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.AccountFlags;
@@ -12,6 +13,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceIds;
@@ -21,12 +23,12 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.ledger.rules.IdSieve;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -132,6 +134,17 @@ class OldRecordsTest {
         assertEquals(one.ledger.digest(), other.ledger.digest());
     }
 
+    @Test
+    void shouldKeepTheResultsOfTheBatchesBesideManyOrders() {
+        packs = true;
+        send(List.of(List.of(open(1), open(2), transfer(7))));
+        final List<Command> orders = IntStream.range(0, 100).mapToObj(number -> order(number, false)).toList();
+
+        final List<ResultCode> codes = codes(send(List.of(List.of(transfer(7)), orders, List.of(order(99, true)))));
+
+        assertEquals(List.of(ResultCode.EXISTS, ResultCode.OK, ResultCode.EXISTS_WITH_DIFFERENT_FLAGS), codes.stream().distinct().toList());
+    }
+
     /** The old records of the second batch overfill the entry, so the first batch is applied while the second is searched. */
     @Test
     void shouldJournalTheSameWhateverTheFiltersPass() {
@@ -166,6 +179,42 @@ class OldRecordsTest {
         }
         payOthers(3_000_000);
         assertRefusedAfterNewOrders(1);
+        assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+    }
+
+    /** The other form of the number brings back only the first leg. */
+    @Test
+    void shouldReverseAllLegsOfAnOldPaymentWhoseFirstLegIsInMemoryAgain() {
+        one = new HistoryMember(40_000, 0);
+        other = new HistoryMember(40_000, 0);
+        final Payment payment = Payment.of("N", 1, transfer(0), transfer(0).toBuilder().creditAccountId(3).build());
+        send(List.of(List.of(open(1), open(2), open(3)), payment.commands()));
+        payOthers(1_000_000);
+        payOthers(2_000_000);
+        final Command otherForm = transfer(0).toBuilder().merchantReference("N").build();
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS, send(List.of(List.of(otherForm))).get(0).code());
+
+        final UnsafeBuffer reverse = Messages.of(++messages, transfer(9),
+            Command.of(Operation.REVERSE).id(10).reference(payment.id()).build());
+        one.applier.onMessage(reverse, 0, reverse.capacity(), messages * 1_000_000_000L, messages, new Hearing(Principal.ANYONE));
+
+        assertEquals(ResultCode.OK, read(LegIds.leg(Id128.of(10), 2)).code());
+    }
+
+    /** No id of the batch needs a recall, but the ledger asks for one because of the number of legs. */
+    @Test
+    void shouldAnswerABatchThatNamesTooManyYoungLegs() {
+        one = new HistoryMember(80_000, 0);
+        other = new HistoryMember(80_000, 0);
+        send(List.of(List.of(open(1), open(2))));
+        payOthers(1_000_000);
+        payOthers(2_000_000);
+        send(List.of(new Payment(Id128.of(7), Collections.nCopies(Payment.MAX_LEGS, transfer(0))).commands()));
+        final List<Command> lookups = Collections.nCopies(100, lookup(7));
+
+        final List<Result> results = assertTimeoutPreemptively(Duration.ofMinutes(1), () -> send(List.of(lookups)));
+
+        assertEquals(Collections.nCopies(100, ResultCode.OK), codes(results));
         assertArrayEquals(one.journal.toArray(), other.journal.toArray());
     }
 
@@ -226,16 +275,8 @@ class OldRecordsTest {
         send(List.of(List.of(open(1), open(2), transfer(7))));
         payOthers(1_000_000);
         send(List.of(List.of(refund(8, 7, 3)), List.of(transfer(9))));
-        assertEquals(one.journal.size(), other.journal.size());
-        final Ledger reader = new Ledger(HistoryMember.context(100, KEEP_FOR_S));
-        final long empty = reader.digest();
-        final LedgerReplay replay = new LedgerReplay(reader);
-        for (int i = 0; i < one.journal.size(); i++) {
-            final byte[] entry = one.journal.get(i);
-            assertArrayEquals(entry, other.journal.get(i));
-            final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(new UnsafeBuffer(entry), entry.length / CommandFrame.BYTES);
-            replay.onEntry(frames, 0, empty, 0);
-        }
+        assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+        final Ledger reader = one.replayed();
         assertTrue(reader.sequence() > MANY);
         assertEquals(one.ledger.sequence(), reader.sequence());
         assertEquals(one.ledger.digest(), reader.digest());
@@ -264,8 +305,12 @@ class OldRecordsTest {
 
     /** Looks a transfer up in one member, beside the log. */
     private Result read(final long id) {
+        return read(Id128.of(id));
+    }
+
+    private Result read(final Id128 id) {
         final CommandBatch batch = new CommandBatch(1);
-        lookup(id).encode(batch);
+        Command.of(Operation.LOOKUP_TRANSFER).id(id).build().encode(batch);
         final ResultBatch results = new ResultBatch(one.ledger.rows());
         results.frames().wrap(new UnsafeBuffer(new byte[ResultFrame.BYTES]), 1);
         one.ledger.read(new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), 1), results.frames(), one.ledger.rows());

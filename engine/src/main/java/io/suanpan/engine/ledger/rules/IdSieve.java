@@ -33,8 +33,6 @@ public final class IdSieve {
     private int count;
     /** Frames whose ids are not among these. */
     private int untested;
-    /** Whether some of the ids are not guessed. */
-    private boolean hasOwn;
     /** Receives the values of the reads, so that the compiler does not remove them. */
     long sink;
 
@@ -59,7 +57,6 @@ public final class IdSieve {
         final UnsafeBuffer buffer = commands.buffer();
         count = 0;
         untested = 0;
-        hasOwn = false;
         for (int i = first, frame = 1; i < end && frame != 0; i++, frame <<= 1) {
             if (guesses != null && guesses.has(i)) {
                 add(guesses.lo(i, AttemptIds.OTHER_FORM), guesses.hi(i, AttemptIds.OTHER_FORM), frame);
@@ -80,15 +77,8 @@ public final class IdSieve {
         return frames;
     }
 
-    /**
-     * Frames that may name a record in memory.
-     *
-     * @param ofGuesses whether guessed ids count; false may leave them out
-     */
-    int inMemory(final IdIndex index, final boolean ofGuesses) {
-        if (!ofGuesses && !hasOwn) {
-            return untested;
-        }
+    /** Frames that may name a record in memory. */
+    int inMemory(final IdIndex index) {
         for (int id = 0; id < count; id++) {
             hashes[id] = Mixing.mix(ids[WORDS * id], ids[WORDS * id + 1]);
         }
@@ -108,7 +98,6 @@ public final class IdSieve {
         if (Retention.mayBePast(idLo, idHi, pastNs) && Operation.namesRecord(CommandFrame.operation(buffer, offset))
             && !CommandFrame.namesOther(buffer, offset)) {
             add(idLo, idHi, frame);
-            hasOwn = true;
         } else {
             untested |= frame;
         }

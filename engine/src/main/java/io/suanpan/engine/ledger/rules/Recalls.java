@@ -23,6 +23,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Only the ledger decides. So an old id is never accepted as new, even if the history answers late.
  */
 public final class Recalls {
+    /** Most records by which a first leg, which leads to the others, can follow them. A refund gives it back last. */
+    public static final int FIRST_LEG_AFTER = 1 << 12;
+
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int RECALL = Operation.RECALL.number();
     /** Records that may come between a search on the ledger's thread and the batch that needs it: half of a batch's reserve. */
@@ -45,6 +48,8 @@ public final class Recalls {
     private boolean isNeeded;
     private boolean areLegsMissing;
     private int weight;
+    /** Whether the history is known to lack records that the ledger has made. */
+    private boolean forgets;
 
     public Recalls(final Books books) {
         this.books = books;
@@ -146,6 +151,18 @@ public final class Recalls {
         return link(asked);
     }
 
+    /** Whether the record that {@link #mayBeNeeded} has just found is so young that its legs need no recall either. */
+    public boolean staysWithLegs() {
+        return asked != IdIndex.NONE && sparesYoungLegs() && !books.records.isKept(asked)
+            && !RecordTable.isAgain(books.records.words, books.records.at(asked))
+            && books.recordBooks.stays(asked, FURTHER + FIRST_LEG_AFTER);
+    }
+
+    /** Members with other builds must recall alike. */
+    private boolean sparesYoungLegs() {
+        return books.rules().has(RuleChange.ORDERS);
+    }
+
     /** Version of the rules that decides which records a command needs. */
     public RulesVersion rules() {
         return books.rules();
@@ -177,16 +194,22 @@ public final class Recalls {
     }
 
     /**
-     * Frames of a {@linkplain IdSieve group} that may need a record, from memory or from the history. Valid until the ledger applies a
-     * command. Members can differ in the frames that they name needlessly.
+     * Frames of a {@linkplain IdSieve group} that may need a record, from memory or from the history. The ids of the others are new, or
+     * {@linkplain #staysWithLegs stay with their legs}. Valid until the ledger applies a command. Members can differ in the frames
+     * that they name needlessly.
      *
      * @param guesses has a place for each frame of the window
      */
     public int sift(final FrameWindow commands, final int first, final int end, final FrameGuesses guesses) {
         sieve.take(commands, first, end, guesses, books.retention.pastNs());
-        // A guessed id leads to no legs. So its record matters only if it may leave memory, and a history that forgets nothing has those.
-        final boolean hasAllThatLeave = history.written() >= upTo() && books.retention.historySinceNs() == 0;
-        return sieve.inHistory(history, Long.MAX_VALUE) | sieve.inMemory(books.ids, !hasAllThatLeave);
+        final boolean isWhole = hasAllButYoung(); // first: the history has at least so much when it is asked
+        return sieve.inHistory(history, Long.MAX_VALUE) | (isWhole ? 0 : sieve.inMemory(books.ids));
+    }
+
+    /** Whether the history has a row for each record in memory that does not {@linkplain #staysWithLegs stay with its legs}. */
+    private boolean hasAllButYoung() {
+        forgets = forgets || books.retention.historySinceNs() != 0 || history.forgetting() != null;
+        return !forgets && sparesYoungLegs() && history.written() >= books.retention.lastPast(FURTHER + FIRST_LEG_AFTER);
     }
 
     /** Last record that a {@code recall} names if {@link #find} was asked for all ids that may need it. */
