@@ -1,6 +1,9 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.ledger.books.Mixing;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Hash by which a history finds an id. It is much shorter than the id, so two ids can have the same one; the row then decides.
@@ -37,14 +40,30 @@ record IdHash(long salt) {
     int of(final byte[] text, final int at, final int length) {
         long hash = salt;
         for (int i = at; i < at + length; i++) {
-            hash = add(hash, Byte.toUnsignedInt(text[i]));
+            hash = (hash ^ Byte.toUnsignedInt(text[i])) * FNV_PRIME;
         }
         return finish(hash);
     }
 
-    /** Adds an unsigned byte to the unfinished hash of a text, which begins as the salt. */
-    static long add(final long hash, final int value) {
-        return (hash ^ value) * FNV_PRIME;
+    /** Another hash of a text, which takes 8 bytes at a time: a sum of their {@linkplain #term terms}, mixed. No file contains it. */
+    int quick(final byte[] text) {
+        final ByteBuffer words = ByteBuffer.wrap(Arrays.copyOf(text, text.length + Long.BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+        long sum = 0;
+        for (int index = 0; words.remaining() >= Long.BYTES; index++) {
+            sum += term(words.getLong(), factor(index));
+        }
+        return finish(sum);
+    }
+
+    /** Factor for the word of a text with an index. */
+    long factor(final int index) {
+        return Mixing.mix(salt + index) | 1;
+    }
+
+    /** Zeros behind a text add nothing. */
+    static long term(final long word, final long factor) {
+        final long product = word * factor;
+        return product ^ product >>> Integer.SIZE;
     }
 
     static int finish(final long hash) {

@@ -145,12 +145,17 @@ final class ReferenceBlock {
 
     /** Text of the current reference. */
     String text() {
+        return new String(bytes(), StandardCharsets.UTF_8);
+    }
+
+    /** The same text in UTF-8. */
+    byte[] bytes() {
         final byte[] text = new byte[length];
         bit -= bitsBefore[length];
         for (int position = 0; position < length; position++) {
             text[position] = alphabet[least[position] + take(bitsBefore[position + 1] - bitsBefore[position])];
         }
-        return new String(text, StandardCharsets.UTF_8);
+        return text;
     }
 
     private long takeChanged(final long before) {

@@ -2,7 +2,6 @@ package io.suanpan.history;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -20,7 +19,7 @@ record ReferenceCatalog(Catalog files, IdHash hash, long covered, long lastNs, L
     /** Block that is not in a file yet. */
     static final class OpenBlock {
         final byte[] bytes;
-        /** Hash of each text. */
+        /** Hash of each text; a {@linkplain IdHash#quick quick one} if it is found by its id, because a run then rarely needs it. */
         final int[] hashes;
         /** For each reference, whether {@link DerivedSearch} finds it as soon as its row is written. */
         final boolean[] isFoundById;
@@ -35,6 +34,17 @@ record ReferenceCatalog(Catalog files, IdHash hash, long covered, long lastNs, L
             this.isFoundById = isFoundById;
             this.lastNs = lastNs;
             this.lastRow = lastRow;
+        }
+
+        /** Hash of each text, as a run has it. */
+        int[] fullHashes(final IdHash hash) {
+            final ReferenceBlock block = references();
+            final int[] all = new int[hashes.length];
+            while (block.next()) {
+                final byte[] text = block.bytes();
+                all[block.place() - 1] = hash.of(text, 0, text.length);
+            }
+            return all;
         }
 
         ReferenceBlock references() {
@@ -59,9 +69,9 @@ record ReferenceCatalog(Catalog files, IdHash hash, long covered, long lastNs, L
     }
 
     ReferenceCatalog with(final OpenBlock block) {
-        final List<OpenBlock> more = new ArrayList<>(open);
-        more.add(block);
-        return new ReferenceCatalog(files, hash, covered, lastNs, more);
+        final OpenBlock[] more = open.toArray(new OpenBlock[open.size() + 1]);
+        more[open.size()] = block;
+        return new ReferenceCatalog(files, hash, covered, lastNs, Arrays.asList(more));
     }
 
     ReferenceCatalog with(final Catalog otherFiles) {

@@ -5,39 +5,21 @@ import static io.suanpan.history.ReferenceBlock.WIDTH_BITS;
 
 import io.suanpan.engine.command.ReferenceFrames;
 import io.suanpan.engine.command.ReferenceHasher;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /** Packs references of the ring into a {@link ReferenceBlock}, which describes the layout. One thread at a time. */
 final class ReferencePacker {
     /** Most bytes of a block: each reference has its text, and six numbers of less than 10 bytes. */
     static final int MOST_BYTES = 512 + ReferenceBlock.MOST * (ReferenceFrames.MAX_BYTES + 6 * 10);
 
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final int MOST_PUT = Long.SIZE - Byte.SIZE;
-
     private final ReferenceRing ring;
     private final DerivedOperations derived;
-    private final byte[] block = new byte[MOST_BYTES];
-    private final int[] lengths = new int[ReferenceBlock.MOST];
-    private final boolean[] isUsed = new boolean[BYTE_VALUES];
-    /** Place of each byte in the alphabet. */
-    private final int[] ranks = new int[BYTE_VALUES];
-    // For each position in the texts: the least and the largest byte, and the bits between their ranks.
-    private final int[] least = new int[ReferenceFrames.MAX_BYTES];
-    private final int[] largest = new int[ReferenceFrames.MAX_BYTES];
-    private final int[] widths = new int[ReferenceFrames.MAX_BYTES];
+    private final TextColumns texts = new TextColumns();
+    private final long[] block = new long[MOST_BYTES / Long.BYTES];
 
-    private int shortest;
-    private int longest;
-    /** Number of the first bytes that all texts have in common, such as a date. They are looked at only once. */
-    private int prefix;
-    /** Whole bytes of the block, and the bits after them. */
+    /** Number of bits in the block. */
     private int end;
-    private long open;
-    private int openBits;
 
     ReferencePacker(final ReferenceRing ring) {
         this.ring = ring;
@@ -55,75 +37,40 @@ final class ReferencePacker {
         final boolean[] isFoundById = new boolean[count];
         final int[] operations = derived.find(first, count);
         long lastNs = 0;
-        Arrays.fill(isUsed, false);
-        Arrays.fill(least, BYTE_VALUES);
-        Arrays.fill(largest, 0);
-        measure(first, count);
-        final long begun = survey(ring.textAt(first), 0, prefix, hash.salt());
+        texts.take(ring, first, count, hash);
         for (int i = 0; i < count; i++) {
             final long number = first + i;
-            hashes[i] = IdHash.finish(survey(ring.textAt(number), prefix, lengths[i], begun));
             // A timestamp leads only to the first reference of a record.
             isFoundById[i] = operations[i] != ReferenceHasher.NOT_DERIVED && !ring.outlastsRow(number)
                 && Referenced.firstNs(ring.timestamp(number), ring.stepNs(number), ring.legs(number)) > Math.max(beforeNs, lastNs);
+            hashes[i] = isFoundById[i] ? texts.quickHash(i) : hash.of(ring.texts(), ring.textAt(number), texts.length(i));
             lastNs = Math.max(lastNs, Referenced.lastNs(ring.timestamp(number), ring.stepNs(number), ring.legs(number)));
         }
         putHeader(count, ring.timestamp(first));
         putReferences(first, count, operations);
-        WORDS.set(block, end + 1, 0L);
-        return new ReferenceCatalog.OpenBlock(Arrays.copyOf(block, end + 1 + Long.BYTES), hashes, isFoundById, lastNs, lastRow);
-    }
-
-    private void measure(final long first, final int count) {
-        shortest = ReferenceFrames.MAX_BYTES;
-        longest = 0;
-        prefix = ring.length(first);
-        for (int i = 0; i < count; i++) {
-            lengths[i] = ring.length(first + i);
-            shortest = Math.min(shortest, lengths[i]);
-            longest = Math.max(longest, lengths[i]);
-            prefix = ring.commonBytes(first, first + i, prefix);
-        }
-    }
-
-    /** Notes the bytes at some positions of a text, and adds them to an unfinished hash. */
-    private long survey(final int at, final int from, final int to, final long begun) {
-        final byte[] texts = ring.texts();
-        long hash = begun;
-        for (int position = from; position < to; position++) {
-            final int value = Byte.toUnsignedInt(texts[at + position]);
-            hash = IdHash.add(hash, value);
-            if (!isUsed[value] || value < least[position] || value > largest[position]) { // rare, after the first texts
-                isUsed[value] = true;
-                least[position] = Math.min(least[position], value);
-                largest[position] = Math.max(largest[position], value);
-            }
-        }
-        return hash;
+        final ByteBuffer bytes = ByteBuffer.allocate(end / Byte.SIZE + 1 + Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.asLongBuffer().put(block, 0, end / Long.SIZE + 1);
+        return new ReferenceCatalog.OpenBlock(bytes.array(), hashes, isFoundById, lastNs, lastRow);
     }
 
     private void putHeader(final int count, final long timestamp) {
         end = 0;
-        open = 0;
-        openBits = 0;
+        block[0] = 0;
         put(count, Short.SIZE);
-        putWide(timestamp, Long.SIZE);
-        put(shortest, Byte.SIZE);
-        put(longest, Byte.SIZE);
-        for (int value = 0, rank = 0; value < BYTE_VALUES; value++) {
-            put(isUsed[value] ? 1 : 0, 1);
-            ranks[value] = rank;
-            rank += isUsed[value] ? 1 : 0;
+        put(timestamp, Long.SIZE);
+        put(texts.shortest(), Byte.SIZE);
+        put(texts.longest(), Byte.SIZE);
+        for (int value = 0; value < BYTE_VALUES; value++) {
+            put(texts.isUsed(value) ? 1 : 0, 1);
         }
-        for (int position = 0; position < longest; position++) {
-            least[position] = ranks[least[position]];
-            widths[position] = ReferenceBlock.width(ranks[largest[position]] - least[position]);
-            put(least[position], Byte.SIZE);
-            put(widths[position], Byte.SIZE / 2);
+        for (int position = 0; position < texts.longest(); position++) {
+            put(texts.leastRank(position), Byte.SIZE);
+            put(texts.bitsBefore(position + 1) - texts.bitsBefore(position), Byte.SIZE / 2);
         }
     }
 
     private void putReferences(final long first, final int count, final int[] operations) {
+        final int lengthBits = ReferenceBlock.width(texts.longest() - texts.shortest());
         long timestamp = ring.timestamp(first);
         long distanceNs = 0;
         long shape = 0;
@@ -138,52 +85,36 @@ final class ReferencePacker {
             if (operation == ReferenceHasher.NOT_DERIVED) {
                 putChanged(ring.idHi(number) ^ ownHi, 0);
                 ownHi = ring.idHi(number);
-                putWide(ring.idLo(number), Long.SIZE);
+                put(ring.idLo(number), Long.SIZE);
             }
-            put(lengths[i] - shortest, ReferenceBlock.width(longest - shortest));
-            putText(ring.textAt(number), lengths[i]);
-        }
-    }
-
-    /** Collects the bits in a local word, because a byte takes only a few. */
-    private void putText(final int at, final int length) {
-        final byte[] texts = ring.texts();
-        long word = 0;
-        int bits = 0;
-        for (int position = prefix; position < length; position++) {
-            if (bits > MOST_PUT - Byte.SIZE) {
-                put(word, bits);
-                word = 0;
-                bits = 0;
+            put(texts.length(i) - texts.shortest(), lengthBits);
+            for (int column = texts.first(); column < texts.end(); column++) {
+                set(end + texts.bitsBefore(column * Long.BYTES), texts.bits(column, i));
             }
-            word |= (long) (ranks[Byte.toUnsignedInt(texts[at + position])] - least[position]) << bits;
-            bits += widths[position];
+            end += texts.bitsBefore(texts.length(i));
         }
-        put(word, bits);
     }
 
     private long putChanged(final long value, final long before) {
-        put(value == before ? 0 : 1, 1);
-        if (value != before) {
+        if (value == before) {
+            put(0, 1);
+        } else {
             final int width = Math.max(1, ReferenceBlock.width(value));
-            put(width - 1, WIDTH_BITS);
-            putWide(value, width);
+            put(1 | (width - 1) << 1, 1 + WIDTH_BITS);
+            put(value, width);
         }
         return value;
     }
 
-    private void putWide(final long value, final int bits) {
-        put(Integer.toUnsignedLong((int) value), Math.min(bits, Integer.SIZE));
-        put(value >>> Integer.SIZE, Math.max(0, bits - Integer.SIZE));
+    /** Adds a value that fits into 0 to 64 bits. */
+    private void put(final long value, final int bits) {
+        set(end, value);
+        end += bits;
     }
 
-    /** Adds a value that fits into 0 to {@link #MOST_PUT} bits. It always writes a word, because a branch could not be predicted. */
-    private void put(final long value, final int bits) {
-        final long word = open | value << openBits;
-        final int filled = openBits + bits;
-        WORDS.set(block, end, word);
-        end += filled >>> 3;
-        open = word >>> (filled & -Byte.SIZE);
-        openBits = filled & (Byte.SIZE - 1);
+    /** Writes a value from a bit on, where only zeros are so far. It always writes two words, because a branch could not be predicted. */
+    private void set(final int bit, final long value) {
+        block[bit >>> 6] |= value << bit;
+        block[(bit >>> 6) + 1] = value >>> 1 >>> ~bit;
     }
 }

@@ -21,10 +21,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ReferenceRing {
     /** References that find room. */
     static final int CAPACITY = 1 << 15;
+    /** Bytes for a text: whole words, with at least one zero at the end. */
+    static final int TEXT_BYTES = (ReferenceFrames.MAX_BYTES / Long.BYTES + 1) * Long.BYTES;
 
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    /** Bytes for a text: whole words, with at least one zero at the end. */
-    private static final int TEXT_BYTES = (ReferenceFrames.MAX_BYTES / Long.BYTES + 1) * Long.BYTES;
     /** Words for the other fields. */
     private static final int FIELDS = 4;
     private static final int ID_HI = 1;
@@ -229,10 +229,9 @@ final class ReferenceRing {
         return length + Long.BYTES - Long.numberOfLeadingZeros((long) WORDS.get(texts, at + length)) / Byte.SIZE;
     }
 
-    /** Number of the first bytes that two texts have in common, up to a limit. */
-    int commonBytes(final long one, final long other, final int most) {
-        final int differing = Arrays.mismatch(texts, textAt(one), textAt(one) + most, texts, textAt(other), textAt(other) + most);
-        return differing < 0 ? most : differing;
+    /** Eight bytes of a text, by their index; zeros behind its end. */
+    long word(final long number, final int index) {
+        return (long) WORDS.get(texts, textAt(number) + index * Long.BYTES);
     }
 
     private static int at(final long number) {

@@ -52,10 +52,11 @@ final class ReferenceSearch {
             block = null;
             hash = catalog.hash().of(bytes, 0, bytes.length);
         } while (!searchRuns(IdHash.widened(hash), after));
+        final int quick = catalog.hash().quick(bytes);
         for (final ReferenceCatalog.OpenBlock open : catalog.open()) {
             ReferenceBlock references = null;
             for (int i = 0; i < open.hashes.length && ids.size() < most; i++) {
-                if (open.hashes[i] == hash) {
+                if (open.hashes[i] == hash || open.hashes[i] == quick) {
                     references = references == null ? open.references() : references;
                     take(references.read(i + 1));
                 }

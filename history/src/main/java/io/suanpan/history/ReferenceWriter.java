@@ -211,9 +211,11 @@ final class ReferenceWriter implements AutoCloseable {
         int first = 0;
         hashes.clear();
         for (final ReferenceCatalog.OpenBlock block : blocks) {
-            for (int i = 0; i < block.hashes.length; i++) {
-                if (!block.isFoundById[i] || block.lastRow > writtenRows) {
-                    hashes.addHash(IdHash.widened(block.hashes[i]), first + i);
+            final boolean lacksRows = block.lastRow > writtenRows;
+            final int[] ofTexts = lacksRows ? block.fullHashes(store.catalog().hash()) : block.hashes;
+            for (int i = 0; i < ofTexts.length; i++) {
+                if (lacksRows || !block.isFoundById[i]) {
+                    hashes.addHash(IdHash.widened(ofTexts[i]), first + i);
                 }
             }
             first += block.hashes.length;
