@@ -43,16 +43,24 @@ final class RunFilters {
         return runs.length;
     }
 
-    /** Bits of the ids that have a {@link #candidate}, as in {@link RecordHistory#sift}. Short loops let many reads overlap. */
+    /** Bits of the ids that may have a {@link #candidate}, as in {@link RecordHistory#sift}. Short loops let many reads overlap. */
     long sift(final long[] ids, final int count, final long upTo) {
         long seen = asked.length == 0 ? 0 : touchAsked(ids, count);
         long passed = 0;
+        long unfiltered = 0;
         for (int last = runs.length - 1; last >= 0; last = firsts[last] - 1) {
             final CommonFilter common = runs[last].common();
-            seen += common == null ? 0 : touch(common, ids, count);
-            passed |= common == null ? -1L >>> (Long.SIZE - count) : passed(common, ids, count);
+            if (common == null) {
+                unfiltered = -1L >>> (Long.SIZE - count);
+            } else {
+                seen += touch(common, ids, count);
+                passed |= passed(common, ids, count);
+            }
         }
-        for (long rest = passed; rest != 0; rest &= rest - 1) {
+        // An id that passes a common filter is usually a repeat. Its caller finds it in memory before all runs would have answered.
+        final long doubtful = upTo == Long.MAX_VALUE ? unfiltered & ~passed : unfiltered | passed;
+        passed |= unfiltered;
+        for (long rest = doubtful; rest != 0; rest &= rest - 1) {
             final int at = WORDS * Long.numberOfTrailingZeros(rest);
             if (candidate(runs.length, upTo, ids[at + 1], ids[at], hashes.of(ids[at + 1], ids[at])) < 0) {
                 passed ^= Long.lowestOneBit(rest);

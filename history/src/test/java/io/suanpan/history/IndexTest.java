@@ -96,6 +96,7 @@ class IndexTest {
             }
             final long passed = history.sift(ids, count, last);
             assertEquals(known, passed & known);
+            assertEquals(passed, passed & history.sift(ids, count, Long.MAX_VALUE), "the quicker test");
             needless += Long.bitCount(passed & ~known);
         }
         return needless;

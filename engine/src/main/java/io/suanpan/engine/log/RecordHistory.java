@@ -68,6 +68,7 @@ public interface RecordHistory extends AutoCloseable {
      *
      * @param ids   for each id: its low half, its high half, and two words that this method may overwrite
      * @param count number of ids, from 1 to 64
+     * @param upTo  {@link Long#MAX_VALUE} = any row. The test is then quicker, and lets more new ids pass
      * @return a bit for each id, the lowest first; 0 = it has no row up to the ordinal, and none is lost
      */
     default long sift(final long[] ids, final int count, final long upTo) {

@@ -142,7 +142,7 @@ public final class Finder {
             sifted[WORDS * id] = guessed[2 * (IDS * first + id)];
             sifted[WORDS * id + 1] = guessed[2 * (IDS * first + id) + 1];
         }
-        final long passed = history.sift(sifted, IDS * count, Long.MAX_VALUE);
+        final long passed = history.sift(sifted, IDS * count, searched);
         for (int i = 0; i < count; i++) {
             if ((passed >>> (IDS * i) & (1 << IDS) - 1) == 0) {
                 findings[places[entries[first + i]]] = Findings.clear(sifted[WORDS * (IDS * i + AttemptIds.OTHER_FORM) + 1],
