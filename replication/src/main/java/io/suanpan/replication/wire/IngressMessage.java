@@ -28,7 +28,7 @@ import org.agrona.MutableDirectBuffer;
  *               batch has the mark {@link CommandFrame#END_OF_BATCH}, and no frame has another mark
  * </pre>
  *
- * <p>The port of a member can end a packed message with {@link Findings}: 4 bytes for each frame of the operation {@code reference}, then
+ * <p>The client of a member can end a packed message with {@link Findings}: 4 bytes for each frame of the operation {@code reference}, then
  * 8 bytes for the last record of the history that it has searched, and 8 bytes for the {@link Lineage#mark mark} of its books.
  *
  * <p>A flyweight: wrap it over the next message instead of keeping it. Single thread; does not allocate.

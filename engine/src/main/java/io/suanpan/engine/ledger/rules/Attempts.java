@@ -75,9 +75,12 @@ public final class Attempts {
         final int reference = batch.reference(offset);
         if (reference == OpenBatch.NONE) {
             derived.clear();
-        } else if (isAlone(buffer, offset, reference)) {
-            return ResultCode.OK;
         } else {
+            final int finding = recalls.finding(buffer, batch.entry().offset(reference));
+            recalls.findings().onCommand(finding, buffer, offset);
+            if (isAlone(buffer, offset, reference, finding)) {
+                return ResultCode.OK;
+            }
             derived.derive(buffer, offset, batch.entry().offset(reference));
             ResultCode code = judgeForms(buffer, offset, now);
             code = code == ResultCode.OK ? judgeEarlier(buffer, offset, now) : code;
@@ -112,9 +115,7 @@ public final class Attempts {
     }
 
     /** Whether a command is the first attempt of a payment whose reference certainly leads to no other record. */
-    private boolean isAlone(final UnsafeBuffer buffer, final int offset, final int reference) {
-        final int finding = recalls.finding(buffer, batch.entry().offset(reference));
-        recalls.findings().onCommand(finding, buffer, offset);
+    private boolean isAlone(final UnsafeBuffer buffer, final int offset, final int reference, final int finding) {
         return AttemptIds.isGuessed(buffer, offset) && (recalls.findings().clears(finding) || firstPayments.isAlone(reference));
     }
 
