@@ -75,7 +75,7 @@ public final class Ledger {
      * checkpoint, checks that debits equal credits.
      *
      * @param commands numbered and stamped
-     * @param results  receives one result for each command; the same count
+     * @param results  receives one result for each command; it may end before the references that end the entry
      * @throws UnbalancedException if debits and credits differ; do not use the ledger after that
      */
     public void apply(final FrameWindow commands, final FrameWindow results) {
@@ -386,7 +386,7 @@ public final class Ledger {
 
     /** Answers a batch that needs the history. Nothing of it is applied. */
     private void refuse(final FrameWindow commands, final FrameWindow results, final int first, final int end) {
-        for (int i = first; i < end; i++) {
+        for (int i = first; i < Math.min(end, results.count()); i++) {
             judge.decline(commands.buffer(), commands.offset(i), results.buffer(), results.offset(i), ResultCode.RECALL_NEEDED);
         }
     }

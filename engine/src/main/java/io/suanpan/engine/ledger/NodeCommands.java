@@ -49,6 +49,9 @@ final class NodeCommands {
         }
         if (operation == REFERENCE) {
             references.take(commands, command);
+            if (!references.isAnswered(commands, command)) {
+                return ResultCode.OK;
+            }
         } else if (operation == RECORD) {
             recalls.take(commands, command);
         } else if (operation == GROW) {

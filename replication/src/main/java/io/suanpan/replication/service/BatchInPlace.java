@@ -27,11 +27,12 @@ final class BatchInPlace {
     /**
      * Applies the frames between two indexes of the message as one entry.
      *
-     * @param before begins with the command that comes first
+     * @param before      begins with the command that comes first
+     * @param answeredEnd index of the first reference that needs no result
      */
-    void apply(final UnsafeBuffer before, final int first, final int end, final OldRecords.EntryHandler handler) {
+    void apply(final UnsafeBuffer before, final int first, final int answeredEnd, final int end, final OldRecords.EntryHandler handler) {
         commandWindow.wrap(commands, end + 1).skip(first);
-        resultWindow.wrap(results, end + 1).skip(first);
+        resultWindow.wrap(results, answeredEnd + 1).skip(first);
         commands.getBytes(commandWindow.offset(0), borrowedCommand);
         results.getBytes(resultWindow.offset(0), borrowedResult);
         commands.putBytes(commandWindow.offset(0), before, 0, CommandFrame.BYTES);

@@ -148,7 +148,7 @@ final class OldRecords {
             addRecords(group, Math.min(end, group + IdSieve.GROUP));
         }
         if (isNeeded && end - answeredEnd >= LEAST_IN_PLACE) {
-            applyInPlace(first, end, upTo);
+            applyInPlace(first, answeredEnd, end, upTo);
             return;
         }
         reserve(end - first + 1);
@@ -163,12 +163,12 @@ final class OldRecords {
         endBatch();
     }
 
-    private void applyInPlace(final int first, final int end, final long upTo) {
+    private void applyInPlace(final int first, final int answeredEnd, final int end, final long upTo) {
         flush();
         addRecall(upTo);
         entryGuesses.replace(first + 1, end - first, messageGuesses, first);
         recalls.guessesOf(inPlace.commands, entryGuesses);
-        inPlace.apply(entry.buffer(), first, end, handler);
+        inPlace.apply(entry.buffer(), first, answeredEnd, end, handler);
         recalls.guessesOf(entry.buffer(), entryGuesses);
         entry.clear();
     }

@@ -58,8 +58,7 @@ public final class References {
         if (log == null || DetailFrames.kind(buffer, offset) != 0) {
             return;
         }
-        final int own = (int) (CommandFrame.sequence(buffer, offset) - CommandFrame.sequence(buffer, commands.offset(0)));
-        final int first = own - ReferenceFrames.distance(buffer, offset);
+        final int first = index(buffer, offset) - ReferenceFrames.distance(buffer, offset);
         final int end = first + ReferenceFrames.commands(commands, first);
         for (int i = first; i < end; i++) {
             final int command = commands.offset(i);
@@ -84,6 +83,15 @@ public final class References {
                 }
             }
         }
+    }
+
+    /** Whether the results of the entry have a place for that of a reference. */
+    public boolean isAnswered(final UnsafeBuffer buffer, final int offset) {
+        return results.count() == commands.count() || index(buffer, offset) < results.count();
+    }
+
+    private int index(final UnsafeBuffer buffer, final int offset) {
+        return (int) (CommandFrame.sequence(buffer, offset) - CommandFrame.sequence(buffer, commands.offset(0)));
     }
 
     /** Passes on what is known about the id of the command that a reference belongs to. */
