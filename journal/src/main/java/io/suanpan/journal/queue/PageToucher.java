@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import net.openhft.chronicle.bytes.MappedBytes;
+import net.openhft.chronicle.core.OS;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueStore;
 import net.openhft.posix.MAdviseFlag;
@@ -31,6 +32,9 @@ final class PageToucher implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PageToucher.class);
     private static final int PAGE_BYTES = 4096;
     private static final int PAGES_AT_ONCE = 256;
+    private static final int STEP_BYTES = 32 * PAGE_BYTES;
+    /** Since Linux 5.14. It makes pages writable, and changes no byte. */
+    private static final int MADV_POPULATE_WRITE = 23;
     private static final int UNMAP_BYTES = 256 << 10;
     private static final long BUSY_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -125,12 +129,25 @@ final class PageToucher implements Runnable {
         touched = Math.max(touched, pageUp(room.appended()));
         final long goal = Math.min(room.appended() + settings.touchBytes(), room.reserved() - PAGE_BYTES);
         int pages = 0;
-        for (; pages < PAGES_AT_ONCE && touched < goal; pages++) {
+        while (pages < PAGES_AT_ONCE && touched < goal) {
             advise();
-            bytes.compareAndSwapInt(touched, 0, 0);
-            touched += PAGE_BYTES;
+            final long end = Math.min(Math.min(pageUp(goal), advised), touched + STEP_BYTES);
+            load(end - touched);
+            for (; touched < end; touched += PAGE_BYTES) {
+                bytes.compareAndSwapInt(touched, 0, 0);
+                pages++;
+            }
         }
         return pages;
+    }
+
+    /** Loads the next pages together, which is quicker than a fault for each. If the kernel cannot, the touches load them. */
+    private void load(final long length) {
+        if (OS.isLinux()) {
+            final long address = bytes.addressForRead(touched);
+            PosixAPI.posix().madvise(address, length, MAdviseFlag.MADV_WILLNEED);
+            PosixAPI.posix().madvise(address, length, MADV_POPULATE_WRITE);
+        }
     }
 
     /** Asks the kernel to load a block one page at a time. The first touch has mapped the block. */
