@@ -33,17 +33,17 @@ public final class Repetitions {
         all.hlogs().putAll(middle.hlogs());
         final Map<String, List<Double>> values = new LinkedHashMap<>();
         middle.members().forEach((figure, value) -> {
-            if (value instanceof Number && Unit.of(figure).direction() != 0 && !Report.CONDITIONS.contains(figure)) {
+            final boolean isMeasured = figure.equals(SHARE) || Unit.of(figure).direction() != 0;
+            if (value instanceof Number && isMeasured && !Report.CONDITIONS.contains(figure)) {
                 final List<Double> sorted = runs.stream().map(run -> run.number(figure)).sorted().toList();
                 values.put(figure, sorted);
                 all.put(figure, median(sorted));
-            } else if (figure.equals(SHARE)) {
-                all.put(figure, median(runs.stream().map(run -> run.number(figure)).sorted().toList()));
             }
         });
         all.put(VALUES, values);
         final String intervals = values.containsKey("tps") && values.containsKey("p99_us")
-            ? " They reached " + interval(all, "tps") + ", with p99 " + interval(all, "p99_us") + "." : "";
+            ? " They reached " + interval(all, "tps") + ", with p99 " + interval(all, "p99_us") + "."
+            : values.containsKey(SHARE) ? " Their shares were " + interval(all, SHARE) + "." : "";
         return all.put("remarks", List.of("Medians of " + runs.size() + " runs." + intervals));
     }
 

@@ -18,6 +18,12 @@ class RepeatedTurnsTest {
     }
 
     @Test
+    void shouldNameTheLowestAndTheHighestShare() {
+        assertEquals(List.of("Medians of 3 runs. Their shares were 0.80 to 0.83."),
+            Repetitions.combine(List.of(turns(0.83), turns(0.80), turns(0.81))).list("remarks"));
+    }
+
+    @Test
     void shouldFavourNeitherOfTwoMiddleRatios() {
         assertEquals(0.79, Repetitions.combine(List.of(turns(0.82), turns(0.76))).number("share_of_uuidv7"), 1e-9);
     }
