@@ -12,25 +12,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 
 /**
- * Check of the frames' headers in a recorded log, before the archive starts. Aeron's checksums cover only the payloads. With a damaged
- * length or type, its replay never ends, or its recovery cuts the log there. An end that a crash has left incomplete passes.
+ * Frames of a recording, read before the archive starts. Their headers need a check, because Aeron's checksums cover only the payloads.
+ * With a damaged length or type, a replay never ends, or the log seems to end there. An end that a crash has left incomplete passes.
  */
 final class LogFrames {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int ALIGNMENT = FrameDescriptor.FRAME_ALIGNMENT;
     /** No packet is longer, and every term is a multiple of it. */
     private static final int MOST_BYTES = 1 << 16;
+    private static final int PAGE_BYTES = 4096;
 
     private final long recordingId;
     private final Path file;
     private final long base;
     private final ByteBuffer bytes;
+
+    /** Position behind the last whole frame, and whether an incomplete one follows it. */
+    record End(long position, boolean isIncomplete) {}
 
     private LogFrames(final long recordingId, final Path file, final ByteBuffer bytes) {
         this.recordingId = recordingId;
@@ -45,25 +50,45 @@ final class LogFrames {
      * @throws DamagedRecordingException at the first header that cannot be right
      */
     static void check(final Path archive, final long recordingId, final long from) throws IOException {
-        final List<Path> segments;
-        try (Stream<Path> files = Files.list(archive)) {
-            segments = files.filter(file -> file.getFileName().toString().matches(recordingId + "-\\d{1,18}\\.rec"))
-                .sorted(Comparator.comparingLong(LogFrames::base)).toList();
-        }
         long position = from;
-        for (final Path file : segments) {
-            if (position >= base(file) && position < base(file) + Files.size(file)) {
-                final MappedByteBuffer mapped = IoUtil.mapExistingFile(file.toFile(), FileChannel.MapMode.READ_ONLY, "log");
-                try {
-                    position = new LogFrames(recordingId, file, mapped).walk(position);
-                } finally {
-                    IoUtil.unmap(mapped);
-                }
+        for (final Path file : segments(archive, recordingId)) {
+            final long start = position;
+            if (start >= base(file) && start < base(file) + Files.size(file)) {
+                position = read(recordingId, file, frames -> frames.walk(start));
             }
         }
     }
 
-    private static long base(final Path file) {
+    /**
+     * Finds the end of a recording in its last file.
+     *
+     * @param start position at which the recording begins
+     * @throws DamagedRecordingException if a frame goes beyond the file
+     */
+    static End end(final long recordingId, final Path file, final long start) throws IOException {
+        final long from = Math.max(start, base(file));
+        return from >= base(file) + Files.size(file) ? new End(from, false) : read(recordingId, file, frames -> frames.end(from));
+    }
+
+    /** Files of a recording, in their order. */
+    static List<Path> segments(final Path archive, final long recordingId) throws IOException {
+        try (Stream<Path> files = Files.list(archive)) {
+            return files.filter(file -> file.getFileName().toString().matches(recordingId + "-\\d{1,18}\\.rec"))
+                .sorted(Comparator.comparingLong(LogFrames::base)).toList();
+        }
+    }
+
+    private static <T> T read(final long recordingId, final Path file, final Function<LogFrames, T> reader) {
+        final MappedByteBuffer mapped = IoUtil.mapExistingFile(file.toFile(), FileChannel.MapMode.READ_ONLY, "log");
+        try {
+            return reader.apply(new LogFrames(recordingId, file, mapped));
+        } finally {
+            IoUtil.unmap(mapped);
+        }
+    }
+
+    /** Position at which a file begins. */
+    static long base(final Path file) {
         final String name = file.getFileName().toString();
         return Long.parseLong(name.substring(name.indexOf('-') + 1, name.indexOf('.')));
     }
@@ -72,7 +97,7 @@ final class LogFrames {
     private long walk(final long from) {
         int at = (int) (from - base);
         int before = -1;
-        while (at <= bytes.capacity() - HEADER && !isEmpty(at)) {
+        while (at <= bytes.capacity() - HEADER && !isEmpty(at, HEADER)) {
             if (!isHeader(at)) {
                 throw damaged(before >= 0 && hasOtherLength(before) ? before : at);
             }
@@ -85,9 +110,36 @@ final class LogFrames {
         return base + at;
     }
 
-    private boolean isEmpty(final int at) {
+    private End end(final long from) {
+        int at = (int) (from - base);
+        int last = at;
+        while (at <= bytes.capacity() - HEADER && bytes.getInt(at) > 0) {
+            if (bytes.getInt(at) > ((bytes.capacity() - at) & -ALIGNMENT)) {
+                throw damaged(at);
+            }
+            last = at;
+            at += BitUtil.align(bytes.getInt(at), ALIGNMENT);
+        }
+        return at > last && isIncomplete(last, at) ? new End(base + last, true) : new End(base + at, false);
+    }
+
+    /** A write stops between two pages. A whole frame can end with a page of zeros too, but its checksum fits. Other faults are damage. */
+    private boolean isIncomplete(final int at, final int end) {
+        if (!isData(at)) {
+            return false;
+        }
+        boolean lacksPage = false;
+        for (int page = (at & -PAGE_BYTES) + PAGE_BYTES; page < end; page += PAGE_BYTES) {
+            lacksPage |= isEmpty(page, Math.min(PAGE_BYTES, end - page));
+        }
+        final CRC32C checksum = new CRC32C();
+        checksum.update(bytes.slice(at + HEADER, end - at - HEADER));
+        return lacksPage && (int) checksum.getValue() != bytes.getInt(at + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+    }
+
+    private boolean isEmpty(final int at, final int length) {
         long bits = 0;
-        for (int i = 0; i < HEADER; i += Long.BYTES) {
+        for (int i = 0; i < length; i += Long.BYTES) {
             bits |= bytes.getLong(at + i);
         }
         return bits == 0;

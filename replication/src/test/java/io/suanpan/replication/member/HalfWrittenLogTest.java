@@ -17,17 +17,22 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restart of a member that died during a write to its log, or just after one. */
 @Tag(Campaign.LONG)
 class HalfWrittenLogTest {
     private static final int PAGE_BYTES = 4_096;
     private static final int MOST_MESSAGES = 500;
+    /** Aeron reads a recording in such pieces. */
+    private static final int PIECE_BYTES = 1 << 20;
 
     @TempDir
     private Path directory;
@@ -38,8 +43,12 @@ class HalfWrittenLogTest {
     }
 
     private void transfer(final PlainClient client) {
-        client.ask(List.of(Command.of(Operation.TRANSFER).id(nextId++).debitAccountId(1).creditAccountId(2).amount(1).ledger(156)
-            .code(1).build()));
+        transfer(client, 1);
+    }
+
+    private void transfer(final PlainClient client, final int count) {
+        client.ask(Stream.generate(() -> Command.of(Operation.TRANSFER).id(nextId++).debitAccountId(1).creditAccountId(2).amount(1)
+            .ledger(156).code(1).build()).limit(count).toList());
     }
 
     /** The release names nothing but its id and the hold, so that its frame ends with zeros. */
@@ -67,7 +76,7 @@ class HalfWrittenLogTest {
 
     private record LastFragment(int offset, ByteBuffer bytes) {
         static LastFragment of(final Path log) throws IOException {
-            final ByteBuffer all = ByteBuffer.allocate(1 << 20).order(ByteOrder.LITTLE_ENDIAN);
+            final ByteBuffer all = ByteBuffer.allocate(2 * PIECE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
             try (FileChannel channel = FileChannel.open(log, StandardOpenOption.READ)) {
                 channel.read(all, 0);
             }
@@ -125,6 +134,35 @@ class HalfWrittenLogTest {
             .putInt(DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, last.end());
         try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
             channel.write(half, last.end());
+        }
+        startCrashed(before);
+    }
+
+    /** The last whole message crosses the end of a piece. An incomplete one behind it is shorter than a page, but lies in two. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFindTheEndBehindTheFirstMebibyte(final boolean isHalfDone) throws IOException {
+        final LedgerProgress.Reading before;
+        final Path log;
+        try (ClusterRig rig = new ClusterRig(directory, 1).startAll(); PlainClient client = new PlainClient(rig.addresses())) {
+            client.ask(List.of(open(1), open(2)));
+            final Path live = directory.resolve("member-0").resolve(MemberParts.ARCHIVE).resolve("0-0.rec");
+            for (int left = PIECE_BYTES; left > 0; left = PIECE_BYTES - LastFragment.of(live).end()) {
+                transfer(client, left > 8 * PAGE_BYTES ? 200 : left > 1_024 ? 3 : 9);
+            }
+            before = rig.awaitEqual(1 + nextId);
+            log = crashed();
+        }
+        final LastFragment last = LastFragment.of(log);
+        assertTrue(last.offset < PIECE_BYTES && last.end() > PIECE_BYTES, last.offset + " to " + last.end());
+        if (isHalfDone) {
+            final byte[] written = new byte[PAGE_BYTES - last.end() % PAGE_BYTES];
+            Arrays.fill(written, (byte) 1);
+            try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
+                channel.write(ByteBuffer.wrap(written).put(0, last.bytes, 0, DataHeaderFlyweight.HEADER_LENGTH)
+                    .order(ByteOrder.LITTLE_ENDIAN).putInt(0, written.length + 32)
+                    .putInt(DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, last.end()), last.end());
+            }
         }
         startCrashed(before);
     }
