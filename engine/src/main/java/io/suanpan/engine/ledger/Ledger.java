@@ -75,7 +75,7 @@ public final class Ledger {
      * checkpoint, checks that debits equal credits.
      *
      * @param commands numbered and stamped
-     * @param results  receives one result for each command; it may end before the references that end the entry
+     * @param results  receives one result for each command. It may leave out the references at the end of the entry
      * @throws UnbalancedException if debits and credits differ; do not use the ledger after that
      */
     public void apply(final FrameWindow commands, final FrameWindow results) {

@@ -123,7 +123,10 @@ final class LogFrames {
         return at > last && isIncomplete(last, at) ? new End(base + last, true) : new End(base + at, false);
     }
 
-    /** A write stops between two pages. A whole frame can end with a page of zeros too, but its checksum fits. Other faults are damage. */
+    /**
+     * Returns true if a frame has a page of zeros and a wrong checksum, as an interrupted write leaves it. A wrong checksum alone means
+     * damage, and the replay reports it.
+     */
     private boolean isIncomplete(final int at, final int end) {
         if (!isData(at)) {
             return false;

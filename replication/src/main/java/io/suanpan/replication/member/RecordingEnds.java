@@ -7,6 +7,7 @@ import io.aeron.archive.codecs.RecordingDescriptorDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
+import io.suanpan.replication.recording.RecordedLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.MappedByteBuffer;
@@ -30,16 +31,15 @@ import org.slf4j.LoggerFactory;
  */
 final class RecordingEnds {
     private static final Logger LOG = LoggerFactory.getLogger(RecordingEnds.class);
-    private static final String CATALOG = "archive.catalog";
     private static final int ENTRY_HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
 
     private RecordingEnds() {}
 
     /** Gives every recording in a directory its end. No archive may run there. */
     static void store(final Path archive) throws IOException {
-        final Path file = archive.resolve(CATALOG);
+        final Path file = archive.resolve(RecordedLog.CATALOG);
         if (Files.isRegularFile(file) && Files.size(file) >= CatalogHeaderDecoder.BLOCK_LENGTH) {
-            final MappedByteBuffer catalog = IoUtil.mapExistingFile(file.toFile(), CATALOG);
+            final MappedByteBuffer catalog = IoUtil.mapExistingFile(file.toFile(), RecordedLog.CATALOG);
             try {
                 store(archive, new UnsafeBuffer(catalog));
                 catalog.force();

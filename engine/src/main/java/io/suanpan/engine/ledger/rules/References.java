@@ -85,7 +85,7 @@ public final class References {
         }
     }
 
-    /** Whether the results of the entry have a place for that of a reference. */
+    /** Returns true if the caller wants a result for this reference. */
     public boolean isAnswered(final UnsafeBuffer buffer, final int offset) {
         return results.count() == commands.count() || index(buffer, offset) < results.count();
     }
