@@ -169,11 +169,6 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     }
 
     @Override
-    public void markFirstEntry() {
-        ring.markFirstEntry();
-    }
-
-    @Override
     public void endEntry(final long ordinal) {
         ring.publish();
         covered.lazySet(ordinal);

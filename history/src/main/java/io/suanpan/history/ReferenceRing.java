@@ -38,7 +38,6 @@ final class ReferenceRing {
     private long[] fields;
     private byte[] texts;
     private boolean[] outlastsRow;
-    private boolean[] isFirstEntry;
     /** Buffer from which the newest reference was copied. */
     private UnsafeBuffer source;
     /** Its offset there, or {@link #NONE} if it is not open. */
@@ -86,7 +85,6 @@ final class ReferenceRing {
         if (texts == null) {
             fields = new long[CAPACITY * FIELDS];
             outlastsRow = new boolean[CAPACITY];
-            isFirstEntry = new boolean[CAPACITY];
             texts = new byte[CAPACITY * TEXT_BYTES];
         }
         final long number = added.getPlain();
@@ -95,7 +93,6 @@ final class ReferenceRing {
         fields[at(number) + ID_LO] = idLo;
         fields[at(number) + LEGS] = legs;
         outlastsRow[slot(number)] = false;
-        isFirstEntry[slot(number)] = false;
         buffer.getBytes(offset, texts, textAt(number), ReferenceFrames.MAX_BYTES);
         if (source != buffer) { // for most references, this saves the collector's memory fence
             source = buffer;
@@ -106,11 +103,6 @@ final class ReferenceRing {
     /** Notes that the open reference must be found without its row. The ledger's thread only. */
     void outlastRow() {
         outlastsRow[slot(added.getPlain())] = true;
-    }
-
-    /** Notes that the id of the open reference is that of its first attempt as an {@code entry}. The ledger's thread only. */
-    void markFirstEntry() {
-        isFirstEntry[slot(added.getPlain())] = true;
     }
 
     /** Shows the open reference to other threads, if there is one. The ledger's thread only. */
@@ -197,11 +189,6 @@ final class ReferenceRing {
 
     boolean outlastsRow(final long number) {
         return outlastsRow[slot(number)];
-    }
-
-    /** False = it is not, or nobody has checked. */
-    boolean isFirstEntry(final long number) {
-        return isFirstEntry[slot(number)];
     }
 
     /** Memory with all texts. */

@@ -94,9 +94,6 @@ final class ReferenceModel {
         buffer.putBytes(offset, leg.text.getBytes(StandardCharsets.UTF_8));
         if (log != null) {
             log.append(leg.timestamp, leg.id.lo(), leg.id.hi(), buffer, offset);
-            if (leg.timestamp % 2 == 0 && leg.id.equals(ReferenceIds.id("entry", leg.text, 1))) {
-                log.markFirstEntry();
-            }
         }
     }
 

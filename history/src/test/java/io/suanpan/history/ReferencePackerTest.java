@@ -1,13 +1,17 @@
 package io.suanpan.history;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.engine.stream.Seeds;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.ReferenceFrames;
+import io.suanpan.engine.stream.Seeds;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -29,13 +33,19 @@ class ReferencePackerTest {
     private ReferenceCatalog.OpenBlock pack(final List<byte[]> texts) {
         final long first = ring.added();
         for (int i = 0; i < texts.size(); i++) {
-            ring.open(1_000 + 16L * i, 3, i, -1, new UnsafeBuffer(Arrays.copyOf(texts.get(i), ReferenceFrames.MAX_BYTES)), 0);
-            if (i % 2 == 0) {
-                ring.markFirstEntry();
-            }
+            final Id128 id = i % 2 == 0 ? entryId(texts.get(i)) : new Id128(-1, i);
+            ring.open(1_000 + 16L * i, 3, id.lo(), id.hi(), new UnsafeBuffer(Arrays.copyOf(texts.get(i), ReferenceFrames.MAX_BYTES)), 0);
             ring.publish();
         }
         return packer.pack(first, texts.size(), HASH, 0, 0);
+    }
+
+    /** The bytes need not be UTF-8. */
+    private static Id128 entryId(final byte[] text) {
+        final MessageDigest sha256 = assertDoesNotThrow(() -> MessageDigest.getInstance("SHA-256"));
+        sha256.update("entry\n1\n".getBytes(StandardCharsets.UTF_8));
+        final ByteBuffer hash = ByteBuffer.wrap(sha256.digest(text));
+        return new Id128((hash.getLong() & ~0xF000L) | 0x8000, (hash.getLong() & -1L >>> 2) | Long.MIN_VALUE);
     }
 
     @Test

@@ -4,7 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.security.DigestException;
+import java.security.MessageDigest;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Calculator of the {@linkplain ReferenceIds ids that follow from a reference}. One thread; allocates nothing after construction. */
@@ -18,9 +19,7 @@ public final class ReferenceHasher {
     private static final int LAST = Operation.REVERSE.number();
     private static final byte[][] NAMES = new byte[ENTRY + 1][];
     private static final int MOST_PREFIX_BYTES = 16;
-    /** Bytes of a usual text, with at least one zero behind it. With any operation and attempt, it fits into one block. */
-    private static final int SHORT_BYTES = 5 * Long.BYTES;
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int DECIMAL = 10;
 
     static {
@@ -34,9 +33,10 @@ public final class ReferenceHasher {
     long lo;
     long hi;
 
-    private final Sha256Blocks sha256 = new Sha256Blocks(ReferenceIds.sha256());
-    /** The reference, with room for the operation and the attempt before it, and zeros behind it. */
-    private final byte[] lines = new byte[MOST_PREFIX_BYTES + 2 * Sha256Blocks.BYTES];
+    private final MessageDigest sha256 = ReferenceIds.sha256();
+    private final byte[] hash = new byte[sha256.getDigestLength()];
+    /** The reference, with room for the operation and the attempt before it. */
+    private final byte[] lines = new byte[MOST_PREFIX_BYTES + ReferenceFrames.MAX_BYTES];
 
     private int start;
     private int end = MOST_PREFIX_BYTES;
@@ -59,32 +59,10 @@ public final class ReferenceHasher {
         return isFound ? usual : NOT_DERIVED;
     }
 
-    /** Whether an id is that of the first attempt of one operation with a text. */
-    public boolean isFirstAttempt(final UnsafeBuffer buffer, final int at, final int operation, final long idLo, final long idHi) {
-        text(buffer, at);
-        return isId(operation, 1, idLo, idHi);
-    }
-
-    /** Name of an operation, as its ids hash it. The array is shared. */
-    static byte[] name(final int operation) {
-        return NAMES[operation];
-    }
-
-    /** Takes a text that has the form of {@link ReferenceFrames#TEXT}, for the next calculations. No branch depends on a usual length. */
+    /** Takes a text that has the form of {@link ReferenceFrames#TEXT}, for the next calculations. */
     void text(final UnsafeBuffer buffer, final int at) {
-        if (end > MOST_PREFIX_BYTES + SHORT_BYTES) {
-            Arrays.fill(lines, MOST_PREFIX_BYTES, end, (byte) 0);
-        }
-        int length = 0;
-        for (int from = 0; from < SHORT_BYTES; from += Long.BYTES) {
-            final long bytes = buffer.getLong(at + from, ByteOrder.LITTLE_ENDIAN);
-            WORDS.set(lines, MOST_PREFIX_BYTES + from, bytes);
-            length += Long.BYTES - (Long.numberOfLeadingZeros(bytes) >> 3);
-        }
-        if (length == SHORT_BYTES) {
-            length = ReferenceFrames.length(buffer, at, ReferenceFrames.MAX_BYTES);
-            buffer.getBytes(at, lines, MOST_PREFIX_BYTES, length);
-        }
+        final int length = ReferenceFrames.length(buffer, at, ReferenceFrames.MAX_BYTES);
+        buffer.getBytes(at, lines, MOST_PREFIX_BYTES, length);
         end = MOST_PREFIX_BYTES + length;
     }
 
@@ -99,9 +77,14 @@ public final class ReferenceHasher {
         if (operation != linesOperation || attempt != linesAttempt) {
             prefix(operation, attempt);
         }
-        sha256.hash(lines, start, end - start);
-        hi = ReferenceIds.hi(sha256.first);
-        lo = ReferenceIds.lo(sha256.second);
+        sha256.update(lines, start, end - start);
+        try {
+            sha256.digest(hash, 0, hash.length);
+        } catch (final DigestException e) {
+            throw new IllegalStateException("a SHA-256 has " + hash.length + " bytes", e);
+        }
+        hi = ReferenceIds.hi((long) WORDS.get(hash, 0));
+        lo = ReferenceIds.lo((long) WORDS.get(hash, Long.BYTES));
     }
 
     private void prefix(final int operation, final int attempt) {

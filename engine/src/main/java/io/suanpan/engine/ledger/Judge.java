@@ -108,7 +108,7 @@ final class Judge {
         feeRuleRules = new FeeRuleRules(books, batch, ruling);
         attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, confinement, ruling);
         walk = new LegWalk(books, idempotency);
-        references = new References(walk, recalls);
+        references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
         nameRules = new NameRules(books);
         writer = new ResultWriter(books, ruling);

@@ -69,12 +69,6 @@ public interface ReferenceLog {
     default void outlastRow() {}
 
     /**
-     * Notes that the id which was appended last follows from its reference, as the first attempt of an {@code entry}. The log can then
-     * spare a hash. The ledger's thread only.
-     */
-    default void markFirstEntry() {}
-
-    /**
      * Ends a journal entry. Its references are found from now on. The ledger's thread only.
      *
      * @param ordinal of the ledger's last record; the references of all records up to it were appended

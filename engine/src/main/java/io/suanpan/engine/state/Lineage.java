@@ -1,6 +1,5 @@
 package io.suanpan.engine.state;
 
-import io.suanpan.engine.api.Internal;
 import java.time.Instant;
 import java.util.HexFormat;
 
@@ -37,12 +36,6 @@ public record Lineage(long identity, long epoch, long keptSequence, long keptTim
     /** The identity as 16 hexadecimal digits. */
     public String identityText() {
         return text(identity);
-    }
-
-    /** Number that differs between two ledgers, and changes with each restore. */
-    @Internal
-    public long mark() {
-        return identity ^ epoch;
     }
 
     /** Whether both identities are known, and differ. */

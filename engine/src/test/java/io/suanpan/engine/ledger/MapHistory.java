@@ -26,7 +26,6 @@ public final class MapHistory implements RecordHistory {
     private long written;
     private long lost;
     private long found;
-    private long sifted;
     private long keptSinceNs;
     private long unreadableNs;
     private boolean hasLost;
@@ -168,11 +167,6 @@ public final class MapHistory implements RecordHistory {
         return lost == 0 && !hasLost ? 0 : LOST;
     }
 
-    /** Number of ids that {@link #sift} was asked for. */
-    public synchronized long sifted() {
-        return sifted;
-    }
-
     /** Lets {@link #sift} pass every id. Otherwise it passes as few as it may. */
     public synchronized void dropFilter() {
         hasFilter = false;
@@ -180,7 +174,6 @@ public final class MapHistory implements RecordHistory {
 
     @Override
     public synchronized long sift(final long[] ids, final int count, final long upTo) {
-        sifted += count;
         long passed = 0;
         for (int id = 0; id < count; id++) {
             final List<Long> all = ordinals.getOrDefault(new Id128(ids[SIFTED_WORDS * id + 1], ids[SIFTED_WORDS * id]), List.of());
@@ -199,11 +192,6 @@ public final class MapHistory implements RecordHistory {
     @Override
     public synchronized long keptSinceNs() {
         return keptSinceNs;
-    }
-
-    @Override
-    public synchronized String forgetting() {
-        return keptSinceNs == 0 ? null : "its history lacks some records";
     }
 
     private long last() {

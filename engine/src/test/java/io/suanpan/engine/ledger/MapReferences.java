@@ -1,9 +1,7 @@
 package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.ReferenceFrames;
-import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.log.ReferenceLog;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,30 +13,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class MapReferences implements ReferenceLog {
     private final Map<Long, Map.Entry<String, Id128>> records = new TreeMap<>();
 
-    private Map.Entry<String, Id128> last;
-    private int marked;
-
     @Override
     public synchronized void append(
         final long timestamp, final long idLo, final long idHi, final UnsafeBuffer buffer, final int offset) {
         final byte[] text = new byte[ReferenceFrames.MAX_BYTES];
         buffer.getBytes(offset, text);
-        last = Map.entry(new String(text, StandardCharsets.UTF_8).replace("\0", ""), new Id128(idHi, idLo));
-        records.put(timestamp, last);
-    }
-
-    /** Checks the mark by the bits that all legs of a payment share. */
-    @Override
-    public synchronized void markFirstEntry() {
-        if (!LegIds.mayBeLaterLeg(ReferenceIds.id("entry", last.getKey(), 1).hi(), LegIds.leg(last.getValue(), 2).hi())) {
-            throw new AssertionError(last + " is no first entry");
-        }
-        marked++;
-    }
-
-    /** Number of marks. */
-    public synchronized int marked() {
-        return marked;
+        records.put(timestamp, Map.entry(new String(text, StandardCharsets.UTF_8).replace("\0", ""), new Id128(idHi, idLo)));
     }
 
     @Override

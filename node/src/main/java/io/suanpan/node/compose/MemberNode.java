@@ -59,7 +59,6 @@ public final class MemberNode extends WatchedNode {
         this.readyLagBytes = settings.cluster().readyLagBytes();
         this.client = new ClusterClient(settings.cluster().client(), sessions);
         client.reportDisk(context.memberId(), disk().isBelowReserve());
-        client.searchIn(member.host());
         member.host().source(new WayToLeader());
         trim = JournalTrim.watching(settings, context.directory(), member::journaled);
     }

@@ -50,9 +50,6 @@ final class ClientAgent implements ClusterSession.Events {
     private int preparedBytes;
     private long gapAt;
     private long keepAliveDueNs;
-    /** Null = the client is not that of a member. */
-    volatile OwnHistory own;
-
     private volatile long closeDeadlineNs;
     private volatile boolean isToClose;
     private volatile boolean isOver;
@@ -210,9 +207,7 @@ final class ClientAgent implements ClusterSession.Events {
             prepared = correlationId;
             intake.commands(frames, inFlight.first(correlationId), inFlight.count(correlationId));
             if (seen.takesPackedMessages()) {
-                final int packed = IngressMessage.putPacked(message, correlationId, frames, packer);
-                final OwnHistory history = own;
-                preparedBytes = history == null ? packed : history.addFindings(frames, message, packed);
+                preparedBytes = IngressMessage.putPacked(message, correlationId, frames, packer);
             } else {
                 preparedBytes = IngressMessage.putCommandsHeader(message, 0, correlationId, frames.count());
                 frames.copyTo(message, IngressMessage.HEADER_BYTES);

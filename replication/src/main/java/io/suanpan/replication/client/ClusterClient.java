@@ -4,7 +4,6 @@ import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ring.Intake;
-import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
@@ -103,12 +102,6 @@ public final class ClusterClient implements Submitter, AutoCloseable {
     @Internal
     public void reportDisk(final int memberId, final boolean isFull) {
         agent.disks.own(isFull ? memberId : DiskNotice.NONE);
-    }
-
-    /** Searches the history of this process's member for the references in each message, so that the others need not. Any thread. */
-    @Internal
-    public void searchIn(final LedgerHost member) {
-        agent.own = new OwnHistory(member::history, member::lineage);
     }
 
     /** Counters and state of the client. The object is always the same, and shows the current values. */

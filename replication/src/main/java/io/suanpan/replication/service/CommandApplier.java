@@ -261,8 +261,7 @@ public final class CommandApplier {
             applyEntry(commandWindow.wrap(commands, count), resultWindow.wrap(results, count));
         }
         if (oldRecords != null) {
-            final boolean isOfMember = Principal.isOperator(caller.principal()) && message.hasFindingsOf(ledger.lineage());
-            oldRecords.apply(commands, batches, isOfMember ? message : null, needsOldRecords, results, !isShortened);
+            oldRecords.apply(commands, batches, needsOldRecords, results, !isShortened);
         }
         progress.publish(ledger, logPosition);
         final int answered = isShortened ? removeResultsOfReferences() : count;

@@ -63,6 +63,7 @@ final class OldRecords {
 
     private UnsafeBuffer results;
     private boolean isNeeded;
+    private boolean isGuessed;
     /** Frames of the current group that may name a record. */
     private int mayBeKnown;
 
@@ -95,16 +96,15 @@ final class OldRecords {
      * Applies batches of a message after the records that they need. One pass is usually enough. It repeats batches
      * whose records have left memory again meanwhile, because very many holds expired.
      *
-     * @param found          message whose findings count; null = there are none
      * @param isNew          true = apply all batches; false = only those that the ledger refused because records are missing
      * @param target         receives the results, each at the index of its command
      * @param withReferences false = it may leave out the results of references
      */
     void apply(
-        final UnsafeBuffer commands, final MessageBatches batches, final IngressMessage found, final boolean isNew,
-        final UnsafeBuffer target, final boolean withReferences) {
+        final UnsafeBuffer commands, final MessageBatches batches, final boolean isNew, final UnsafeBuffer target,
+        final boolean withReferences) {
         results = target;
-        boolean isGuessed = false;
+        isGuessed = false;
         message.wrap(commands, batches.start(batches.count()));
         boolean isFirst = isNew;
         boolean isComplete = false;
@@ -113,10 +113,6 @@ final class OldRecords {
             final long upTo = recalls.upTo();
             for (int batch = 0; batch < batches.count(); batch++) {
                 if (isFirst || ResultFrame.resultCode(target, batches.start(batch) * ResultFrame.BYTES) == NEEDED) {
-                    if (!isGuessed) {
-                        isGuessed = true;
-                        guess(batches, found);
-                    }
                     final int end = batches.start(batch + 1);
                     add(commands, batches.start(batch), withReferences ? end : batches.firstReference(batch), end, upTo);
                     isComplete = false;
@@ -127,21 +123,11 @@ final class OldRecords {
         }
     }
 
-    /** Gives each reference of the message its finding, and its guessed ids if they must be searched. */
-    private void guess(final MessageBatches batches, final IngressMessage found) {
-        messageGuesses.replace(0, message.count(), null, 0);
-        if (found != null) {
-            recalls.findings().begin(found.searched());
-            for (int batch = 0, next = 0; batch < batches.count(); batch++) {
-                for (int i = batches.firstReference(batch); i < batches.start(batch + 1); i++) {
-                    messageGuesses.finding(i, found.finding(next++));
-                }
-            }
-        }
-        guesser.guessUnclear(message, messageGuesses, recalls.findings());
-    }
-
     private void add(final UnsafeBuffer commands, final int first, final int answeredEnd, final int end, final long upTo) {
+        if (!isGuessed) {
+            isGuessed = true;
+            guesser.guess(message, 0, message.count(), messageGuesses);
+        }
         isNeeded = false;
         named.begin(recalls.rules(), reader);
         for (int group = first; group < end; group += IdSieve.GROUP) {

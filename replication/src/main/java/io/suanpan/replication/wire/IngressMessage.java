@@ -4,9 +4,6 @@ import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.ledger.rules.Finder;
-import io.suanpan.engine.ledger.rules.Findings;
-import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.PackedFrames;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -28,8 +25,8 @@ import org.agrona.MutableDirectBuffer;
  *               batch has the mark {@link CommandFrame#END_OF_BATCH}, and no frame has another mark
  * </pre>
  *
- * <p>The client of a member can end a packed message with {@link Findings}: 4 bytes for each frame of the operation {@code reference}, then
- * 8 bytes for the last record of the history that it has searched, and 8 bytes for the {@link Lineage#mark mark} of its books.
+ * <p>A member of format 3 can end a packed message with findings, the results of its own search for order numbers: 4 bytes for each
+ * frame of the operation {@code reference}, and 16 more. This build skips them, because every member searches its own history.
  *
  * <p>A flyweight: wrap it over the next message instead of keeping it. Single thread; does not allocate.
  */
@@ -93,30 +90,6 @@ public final class IngressMessage {
         putCommandsHeader(target, 0, correlationId, frames.count());
         target.putShort(KIND_OFFSET, (short) PACKED, ORDER);
         return packer.pack(frames, target, HEADER_BYTES);
-    }
-
-    /**
-     * Adds the last findings of a finder to the {@link #PACKED} message at the start of a buffer, if it then is no longer than unpacked.
-     *
-     * @param end   size of the message in bytes
-     * @param count number of the findings
-     * @param books lineage of the searched history
-     * @return its size now
-     */
-    @Internal
-    public static int putFindings(final MutableDirectBuffer target, final int end, final Finder finder, final int count,
-        final Lineage books) {
-        final int search = end + count * Integer.BYTES;
-        if (count == 0 || search + SEARCH_BYTES > bytes(target.getInt(COUNT_OFFSET, ORDER))) {
-            return end;
-        }
-        target.putInt(FINDINGS_OFFSET, count, ORDER);
-        for (int i = 0; i < count; i++) {
-            target.putInt(end + i * Integer.BYTES, finder.finding(i), ORDER);
-        }
-        target.putLong(search, finder.searched(), ORDER);
-        target.putLong(search + Long.BYTES, books.mark(), ORDER);
-        return search + SEARCH_BYTES;
     }
 
     /**
@@ -185,24 +158,6 @@ public final class IngressMessage {
     @Internal
     public int findings() {
         return buffer.getInt(offset + FINDINGS_OFFSET, ORDER);
-    }
-
-    /** One of them, by its index. */
-    @Internal
-    public int finding(final int index) {
-        return buffer.getInt(offset + length - SEARCH_BYTES - (findings() - index) * Integer.BYTES, ORDER);
-    }
-
-    /** Last record of the history in which the findings were made. */
-    @Internal
-    public long searched() {
-        return buffer.getLong(offset + length - SEARCH_BYTES, ORDER);
-    }
-
-    /** Whether the message has findings that were made in the history of these books. */
-    @Internal
-    public boolean hasFindingsOf(final Lineage books) {
-        return findings() > 0 && buffer.getLong(offset + length - Long.BYTES, ORDER) == books.mark();
     }
 
     private int framesEnd() {

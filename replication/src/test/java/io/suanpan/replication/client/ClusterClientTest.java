@@ -11,19 +11,15 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.Role;
-import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
-import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
-import io.suanpan.engine.ledger.MapHistory;
-import io.suanpan.engine.ring.LedgerHost;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.replication.client.ClusterSession.Offer;
@@ -162,27 +158,6 @@ class ClusterClientTest {
             assertEquals(cluster.ledger().sequence(), client.status().lastSequence());
         }
         assertEquals(0, client.status().inFlight());
-    }
-
-    @Test
-    void shouldSendTheFindingsOfItsMemberOnceThatHasAHistory() {
-        final LedgerHost member = new LedgerHost(16, 1 << 13, () -> {}, null);
-        client.searchIn(member);
-        open();
-        for (int message = 1; message <= 2; message++) {
-            final Command order = Command.of(Operation.TRANSFER).id(ReferenceIds.id("entry", "N-" + message, 1)).debitAccountId(1)
-                .creditAccountId(2).amount(5).ledger(156).code(1).build();
-            final CommandBatch batch = new CommandBatch(2);
-            order.encode(batch);
-            final Answer answer = submit(batch.reference(0, "N-" + message));
-            work();
-            cluster.applyAndAnswer(message);
-            work();
-
-            assertEquals(List.of(OK), answer.codes());
-            assertEquals(message == 2, FakeCluster.message(cluster.sent.get(message)).hasFindingsOf(cluster.ledger().lineage()));
-            member.start(cluster.ledger(), new MapHistory(), 0);
-        }
     }
 
     private List<ResultCode> pay(final long firstId) {

@@ -3,7 +3,6 @@ package io.suanpan.replication.service;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.AccountFlags;
@@ -17,15 +16,12 @@ import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
-import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import io.suanpan.replication.wire.MessageRefusal;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -33,12 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The findings of the member that sends a message spare all members searches, and change no answer and no journal. */
+/** Logs of format 3 hold findings. They change no answer and no journal, even if they are wrong. */
 class FindingsTest {
     private static final long PENNILESS = 4;
     private static final int ORDERS = 300;
-    /** Orders from "new-0" on whose ids happen to contain a time. These are not sifted. */
-    private static final int WITH_TIME = 23;
 
     private HistoryMember member = new HistoryMember(100, 0);
     private long messages;
@@ -61,7 +55,7 @@ class FindingsTest {
     }
 
     private UnsafeBuffer found(final UnsafeBuffer plain) {
-        return Messages.found(plain, member.history, member.ledger.lineage());
+        return Messages.found(plain, member.ledger.lineage());
     }
 
     private static List<UnsafeBuffer> send(final HistoryMember target, final UnsafeBuffer message, final long principal) {
@@ -99,42 +93,32 @@ class FindingsTest {
         }
     }
 
-    /**
-     * The findings are made up to eight messages before they are used. One member gets none, one gets them only later, and one now and
-     * then. Their histories differ in what they have written, and in what their filters pass.
-     */
+    /** The histories of the members differ in what they have written, and in what their filters pass. */
     @ParameterizedTest
     @CsvSource({"100", "33000", "37200"})
     void shouldAnswerAndJournalAsWithoutFindings(final int inMemory) {
         final Random random = new Random(Seeds.next(FindingsTest.class));
         member = new HistoryMember(inMemory, 0);
         final HistoryMember without = new HistoryMember(inMemory, 0);
-        final List<HistoryMember> late = List.of(new HistoryMember(inMemory, 0), new HistoryMember(inMemory, 0));
-        begin(member, without, late.get(0), late.get(1));
-        late.get(1).history.dropFilter();
-        final Queue<UnsafeBuffer[]> waiting = new ArrayDeque<>();
+        final HistoryMember unfiltered = new HistoryMember(inMemory, 0);
+        begin(member, without, unfiltered);
+        unfiltered.history.dropFilter();
         for (int step = 0; step < 1_500; step++) {
             final UnsafeBuffer plain = Messages.of(++messages, batches(random, step));
-            waiting.add(new UnsafeBuffer[] {Messages.packed(plain), found(plain)});
-            while (waiting.size() > random.nextInt(9)) {
-                final UnsafeBuffer[] forms = waiting.remove();
-                final List<UnsafeBuffer> expected = send(without, forms[0], Principal.ANYONE);
-                assertNull(last(expected).refusal());
-                assertEquals(expected, send(member, forms[1], Principal.ANYONE));
-                assertEquals(expected, send(late.get(0), forms[step < 700 ? 0 : 1], Principal.ANYONE));
-                assertEquals(expected, send(late.get(1), forms[random.nextInt(2)], Principal.ANYONE));
-            }
+            final List<UnsafeBuffer> expected = send(without, Messages.packed(plain), Principal.ANYONE);
+            assertNull(last(expected).refusal());
+            assertEquals(expected, send(member, found(plain), Principal.ANYONE));
+            assertEquals(expected, send(unfiltered, found(plain), Principal.ANYONE));
             if (random.nextInt(10) == 0) {
                 member.history.force();
             }
         }
 
-        for (final HistoryMember each : List.of(member, late.get(0), late.get(1))) {
+        for (final HistoryMember each : List.of(member, unfiltered)) {
             assertArrayEquals(without.journal.toArray(), each.journal.toArray());
             assertEquals(without.ledger.digest(), each.ledger.digest());
         }
         assertEquals(member.ledger.digest(), member.replayed().digest());
-        assertTrue(member.history.references().marked() > ORDERS);
     }
 
     /** Numbers come again soon, or after they have left the memory. */
@@ -176,54 +160,12 @@ class FindingsTest {
         };
     }
 
-    /** Legs, declines, refunds and holds of earlier messages are no strays, although the sender's history lacks them. */
     @Test
-    void shouldSearchOnlyTheOwnIdOfEachOrder() {
+    void shouldNotPayANumberAgainThatAFindingCallsNew() {
         begin(member);
-        final List<Command> mixed = new ArrayList<>();
-        for (int i = 0; i < ORDERS; i++) {
-            mixed.add(pay("paid-" + i));
-            mixed.add(pay("declined-" + i).toBuilder().debitAccountId(PENNILESS).build());
-            mixed.add(Command.of(Operation.REFUND).reference(pay("first-" + i).id()).amount(500).flags(TransferFlags.PROPORTIONAL)
-                .merchantReference("refund-" + i).build());
-            mixed.addAll(Payment.of("legs-" + i, 1, payment(Operation.TRANSFER).build(), payment(Operation.TRANSFER).build()).commands());
-        }
-        mixed.add(payment(Operation.HOLD).merchantReference("hold").build());
-        final UnsafeBuffer earlier = found(message(mixed));
-        final UnsafeBuffer orders = found(message(IntStream.range(0, 4 * ORDERS).mapToObj(i -> pay("new-" + i)).toList()));
-        send(member, earlier, Principal.ANYONE);
-        final long sifted = member.history.sifted();
-
-        assertEquals(ResultCode.OK, firstCode(orders, Principal.ANYONE));
-
-        assertEquals(4 * ORDERS - WITH_TIME, member.history.sifted() - sifted);
-    }
-
-    /** The findings are of a history that is as long as the member's, and lacks the other form. */
-    @ParameterizedTest
-    @CsvSource({"0, 0, TRANSACT", "1, 0, OPERATE", "0, 1, OPERATE"})
-    void shouldIgnoreTheFindingsOfClientsAndOfOtherBooks(final long identity, final long epoch, final Role role) {
-        final HistoryMember foreign = new HistoryMember(100, 0);
-        begin(member, foreign);
         send(member, message(List.of(payment(Operation.TRANSFER).merchantReference("A").build())), Principal.ANYONE);
-        send(foreign, message(List.of(payment(Operation.TRANSFER).merchantReference("B").build())), Principal.ANYONE);
-        foreign.history.force();
-        final Lineage books = new Lineage(member.ledger.lineage().identity() + identity, epoch, 0, 0, false);
 
-        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS,
-            firstCode(Messages.found(message(List.of(pay("A"))), foreign.history, books), Principal.of(0, role)));
-    }
-
-    /** The ledger keeps an open hold whose row is deleted. */
-    @Test
-    void shouldFindNothingInAHistoryThatHasDeletedRows() {
-        begin(member);
-        final UnsafeBuffer plain = message(List.of(pay("A")));
-        assertTrue(found(plain).capacity() > Messages.packed(plain).capacity());
-
-        member.history.deleteBefore(1);
-
-        assertEquals(Messages.packed(plain), found(plain));
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS, firstCode(found(message(List.of(pay("A")))), Principal.of(0, Role.OPERATE)));
     }
 
     @Test

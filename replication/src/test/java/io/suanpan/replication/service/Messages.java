@@ -7,11 +7,11 @@ import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.ledger.rules.Finder;
-import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.PackedFrames;
 import io.suanpan.replication.wire.IngressMessage;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -47,13 +47,21 @@ final class Messages {
             new PackedFrames(message.count())));
     }
 
-    /** The same message as a member sends it: packed, and with the findings that it makes in a history. */
-    static UnsafeBuffer found(final UnsafeBuffer plain, final RecordHistory history, final Lineage books) {
+    /** The same message as a member of format 3 sends it, with the findings that no history knows any of its order numbers. */
+    static UnsafeBuffer found(final UnsafeBuffer plain, final Lineage books) {
         final UnsafeBuffer packed = packed(plain);
-        final UnsafeBuffer target = new UnsafeBuffer(packed.byteArray());
-        final Finder finder = new Finder();
-        final int count = finder.find(frames(plain), history);
-        return new UnsafeBuffer(target, 0, IngressMessage.putFindings(target, packed.capacity(), finder, count, books));
+        final ByteBuffer target = ByteBuffer.wrap(packed.byteArray()).order(ByteOrder.LITTLE_ENDIAN).position(packed.capacity());
+        final FrameWindow frames = frames(plain);
+        int count = 0;
+        for (int i = 0; i < frames.count(); i++) {
+            if (CommandFrame.operation(frames.buffer(), frames.offset(i)) == Operation.REFERENCE.number()) {
+                target.putInt(3).putInt(20, ++count);
+            }
+        }
+        if (count > 0) {
+            target.putLong(Long.MAX_VALUE).putLong(books.identity() ^ books.epoch());
+        }
+        return new UnsafeBuffer(packed.byteArray(), 0, target.position());
     }
 
     private static FrameWindow frames(final UnsafeBuffer plain) {

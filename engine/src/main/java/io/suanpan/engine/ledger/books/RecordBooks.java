@@ -25,8 +25,6 @@ public final class RecordBooks {
     private static final int REFRESHED_AT_ONCE = 1 << 12;
     private static final long[] NO_BALANCES = new long[RecordTable.BALANCES];
 
-    public final RecentStrays strays;
-
     private final RecordTable records;
     private final ChangedRecords changed;
     private final HoldTable holds;
@@ -49,7 +47,6 @@ public final class RecordBooks {
         final BookSizes sizes, final RecordTable records, final HoldTable holds, final IdIndex ids, final Retention retention,
         final StateDigest digest, final UndoLog undo) {
         this.records = records;
-        this.strays = new RecentStrays(records);
         this.changed = new ChangedRecords(records);
         this.holds = holds;
         this.ids = ids;
@@ -133,7 +130,6 @@ public final class RecordBooks {
         ids.add(hash, record);
         digest.enter(StateDigest.record(records.words, at));
         retention.onRecord(records.words, at);
-        strays.onRecord(at);
     }
 
     /** Notes that a burnt id has its next attempt. */

@@ -75,12 +75,9 @@ public final class Attempts {
         final int reference = batch.reference(offset);
         if (reference == OpenBatch.NONE) {
             derived.clear();
+        } else if (AttemptIds.isGuessed(buffer, offset) && firstPayments.isAlone(reference)) {
+            return ResultCode.OK;
         } else {
-            final int finding = recalls.finding(buffer, batch.entry().offset(reference));
-            recalls.findings().onCommand(finding, buffer, offset);
-            if (isAlone(buffer, offset, reference, finding)) {
-                return ResultCode.OK;
-            }
             derived.derive(buffer, offset, batch.entry().offset(reference));
             ResultCode code = judgeForms(buffer, offset, now);
             code = code == ResultCode.OK ? judgeEarlier(buffer, offset, now) : code;
@@ -112,11 +109,6 @@ public final class Attempts {
     /** Ends a chain that has left no trace. */
     public void onUndone() {
         claimed = 0;
-    }
-
-    /** Whether a command is the first attempt of a payment whose reference certainly leads to no other record. */
-    private boolean isAlone(final UnsafeBuffer buffer, final int offset, final int reference, final int finding) {
-        return AttemptIds.isGuessed(buffer, offset) && (recalls.findings().clears(finding) || firstPayments.isAlone(reference));
     }
 
     private ResultCode judgeForms(final UnsafeBuffer buffer, final int offset, final long now) {

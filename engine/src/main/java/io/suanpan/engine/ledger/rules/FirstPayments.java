@@ -3,7 +3,6 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.command.ReferenceLanes;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
 
@@ -12,7 +11,7 @@ import io.suanpan.engine.ledger.books.Mixing;
  * prepares a group of payments, so that their searches wait for the memory together. It never changes a result.
  */
 final class FirstPayments {
-    private static final int GROUP = ReferenceLanes.MOST;
+    private static final int GROUP = 256;
     private static final int IDS = FrameGuesses.IDS;
     /** Payments whose memory is read together: so few that it is still in the nearest caches when they are judged. */
     private static final int AHEAD = 64;
@@ -75,9 +74,8 @@ final class FirstPayments {
         for (int place = 0; place < count; place++) {
             final int at = areGiven ? entry.offset(from + place) >> CommandFrame.SHIFT : place;
             isGuessed[place] = source.has(at);
-            for (int which = 0; which < IDS; which++) {
-                hashes[IDS * place + which] = isGuessed[place] ? Mixing.mix(source.lo(at, which), source.hi(at, which)) : 0;
-            }
+            hashes[IDS * place] = Mixing.mix(source.lo(at, AttemptIds.OTHER_FORM), source.hi(at, AttemptIds.OTHER_FORM));
+            hashes[IDS * place + 1] = Mixing.mix(source.lo(at, AttemptIds.NEXT), source.hi(at, AttemptIds.NEXT));
         }
         touched = 0;
     }

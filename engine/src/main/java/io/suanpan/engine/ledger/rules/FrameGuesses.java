@@ -1,11 +1,11 @@
 package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.AttemptIds;
+import java.util.Arrays;
 
 /**
  * {@linkplain AttemptIds#guess Guessed ids} of first payments, each at the place of its reference among some frames. They travel beside
- * a batch, so that the rules need not hash what the search of the history has hashed. An empty place only costs that time. In a
- * cluster, a place can also have a {@linkplain Findings finding}.
+ * a batch, so that the rules need not hash what the search of the history has hashed. An empty place only costs that time.
  *
  * <p>The owner of a frame owns its place. Allocates nothing after construction.
  */
@@ -15,16 +15,11 @@ public final class FrameGuesses {
 
     private static final int WORDS = 2 * IDS;
 
-    private static final int HAS_IDS = Integer.MIN_VALUE;
-
     private final long[] words;
-    /** For each place: its finding, and {@link #HAS_IDS}. */
-    private final int[] marks;
 
     /** Creates empty places for a number of frames. */
     public FrameGuesses(final int frames) {
         words = new long[WORDS * frames];
-        marks = new int[frames];
     }
 
     /**
@@ -34,29 +29,21 @@ public final class FrameGuesses {
      * @param from   its first place that is taken
      */
     public void replace(final int first, final int count, final FrameGuesses source, final int from) {
-        int place = first;
-        for (int i = from; i < from + count; i++) {
-            marks[place] = source == null ? 0 : source.marks[i];
-            if (has(place)) {
-                System.arraycopy(source.words, WORDS * i, words, WORDS * place, WORDS);
-            }
-            place = place + 1 == marks.length ? 0 : place + 1;
+        final int at = WORDS * first;
+        final int untilEnd = Math.min(WORDS * count, words.length - at);
+        final int rest = WORDS * count - untilEnd;
+        if (source == null) {
+            Arrays.fill(words, at, at + untilEnd, 0);
+            Arrays.fill(words, 0, rest, 0);
+        } else {
+            System.arraycopy(source.words, WORDS * from, words, at, untilEnd);
+            System.arraycopy(source.words, WORDS * from + untilEnd, words, 0, rest);
         }
     }
 
     /** Whether a place has ids. */
     public boolean has(final int place) {
-        return (marks[place] & HAS_IDS) != 0;
-    }
-
-    /** Gives an empty place a finding. */
-    public void finding(final int place, final int finding) {
-        marks[place] = finding & ~HAS_IDS;
-    }
-
-    /** Finding of a place; {@link Findings#NONE} = it has none. */
-    int finding(final int place) {
-        return marks[place] & ~HAS_IDS;
+        return words[WORDS * place] != 0; // a derived id has the bits of its variant there
     }
 
     /** Low half of one of a place's ids. */
@@ -70,7 +57,6 @@ public final class FrameGuesses {
     }
 
     void put(final int place, final int which, final long lo, final long hi) {
-        marks[place] |= HAS_IDS;
         words[WORDS * place + 2 * which] = lo;
         words[WORDS * place + 2 * which + 1] = hi;
     }

@@ -27,24 +27,11 @@ public final class IdSieve {
     private final int[] places = new int[Long.SIZE];
     /** Frame of each id, as a set. */
     private final int[] owners = new int[Long.SIZE];
-    /** Null = the places have none. */
-    private final Findings findings;
-
     private int count;
     /** Frames whose ids are not among these. */
     private int untested;
     /** Receives the values of the reads, so that the compiler does not remove them. */
     long sink;
-
-    /** Creates a sieve for any thread. */
-    public IdSieve() {
-        this(null);
-    }
-
-    /** Creates a sieve for the ledger's thread, which leaves out the references that findings clear. */
-    IdSieve(final Findings findings) {
-        this.findings = findings;
-    }
 
     /**
      * Takes the ids of the group that begins at a frame. The frames need not be checked yet.
@@ -61,7 +48,7 @@ public final class IdSieve {
             if (guesses != null && guesses.has(i)) {
                 add(guesses.lo(i, AttemptIds.OTHER_FORM), guesses.hi(i, AttemptIds.OTHER_FORM), frame);
                 add(guesses.lo(i, AttemptIds.NEXT), guesses.hi(i, AttemptIds.NEXT), frame);
-            } else if (findings == null || !findings.clears(guesses.finding(i))) {
+            } else {
                 addOwn(buffer, commands.offset(i), frame, pastNs);
             }
         }

@@ -33,8 +33,7 @@ public final class Recalls {
 
     private final Books books;
     private final long[] record = new long[RecordHistory.ROW];
-    private final Findings findings;
-    private final IdSieve sieve;
+    private final IdSieve sieve = new IdSieve();
     private final NamedRecords named = new NamedRecords();
     private final NamedRecords.Visitor guard = this::guard;
 
@@ -53,8 +52,6 @@ public final class Recalls {
 
     public Recalls(final Books books) {
         this.books = books;
-        findings = new Findings(books.recordBooks.strays);
-        sieve = new IdSieve(findings);
     }
 
     /** Sets where {@link #find} searches. */
@@ -72,17 +69,6 @@ public final class Recalls {
     @SuppressWarnings("ReferenceEquality") // the places belong to one memory, not to equal bytes
     FrameGuesses guessesOf(final UnsafeBuffer memory) {
         return memory == frames ? ofFrames : null;
-    }
-
-    /** Judge of the findings at those places. */
-    public Findings findings() {
-        return findings;
-    }
-
-    /** Finding for a reference in some memory; {@link Findings#NONE} = it has none. */
-    int finding(final UnsafeBuffer memory, final int reference) {
-        final FrameGuesses places = guessesOf(memory);
-        return places == null ? Findings.NONE : places.finding(reference >> CommandFrame.SHIFT);
     }
 
     /** Examines the batch that starts at a command. Returns the index after its last command. */

@@ -24,15 +24,13 @@ public final class References {
     private static final int PAY = Operation.PAY.number();
 
     private final LegWalk walk;
-    private final Recalls recalls;
 
     private FrameWindow commands;
     private FrameWindow results;
     private ReferenceLog log;
     private long frames;
 
-    public References(final LegWalk walk, final Recalls recalls) {
-        this.recalls = recalls;
+    public References(final LegWalk walk) {
         this.walk = walk;
     }
 
@@ -69,15 +67,11 @@ public final class References {
             }
             if (code == OK && CommandFrame.operation(buffer, command) == PAY && ResultFrame.legs(results.buffer(), result) > 0) {
                 takePayment(buffer, command, ResultFrame.legs(results.buffer(), result), offset);
-                passFinding(buffer, offset);
             } else if (code == OK && CommandFrame.mostLegs(buffer, command) > 1) {
                 takeLegs(buffer, command, offset);
             } else if (code == OK || ResultCode.ofNumber(code).isTransient() || (i == first && isBurntAsPayment(buffer, command, code))) {
                 log.append(CommandFrame.timestamp(buffer, command), CommandFrame.idLo(buffer, command),
                     CommandFrame.idHi(buffer, command), buffer, offset + ReferenceFrames.TEXT);
-                if (i == first) {
-                    passFinding(buffer, offset);
-                }
                 if (CommandFrame.operation(buffer, command) == HOLD) {
                     log.outlastRow();
                 }
@@ -92,13 +86,6 @@ public final class References {
 
     private int index(final UnsafeBuffer buffer, final int offset) {
         return (int) (CommandFrame.sequence(buffer, offset) - CommandFrame.sequence(buffer, commands.offset(0)));
-    }
-
-    /** Passes on what is known about the id of the command that a reference belongs to. */
-    private void passFinding(final UnsafeBuffer buffer, final int reference) {
-        if (Findings.isEntry(recalls.finding(buffer, reference))) {
-            log.markFirstEntry();
-        }
     }
 
     /** As {@link #takeLegs}, without a search: the legs of a {@code pay} take the nanoseconds up to its timestamp, in their order. */

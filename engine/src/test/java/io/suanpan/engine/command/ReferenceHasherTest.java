@@ -9,37 +9,26 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ids that are hashed together are those of the JDK's SHA-256. The campaign runs until the compiler has made the vector loops. */
+/** The hasher gives the ids that clients derive. */
 @Tag(Campaign.SCALED)
-class ReferenceLanesTest {
+class ReferenceHasherTest {
     private static final int SLOT = 128;
     private static final Operation[] OPERATIONS = {Operation.PAY, Operation.TRANSFER, Operation.HOLD, Operation.CAPTURE, Operation.RELEASE,
         Operation.INCREMENT, Operation.REFUND, Operation.REVERSE};
 
     private final Random random = new Random(30);
 
-    @ParameterizedTest
-    @CsvSource({"true, 256", "true, 255", "true, 64", "true, 63", "true, 1", "false, 256"})
-    void shouldGiveTheIdsOfEveryLengthOperationAndAttempt(final boolean usesLanes, final int size) {
-        final ReferenceLanes lanes = new ReferenceLanes(usesLanes);
-        final String[] texts = new String[size];
-        for (int round = 0; round < Campaign.size(27, 108); round++) {
-            final UnsafeBuffer buffer = new UnsafeBuffer(new byte[SLOT * size]);
-            lanes.begin(buffer);
-            for (int lane = 0; lane < size; lane++) {
-                texts[lane] = text(1 + (round + lane) % ReferenceFrames.MAX_BYTES);
-                buffer.putBytes(SLOT * lane + 1, texts[lane].getBytes(StandardCharsets.UTF_8));
-                assertEquals(lane, lanes.add(SLOT * lane + 1));
-            }
+    @Test
+    void shouldGiveTheIdsOfEveryLengthOperationAndAttempt() {
+        final ReferenceHasher hasher = new ReferenceHasher();
+        for (int round = 0; round < Campaign.size(2_000, 100_000); round++) {
+            final String text = text(1 + round % ReferenceFrames.MAX_BYTES);
+            final int attempt = 1 + round % (ReferenceIds.FOUND_ATTEMPTS + 1);
+            hasher.text(new UnsafeBuffer(Arrays.copyOf(text.getBytes(StandardCharsets.UTF_8), SLOT)), 0);
             for (final Operation operation : OPERATIONS) {
-                lanes.choose(operation.number(), 1 + round % 9, size);
-                for (int lane = 0; lane < size; lane++) {
-                    lanes.calculate(lane);
-                    assertEquals(ReferenceIds.id(operation.text(), texts[lane], 1 + round % 9), new Id128(lanes.hi(), lanes.lo()));
-                }
+                hasher.calculate(operation.number(), attempt);
+                assertEquals(ReferenceIds.id(operation.text(), text, attempt), new Id128(hasher.hi, hasher.lo), text);
             }
         }
     }
