@@ -27,7 +27,10 @@ final class DerivedSearch {
             if (store.rows().find(id.hi(), id.lo(), Long.MAX_VALUE, row) > 0 && row[RecordTable.TIMESTAMP] > afterNs) {
                 final ReferenceBlock block = store.at(row[RecordTable.TIMESTAMP]);
                 if (block != null && block.text().equals(text)) { // a caller can send the id without the text
-                    block.read(block.place()).addTo(found);
+                    final Referenced stored = block.read(block.place());
+                    // Release 5dd34a37 can have stored a wrong operation for the id. The row has the right id.
+                    final Id128 first = stored.timestamp() == row[RecordTable.TIMESTAMP] ? id : stored.id();
+                    new Referenced(stored.timestamp(), stored.stepNs(), stored.legs(), first, text).addTo(found);
                 }
             }
         }

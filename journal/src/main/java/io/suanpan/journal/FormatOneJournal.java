@@ -1,11 +1,15 @@
 package io.suanpan.journal;
 
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
+import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,6 +80,31 @@ public final class FormatOneJournal {
     /** Sentence that names the command for a data directory of format 1. */
     public static String advice(final String data) {
         return "Run `suanpan migrate --data " + data + " --to NEW`, and use the directory NEW (docs/operate/migrate.md)";
+    }
+
+    /**
+     * Copies the files of format 1 with which a migrated journal begins, if it has any, into a new data directory. Returns the point at
+     * which the other files begin.
+     */
+    public static JournalPoint copyOldFiles(final JournalFiles from, final Path data) throws IOException {
+        final Path queue = Files.createDirectories(data.resolve(JournalContext.QUEUE_DIRECTORY));
+        for (final JournalFile file : from.list()) {
+            try (JournalWalk walk = new JournalWalk(List.of(file))) {
+                final boolean hasEntry = walk.next();
+                if (walk.parameters() == null) {
+                    throw new DamagedJournalException(walk.place(), walk.fault());
+                }
+                if (!FormatOneParameters.are(walk.parameters())) {
+                    return hasEntry ? new JournalPoint(file.firstSequence(), file.timestampBefore(), walk.entry().chain())
+                        : walk.order().point();
+                }
+            }
+            try (InputStream stored = Files.newInputStream(file.path());
+                InputStream raw = JournalFile.isArchived(file.path()) ? new ZstdInputStreamNoFinalizer(stored) : stored) {
+                Files.copy(raw, queue.resolve(file.path().getFileName().toString().replace(JournalFile.ARCHIVED, "")));
+            }
+        }
+        throw new IllegalArgumentException(from.directory() + " has only files of format 1");
     }
 
     /** Opens the copy that a migration has made. Call {@link ChronicleCommandLog#replay} next. The next entry begins a new file. */

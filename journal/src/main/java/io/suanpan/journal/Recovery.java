@@ -205,7 +205,7 @@ final class Recovery {
         try {
             handler.onEntry(entry.frames(), entry.digestSequence(), entry.digest(), entry.bookDate());
         } catch (final ReplayException e) {
-            throw new DamagedJournalException(place, e.getMessage());
+            throw DamagedJournalException.replayDiffers(place, e.getMessage());
         }
     }
 

@@ -58,7 +58,7 @@ public final class JournalDump {
     public String run(final JournalFiles files) throws IOException {
         try (JournalReader reader = JournalReader.open(files, from, to)) {
             while (reader.next()) {
-                write(reader.entry().frames());
+                write(reader.entry().frames(), null);
             }
             flush();
             if (reader.fault() != null) {
@@ -79,6 +79,12 @@ public final class JournalDump {
         return missing;
     }
 
+    /** Writes only those commands of an entry that have a finding, by their sequences. It becomes their first member. */
+    public void writeFindings(final FrameWindow frames, final Map<Long, String> findings) throws IOException {
+        write(frames, findings);
+        flush();
+    }
+
     private static boolean isStopped(final Path data) {
         try {
             DirectoryLock.requireFree(data);
@@ -88,7 +94,7 @@ public final class JournalDump {
         }
     }
 
-    private void write(final FrameWindow frames) throws IOException {
+    private void write(final FrameWindow frames, final Map<Long, String> findings) throws IOException {
         final Map<Long, String> references = ReferenceFrames.bySequence(frames);
         final Map<Integer, List<Integer>> details = details(frames);
         long batch = 0;
@@ -97,9 +103,13 @@ public final class JournalDump {
             final int offset = frames.offset(i);
             final long sequence = CommandFrame.sequence(frames.buffer(), offset);
             batch = batch == 0 ? sequence : batch;
-            if (sequence >= from && sequence <= to && CommandFrame.operation(frames.buffer(), offset) != REFERENCE) {
-                text.startObject()
-                    .name("sequence").plain(sequence)
+            if (sequence >= from && sequence <= to && CommandFrame.operation(frames.buffer(), offset) != REFERENCE
+                && (findings == null || findings.containsKey(sequence))) {
+                text.startObject();
+                if (findings != null) {
+                    text.name("finding").text(findings.get(sequence));
+                }
+                text.name("sequence").plain(sequence)
                     .name("timestamp").plain(CommandFrame.timestamp(frames.buffer(), offset))
                     .name("batch").plain(batch);
                 CommandWriter.writeMembers(frames.buffer(), offset, text);

@@ -111,7 +111,8 @@ final class PastLog extends NoLog {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[frames.bytes()]);
         frames.copyTo(copy, 0);
         final int kept = keepReferences(copy, count);
-        CommandFrame.control(copy, (kept - 1) * CommandFrame.BYTES, CommandFrame.END_OF_BATCH | CommandFrame.END_OF_ENTRY);
+        final int end = (kept - 1) * CommandFrame.BYTES;
+        CommandFrame.control(copy, end, CommandFrame.control(copy, end) | CommandFrame.END_OF_BATCH | CommandFrame.END_OF_ENTRY);
         return new FrameWindow(CommandFrame.BYTES).wrap(copy, kept);
     }
 

@@ -1,5 +1,6 @@
 package io.suanpan.engine.command;
 
+import java.security.MessageDigest;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,13 +26,23 @@ public final class AttemptIds {
     private static final int TRANSFER = ReferenceHasher.TRANSFER;
     private static final int BOTH_FORMS = 0;
 
-    private final ReferenceHasher hasher = new ReferenceHasher();
+    private final ReferenceHasher hasher;
     private final long[] los = new long[COUNT + 1];
     private final long[] his = new long[COUNT + 1];
 
     /** Number of the attempts before the previous one, and their operation, or {@link #BOTH_FORMS} of a payment. */
     private int earlierAttempts;
     private int earlierOperation;
+
+    /** Creates a calculator. */
+    public AttemptIds() {
+        this(ReferenceIds.sha256());
+    }
+
+    /** Creates a calculator with another hash, for a migration that retraces wrong ids. */
+    public AttemptIds(final MessageDigest sha256) {
+        hasher = new ReferenceHasher(sha256);
+    }
 
     /** Whether a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
     public static boolean mayNameAttempts(final UnsafeBuffer buffer, final int offset) {

@@ -33,8 +33,8 @@ public final class ReferenceHasher {
     long lo;
     long hi;
 
-    private final MessageDigest sha256 = ReferenceIds.sha256();
-    private final byte[] hash = new byte[sha256.getDigestLength()];
+    private final MessageDigest sha256;
+    private final byte[] hash;
     /** The reference, with room for the operation and the attempt before it. */
     private final byte[] lines = new byte[MOST_PREFIX_BYTES + ReferenceFrames.MAX_BYTES];
 
@@ -45,6 +45,16 @@ public final class ReferenceHasher {
     private int linesAttempt;
     /** Last operation that {@link #firstAttempt} has found. */
     private int usual = ENTRY;
+
+    /** Creates a calculator. */
+    public ReferenceHasher() {
+        this(ReferenceIds.sha256());
+    }
+
+    ReferenceHasher(final MessageDigest sha256) {
+        this.sha256 = sha256;
+        hash = new byte[sha256.getDigestLength()];
+    }
 
     /** Number of the operation whose first attempt with a text has an id: {@code pay} for {@code entry}; or {@link #NOT_DERIVED}. */
     public int firstAttempt(final UnsafeBuffer buffer, final int at, final long idLo, final long idHi) {

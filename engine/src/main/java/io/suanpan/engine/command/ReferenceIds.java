@@ -56,7 +56,9 @@ public final class ReferenceIds {
         return (bits & -1L >>> 2) | VARIANT;
     }
 
-    static MessageDigest sha256() {
+    /** Creates the JDK's SHA-256. */
+    @Internal
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (final NoSuchAlgorithmException e) {

@@ -10,7 +10,7 @@ public final class DivergenceException extends RuntimeException {
     private final long sequence;
 
     private DivergenceException(final long sequence, final String difference) {
-        super(difference + ". One of the two is wrong, so this node stops; keep its files and compare them");
+        super(difference + ". One of the two is wrong, so this node stops; keep its files and compare them" + LedgerReplay.ADVICE);
         this.sequence = sequence;
     }
 

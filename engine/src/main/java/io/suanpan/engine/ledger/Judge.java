@@ -63,7 +63,7 @@ final class Judge {
     private final SingleRules singleRules;
     private final OrderRules orderRules;
     private final FeeRuleRules feeRuleRules;
-    private final Attempts attempts;
+    final Attempts attempts;
     private final OpenBatch batch = new OpenBatch();
     private final LegWalk walk;
     private final LegRows legRows;
@@ -80,6 +80,9 @@ final class Judge {
     private final NodeCommands nodeCommands;
     private final Ruling ruling = new Ruling();
     private final RowMemory rows;
+    /** Null = the commands are applied for good. */
+    OutcomeTrial trial;
+
     private long declined;
     /** Whether this entry has had a command of an operator. */
     private boolean hasAct;
@@ -265,6 +268,9 @@ final class Judge {
             final ResultCode code = nameRules.apply(commands, command, results, result);
             return code == ResultCode.OK ? code : decline(commands, command, results, result, code);
         }
+        if (trial != null && OutcomeTrial.skips(operation)) {
+            return answer(commands, command, results, result, ResultCode.OK);
+        }
         return nodeCommands.apply(commands, command, results, result, operation);
     }
 
@@ -298,6 +304,10 @@ final class Judge {
         if (!confinement.allows(commands, command)) {
             return decline(commands, command, results, result, ResultCode.OUT_OF_BOUNDS);
         }
+        if (trial != null) {
+            trial.onOrder(commands, command);
+            ruling.begin();
+        }
         final boolean isPlain = operation <= HOLD && (CommandFrame.flags(commands, command) & TransferFlags.HAS_REFERENCE) == 0
             && !CommandFrame.namesOther(commands, command);
         final ResultCode code = isPlain ? singleRules.apply(commands, command, operation) : applyOrder(commands, command, operation);
@@ -311,7 +321,7 @@ final class Judge {
         return code;
     }
 
-    private ResultCode applyOrder(final UnsafeBuffer commands, final int command, final int operation) {
+    ResultCode applyOrder(final UnsafeBuffer commands, final int command, final int operation) {
         hasAct |= operation == RELEASE && RecentActs.isAct(commands, command);
         final ResultCode code = attempts.judge(commands, command);
         if (code != ResultCode.OK) {

@@ -42,8 +42,8 @@ public final class Ledger {
     private final Chains chains;
     private final Checkpoints checkpoints;
 
-    private long sequence;
-    private long timestamp;
+    long sequence;
+    long timestamp;
 
     /** Allocates all memory, for the capacity in a context. */
     public Ledger(final LedgerContext context) {
@@ -107,7 +107,7 @@ public final class Ledger {
                     done++;
                 }
             }
-            books.postings.index();
+            books.postings.indexIfFinal();
             feedHistory();
         }
         if (history != null) {

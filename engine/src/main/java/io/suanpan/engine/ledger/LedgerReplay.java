@@ -18,6 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * that.
  */
 public final class LedgerReplay implements EntryHandler {
+    /** End of a message about digests that differ. */
+    public static final String ADVICE = ". If release 5dd34a37 wrote these books, run suanpan migrate: see docs/operate/wrong-hashes.md";
+
     private final Ledger ledger;
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
     private DigestTrail digests;
@@ -65,7 +68,7 @@ public final class LedgerReplay implements EntryHandler {
         }
         final String fault = digests.fault(first + frames.count() - 1, digestSequence, digest);
         if (fault != null) {
-            throw new ReplayException(fault, first);
+            throw new ReplayException(ledger.rules() == RulesVersion.V3 ? fault + ADVICE : fault, first);
         }
         checkFrames(frames);
         if (resultMemory.capacity() < frames.count() * ResultFrame.BYTES) {

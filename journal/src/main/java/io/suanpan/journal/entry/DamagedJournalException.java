@@ -70,6 +70,12 @@ public final class DamagedJournalException extends RuntimeException {
         return new DamagedJournalException(reason, place);
     }
 
+    /** Creates the exception for an entry with right checksums that does not follow from the replay of the earlier ones. */
+    @Internal
+    public static DamagedJournalException replayDiffers(final JournalPlace place, final String difference) {
+        return new DamagedJournalException("the journal's checksums are right, but its replay differs: ", place, difference, "");
+    }
+
     /** First faulty place. */
     public JournalPlace place() {
         return place;

@@ -160,6 +160,11 @@ public final class DirectoryLock implements AutoCloseable {
         return RING.equals(lastState);
     }
 
+    /** Returns true if the last owner has closed its files. */
+    public boolean wasClosedCleanly() {
+        return CLEAN.equals(lastState);
+    }
+
     /**
      * Records that recovery is complete and the files are in use.
      *

@@ -91,7 +91,8 @@ final class DirectoryMigration {
      * @param lock its lock file, which must not be opened twice; null = it has none
      */
     void run(final Path data, final FileChannel lock) throws IOException {
-        copyJournal(data, lock);
+        copyJournal(data, to, lock);
+        report.accept(String.format(Locale.ROOT, "journal     %,d files copied", JournalFiles.of(to).list().size()));
         final JournalPoint journalEnd;
         try (FormatOneLog opened = new ClusterFiles(data).exist() ? FormatOneLog.open(data, to.resolve(OLD_LOG)) : null) {
             log = opened;
@@ -113,7 +114,7 @@ final class DirectoryMigration {
     }
 
     /** The lock file says how the last run has ended, which decides how the end of the journal is repaired. */
-    private void copyJournal(final Path data, final FileChannel lock) throws IOException {
+    static void copyJournal(final Path data, final Path to, final FileChannel lock) throws IOException {
         final SparseCopy copy = new SparseCopy();
         copy.directory(data, to, RingFile.NAME::equals);
         if (JournaledParameters.hasJournal(data)) {
@@ -123,7 +124,6 @@ final class DirectoryMigration {
         if (lock != null) {
             Files.copy(Channels.newInputStream(lock), to.resolve(DirectoryLock.FILE));
         }
-        report.accept(String.format(Locale.ROOT, "journal     %,d files copied", JournalFiles.of(to).list().size()));
     }
 
     /** A backup has no journal. Its archives help only if the log continues them, and its settings may be the only source. */

@@ -42,19 +42,22 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * Migration of format 1 into a new directory (docs/operate/migrate.md): of a standalone node, a member, a standby or a backup, or of a
- * directory with all members of a cluster. It only reads the old directory. No node opens the new one before it is complete.
+ * Migration into a new directory (docs/operate/migrate.md): of format 1, or of books that wrong hashes may have touched. It only reads the
+ * old directory. No node opens the new one before it is complete.
  */
 public final class Migration {
     private static final long MIB = 1 << 20;
     /** Room for the reserved blocks of new journal files, and for the history's log. */
     private static final long SPARE_BYTES = 256 * MIB;
+    /** Bytes of the new journal and history for each byte of packed commands. */
+    private static final int PACKED_SHARE = 4;
 
     private final NodeSettings settings;
     private final List<Path> archives;
     private final Consumer<String> report;
     private final JournalProgress progress;
     private ToLongFunction<Path> freeBytes = directory -> directory.toFile().getUsableSpace();
+    private long from;
 
     /**
      * Creates a migration.
@@ -69,6 +72,12 @@ public final class Migration {
         this.archives = List.copyOf(archives);
         this.report = report;
         this.progress = progress;
+    }
+
+    /** Lets books of format 3 start from the oldest snapshot that has at least a sequence. */
+    public Migration from(final long sequence) {
+        from = sequence;
+        return this;
     }
 
     /** Lets tests choose the free space of a disk. */
@@ -88,19 +97,19 @@ public final class Migration {
         try {
             final List<Path> members = members(data);
             for (final Path each : members.isEmpty() ? List.of(data) : members) {
-                requireFormatOne(each);
+                requireMigratable(each, !members.isEmpty());
                 locks.put(each, DirectoryLock.share(each));
                 locks.put(each.resolve(MemberParts.CLUSTER), DirectoryLock.share(each.resolve(MemberParts.CLUSTER)));
             }
             requireApart(data, to);
             try (MigrationTarget target = MigrationTarget.take(to)) {
                 requireRoom(members.isEmpty() ? List.of(data) : members, to);
-                final Path newest = members.isEmpty() ? data : newest(members, to);
-                final Path migrated = members.isEmpty() ? to : to.resolve(newest.getFileName());
-                new DirectoryMigration(settings, new JournalFiles(migrated, archives, 0), report, progress).run(newest, locks.get(newest));
-                for (final Path member : members.stream().filter(each -> !each.equals(newest)).toList()) {
-                    copy(migrated, to.resolve(member.getFileName()));
-                    report.accept("member      " + member.getFileName() + " is a copy of " + newest.getFileName());
+                if (!isAfterFormatOne(data)) {
+                    migrateFormatOne(data, members, to, locks);
+                } else if (!new OutcomeMigration(settings, new JournalFiles(data, archives, 0), to, report, progress)
+                    .run(locks.get(data), from)) {
+                    target.abandon();
+                    throw new OpeningException(data + ": needs no migration; this build opens it as it is", null);
                 }
                 target.finish();
             }
@@ -115,6 +124,17 @@ public final class Migration {
         }
     }
 
+    private void migrateFormatOne(final Path data, final List<Path> members, final Path to, final Map<Path, FileChannel> locks)
+        throws IOException {
+        final Path newest = members.isEmpty() ? data : newest(members, to);
+        final Path migrated = members.isEmpty() ? to : to.resolve(newest.getFileName());
+        new DirectoryMigration(settings, new JournalFiles(migrated, archives, 0), report, progress).run(newest, locks.get(newest));
+        for (final Path member : members.stream().filter(each -> !each.equals(newest)).toList()) {
+            copy(migrated, to.resolve(member.getFileName()));
+            report.accept("member      " + member.getFileName() + " is a copy of " + newest.getFileName());
+        }
+    }
+
     /** Directories of members in a directory, as {@code cluster start} names them. */
     private static List<Path> members(final Path data) throws IOException {
         if (!Files.isDirectory(data)) {
@@ -126,13 +146,22 @@ public final class Migration {
         }
     }
 
-    private static void requireFormatOne(final Path data) {
+    private void requireMigratable(final Path data, final boolean isOneOfMany) {
         FormatOneJournal.refuseUnfinished(data);
-        final boolean hasJournal = !JournaledParameters.read(data).isEmpty();
-        if (hasJournal ? !FormatOneJournal.isIn(data) : !new ClusterFiles(data).exist()) {
-            throw new OpeningException(data + (hasJournal ? ": needs no migration; this build opens it as it is"
-                : ": has no journal that names its ledger's parameters, and no log of a cluster"), null);
+        if (JournaledParameters.read(data).isEmpty() && !new ClusterFiles(data).exist()) {
+            throw new OpeningException(data + ": has no journal that names its ledger's parameters, and no log of a cluster", null);
         }
+        if (isOneOfMany && isAfterFormatOne(data)) {
+            throw new OpeningException(data + ": needs no migration, unless wrong hashes have touched it. In that case, name only the"
+                + " directory of the last leader with --data (docs/operate/wrong-hashes.md)", null);
+        }
+        if (from != 0 && !isAfterFormatOne(data)) {
+            throw new OpeningException(data + ": has format 1, whose migration chooses its own start. Leave out --from", null);
+        }
+    }
+
+    private static boolean isAfterFormatOne(final Path data) {
+        return !JournaledParameters.read(data).isEmpty() && !FormatOneJournal.isIn(data);
     }
 
     private void requireApart(final Path data, final Path to) throws IOException {
@@ -155,7 +184,8 @@ public final class Migration {
                 .mapToLong(JournalFile::bytes).sum();
             final long written = JournaledParameters.hasJournal(data) ? 0 : copied;
             final long tables = LedgerContext.of(JournaledParameters.read(data)).sizes().bytes();
-            most = Math.max(most, 2 * copied + written + archived + Math.min(tables, 2 * (copied + archived)) + SPARE_BYTES);
+            most = Math.max(most, 2 * copied + written + (isAfterFormatOne(data) ? PACKED_SHARE : 1) * archived
+                + Math.min(tables, 2 * (copied + archived)) + SPARE_BYTES);
         }
         final long needed = most * directories.size() / MIB;
         final long free = freeBytes.applyAsLong(to) / MIB;
@@ -189,7 +219,7 @@ public final class Migration {
         return newest;
     }
 
-    private static void copy(final Path from, final Path to) throws IOException {
+    static void copy(final Path from, final Path to) throws IOException {
         final SparseCopy copy = new SparseCopy();
         try (Stream<Path> all = Files.walk(from)) {
             for (final Path directory : all.filter(Files::isDirectory).toList()) {

@@ -21,15 +21,18 @@ final class MigrationTarget implements AutoCloseable {
     private final Path directory;
     private final Path mark;
     private final FileChannel lock;
+    private final boolean isNew;
 
-    private MigrationTarget(final Path directory, final Path mark, final FileChannel lock) {
+    private MigrationTarget(final Path directory, final Path mark, final FileChannel lock, final boolean isNew) {
         this.directory = directory;
         this.mark = mark;
         this.lock = lock;
+        this.isNew = isNew;
     }
 
     /** Marks, locks and empties a directory. */
     static MigrationTarget take(final Path to) throws IOException {
+        final boolean isNew = !Files.exists(to);
         final Path directory = Files.createDirectories(to).toRealPath();
         final Path mark = directory.resolve(FormatOneJournal.UNFINISHED);
         final boolean isUnfinished = Files.exists(mark);
@@ -47,7 +50,7 @@ final class MigrationTarget implements AutoCloseable {
             for (final Path file : contents(directory, mark)) {
                 FileTree.delete(file);
             }
-            return new MigrationTarget(directory, mark, lock);
+            return new MigrationTarget(directory, mark, lock, isNew);
         } catch (final IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -57,6 +60,17 @@ final class MigrationTarget implements AutoCloseable {
     private static List<Path> contents(final Path directory, final Path mark) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(each -> !each.equals(mark) && !each.endsWith(LOST_AND_FOUND)).toList();
+        }
+    }
+
+    /** Leaves the directory as it was: empty or missing. */
+    void abandon() throws IOException {
+        for (final Path file : contents(directory, mark)) {
+            FileTree.delete(file);
+        }
+        Files.delete(mark);
+        if (isNew) {
+            Files.delete(directory);
         }
     }
 

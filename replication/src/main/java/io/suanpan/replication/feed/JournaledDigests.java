@@ -1,5 +1,6 @@
 package io.suanpan.replication.feed;
 
+import io.suanpan.engine.ledger.LedgerReplay;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -31,6 +32,6 @@ final class JournaledDigests {
                 + digestSequence;
         }
         return digest == expected ? null : "digest after sequence " + digestSequence + ": the journal has " + Long.toHexString(expected)
-            + ", the cluster's log has " + Long.toHexString(digest);
+            + ", the cluster's log has " + Long.toHexString(digest) + LedgerReplay.ADVICE;
     }
 }

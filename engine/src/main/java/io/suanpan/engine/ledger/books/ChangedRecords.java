@@ -7,9 +7,11 @@ package io.suanpan.engine.ledger.books;
  */
 final class ChangedRecords {
     private final RecordTable records;
+    private final UndoLog undo;
     private long[] unchanged;
 
-    ChangedRecords(final RecordTable records) {
+    ChangedRecords(final RecordTable records, final UndoLog undo) {
+        this.undo = undo;
         this.records = records;
         forget();
     }
@@ -31,8 +33,8 @@ final class ChangedRecords {
     }
 
     /**
-     * Finds the next changed record between two distances from the ring's head. Never call it during a chain, because undoing
-     * the chain can bring a changed record back.
+     * Finds the next changed record between two distances from the ring's head. It notes nothing while changes can be
+     * undone, because that can bring a changed record back.
      *
      * @return its distance; at least {@code to} = there is none
      */
@@ -44,7 +46,7 @@ final class ChangedRecords {
             if (known > 0) {
                 distance += known;
             } else if ((records.words[records.at(row) + RecordTable.KIND] & RecordTable.CHANGED_BIT) == 0) {
-                unchanged[row / Long.SIZE] |= 1L << row;
+                unchanged[row / Long.SIZE] |= undo.isOpen() ? 0 : 1L << row;
                 distance++;
             } else if (records.isLiveHold(records.at(row))) {
                 distance++;

@@ -135,6 +135,13 @@ public final class Postings {
         unindexed = 0;
     }
 
+    /** As {@link #index}, but does nothing while the postings can be undone. */
+    public void indexIfFinal() {
+        if (!undo.isOpen()) {
+            index();
+        }
+    }
+
     private void note(final int record, final int owner, final long timestamp) {
         final int heads = AccountTable.rowOf(owner >>> 1) + INDEX_HEADS;
         final long before = accounts.details[heads];

@@ -47,7 +47,7 @@ public final class RecordBooks {
         final BookSizes sizes, final RecordTable records, final HoldTable holds, final IdIndex ids, final Retention retention,
         final StateDigest digest, final UndoLog undo) {
         this.records = records;
-        this.changed = new ChangedRecords(records);
+        this.changed = new ChangedRecords(records, undo);
         this.holds = holds;
         this.ids = ids;
         this.retention = retention;

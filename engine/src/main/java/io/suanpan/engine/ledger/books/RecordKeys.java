@@ -19,7 +19,12 @@ public final class RecordKeys {
 
     /** Sequence of the command that has made a record. */
     public static long sequence(final RecordTable records, final int at) {
-        return records.words[at + RecordTable.SEQUENCE] & ((1L << SHIFT) - 1);
+        return sequence(records.words, at);
+    }
+
+    /** The same for a row in any memory. */
+    public static long sequence(final long[] words, final int at) {
+        return words[at + RecordTable.SEQUENCE] & ((1L << SHIFT) - 1);
     }
 
     /** Number of the key that has sent that command; 0 = none. */

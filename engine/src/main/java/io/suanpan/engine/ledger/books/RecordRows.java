@@ -48,6 +48,11 @@ public final class RecordRows {
         return (int) (words[at + RecordTable.REASON] >>> Integer.SIZE) & 0xFF;
     }
 
+    /** Returns true if a row has a mark, such as {@link RecordTable#BURNT}. */
+    public static boolean isMarked(final long[] words, final int at, final int mark) {
+        return (words[at + RecordTable.KIND] & RecordTable.kindWord(0, 0, 0, mark, 0)) != 0;
+    }
+
     private static boolean isDone(final long[] words, final int at, final int kind) {
         return (words[at + RecordTable.KIND] & KIND) == RecordTable.kindWord(0, kind, 0, 0, 0);
     }

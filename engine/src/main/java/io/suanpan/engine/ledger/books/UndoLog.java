@@ -61,8 +61,8 @@ public final class UndoLog {
     /** The notes of a night before the change, with their place. */
     public static final int NIGHT = 41;
 
-    /** Most units of work inside each other: a dry run, a chain in it, and the legs of one of its commands. */
-    static final int MOST_OPEN = 3;
+    /** Most units of work inside each other: a dry run, a chain in it, the legs of one of its commands, and two of a migration. */
+    static final int MOST_OPEN = 5;
 
     private static final int INITIAL_WORDS = 1 << 16;
 
@@ -74,6 +74,11 @@ public final class UndoLog {
     private StateCapture capture;
     /** Either of both. */
     private boolean wanted;
+
+    /** Returns true while changes can still be undone. */
+    boolean isOpen() {
+        return inChain;
+    }
 
     /** Whether changes must be recorded. */
     public boolean isWanted() {

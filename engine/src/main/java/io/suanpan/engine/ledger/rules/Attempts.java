@@ -2,8 +2,10 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.AttemptIds;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.KeptOutcomes;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
@@ -73,7 +75,11 @@ public final class Attempts {
             hi = CommandFrame.idHi(buffer, detail);
         }
         final int reference = batch.reference(offset);
-        if (reference == OpenBatch.NONE) {
+        final int kept = KeptOutcomes.of(buffer, offset, KeptOutcomes.OUTCOME);
+        if (kept == KeptOutcomes.REFUSED) {
+            return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
+        }
+        if (reference == OpenBatch.NONE || kept != KeptOutcomes.NONE) {
             derived.clear();
         } else if (AttemptIds.isGuessed(buffer, offset) && firstPayments.isAlone(reference)) {
             return ResultCode.OK;
@@ -86,6 +92,27 @@ public final class Attempts {
             }
         }
         return judgePrevious(buffer, offset, lo, hi, now);
+    }
+
+    /** Index in the entry of the reference that {@link #judge} hashes for a command, or {@link OpenBatch#NONE}. */
+    public int checkedReference(final UnsafeBuffer buffer, final int offset) {
+        final boolean mayBeDerived = ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset));
+        return mayBeDerived && books.rules().has(RuleChange.ONE_ATTEMPT_SUCCEEDS) ? batch.reference(offset) : OpenBatch.NONE;
+    }
+
+    /** As {@link #judge}, but the command does not become the next attempt of a decline. */
+    public boolean passes(final UnsafeBuffer buffer, final int offset) {
+        final int before = claimed;
+        final ResultCode code = judge(buffer, offset);
+        claimed = before;
+        return code == ResultCode.OK;
+    }
+
+    /** Returns true if the later attempt of a payment, which has just passed, follows a decline of each form. */
+    public boolean followsOtherForm(final UnsafeBuffer buffer, final int offset) {
+        final long now = CommandFrame.timestamp(buffer, offset);
+        return CommandFrame.isPayment(buffer, offset) && known(AttemptIds.PREVIOUS, now) != IdIndex.NONE
+            && decisive(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), now) != IdIndex.NONE;
     }
 
     /** Ends a chain that was done, or a command alone: its declined attempts have their next one. */

@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.KeptOutcomes;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RecordFrames;
 import io.suanpan.engine.command.RuleChange;
@@ -92,6 +93,7 @@ public final class Recalls {
             next++;
         } while ((CommandFrame.control(buffer, offset) & CommandFrame.END_OF_BATCH) == 0);
         isNeeded |= named.areLegsMissing();
+        isNeeded ^= KeptOutcomes.of(buffer, start, KeptOutcomes.OTHER_RECALL) != 0;
         // A leg inserts at most half as many records as a command can.
         weight = next - first + (books.rules().has(RuleChange.ORDERS) ? (Math.min(legs, OpenBatch.MOST_LEGS) + 1) / 2 : 0);
         return next;
