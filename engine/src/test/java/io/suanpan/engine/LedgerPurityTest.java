@@ -37,7 +37,7 @@ class LedgerPurityTest {
     @Test
     void shouldNotRollDice() {
         noClasses().that().resideInAPackage(LEDGER)
-            .should().dependOnClassesThat(nameMatching("java\\.util\\.(Random|SplittableRandom)|java\\.security\\..*"))
+            .should().dependOnClassesThat(nameMatching("java\\.util\\.(Random|SplittableRandom)|java\\.security\\.(?!MessageDigest).*"))
             .orShould().dependOnClassesThat().resideInAPackage("java.util.random..")
             .orShould().callMethodWhere(target(owner(type(Math.class))).and(target(name("random"))))
             .orShould().callMethodWhere(target(name("randomUUID")))

@@ -2,6 +2,7 @@ package io.suanpan.node.compose;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
@@ -94,7 +95,7 @@ final class OutcomeMigration {
         chooseStart(Math.max(from, old.list().get(0).firstSequence() - 1));
         copy(HISTORY);
         try (MigrationReport findings = new MigrationReport(to)) {
-            if (!rewriteJournal(findings) && !findings.hasUnproven() && start == 0) {
+            if (!rewriteJournal(findings) && !findings.hasUnproven()) {
                 return false;
             }
             FileTree.delete(old.directory());
@@ -133,7 +134,7 @@ final class OutcomeMigration {
         }
     }
 
-    /** Returns true if the node has hashed order numbers. */
+    /** Returns true if the node may have hashed order numbers. */
     private boolean rewriteJournal(final MigrationReport findings) throws IOException {
         final boolean wasClean;
         try (DirectoryLock lock = DirectoryLock.take(old.directory())) {
@@ -162,7 +163,7 @@ final class OutcomeMigration {
             replay.finish(wasClean && history != null);
             requireNoLaterSnapshot(target.lastSequence(), source.lastSequence());
             provenDigest = ledger.digest();
-            return replay.hasNumbers();
+            return replay.hasNumbers() || (start > 0 && ledger.rules().has(RuleChange.ONE_ATTEMPT_SUCCEEDS));
         }
     }
 

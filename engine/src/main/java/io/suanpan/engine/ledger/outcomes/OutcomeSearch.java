@@ -66,6 +66,7 @@ final class OutcomeSearch implements OutcomeTrial.Witness {
     private Plan plan;
     /** Questions of the last trial. */
     private List<Long> questions;
+    private int mostQuestions;
     private long wanted;
     private long trialsLeft;
 
@@ -84,7 +85,7 @@ final class OutcomeSearch implements OutcomeTrial.Witness {
         wanted = digest;
         trialsLeft = Math.min(MOST_TRIALS, sources.size() + MOST_FRAMES / next.stream().mapToLong(FrameWindow::count).sum());
         boolean isFound = tryOpposed(0, FOLLOWS) || tryOpposed(1, UNPREDICTED) || tryOpposed(1, FOLLOWS) || tryChanges();
-        for (int count = 2; !isFound && trialsLeft > 0 && count <= questions.size(); count++) {
+        for (int count = 2; !isFound && trialsLeft > 0 && count <= mostQuestions; count++) {
             isFound = tryOpposed(count, UNPREDICTED) || tryOpposed(count, FOLLOWS);
         }
         if (isFound && plan.after != Source.HISTORY) {
@@ -131,6 +132,7 @@ final class OutcomeSearch implements OutcomeTrial.Witness {
 
     private void prepare(final List<FrameWindow> next) {
         entries = next;
+        mostQuestions = 0;
         opposed.clear();
         inHistory.clear();
         model.startEntries();
@@ -205,6 +207,7 @@ final class OutcomeSearch implements OutcomeTrial.Witness {
 
     private boolean answer(final long question, final boolean bySource) {
         questions.add(question);
+        mostQuestions = Math.max(mostQuestions, questions.size());
         return bySource != opposed.contains(question);
     }
 
