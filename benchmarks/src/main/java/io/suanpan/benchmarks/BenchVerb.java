@@ -296,7 +296,8 @@ public final class BenchVerb extends Verb {
             results.put("version", BuildInfo.load().version());
             out().println(Json.write(results));
         } else {
-            reports.forEach(run -> out().print(run.isSummary() ? ReportText.of(run) : "%-36s%s%n".formatted(run.name(), run.headline())));
+            reports.forEach(run -> out()
+                .print(run.isSummary() ? ReportText.of(run) : String.format(Locale.ROOT, "%-36s%s%n", run.name(), run.headline())));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,7 +23,7 @@ final class RenderVerb extends Verb {
     @Override
     public Integer call() {
         try {
-            out().printf("%s%n", ReportFolder.render(directory, hasPlots)).flush();
+            out().printf(Locale.ROOT, "%s%n", ReportFolder.render(directory, hasPlots)).flush();
             return ExitCode.OK;
         } catch (final IOException e) {
             throw VerbException.badInput(e.getMessage());

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -124,6 +125,6 @@ final class ReportOptions {
     }
 
     static void announce(final CommandSpec verb, final Path folder) {
-        verb.commandLine().getErr().printf("The report is %s%n", folder.resolve(ReportFolder.PAGE)).flush();
+        verb.commandLine().getErr().printf(Locale.ROOT, "The report is %s%n", folder.resolve(ReportFolder.PAGE)).flush();
     }
 }

@@ -31,7 +31,7 @@ final class MappedFilter implements RunFilter {
 
     MappedFilter(final ByteBuffer file, final long ids) {
         final IdFilter shape = new IdFilter(ids);
-        words = file.order(ByteOrder.nativeOrder()).asLongBuffer();
+        words = file.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
         parts = shape.parts();
         partWords = shape.partWords();
     }
@@ -51,7 +51,7 @@ final class MappedFilter implements RunFilter {
     static void write(final FileChannel channel, final long ids, final IntFunction<ByteBuffer> stored) throws IOException {
         final IdFilter shape = new IdFilter(ids);
         final int lines = shape.partWords() / LINE;
-        final ByteBuffer bytes = ByteBuffer.allocate(lines * CHECKED * Long.BYTES).order(ByteOrder.nativeOrder());
+        final ByteBuffer bytes = ByteBuffer.allocate(lines * CHECKED * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         final LongBuffer copy = bytes.asLongBuffer();
         for (int part = 0; part < shape.parts(); part++) {
             final LongBuffer source = stored.apply(part).asLongBuffer();

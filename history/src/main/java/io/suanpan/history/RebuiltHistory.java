@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -51,7 +52,7 @@ public final class RebuiltHistory implements AutoCloseable {
     public static void finish(final HistoryContext context) {
         final Path place = place(context.directory());
         try {
-            Files.move(place.resolve(UNFINISHED), place.resolve(String.format("%019d", System.currentTimeMillis())));
+            Files.move(place.resolve(UNFINISHED), place.resolve(String.format(Locale.ROOT, "%019d", System.currentTimeMillis())));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot finish the rebuilt history", e);
         }

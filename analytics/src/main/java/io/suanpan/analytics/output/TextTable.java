@@ -38,7 +38,8 @@ final class TextTable implements Sheet {
 
     @Override
     public Sheet text(final String value) {
-        return add(value == null ? "" : INVISIBLE.matcher(value).replaceAll(found -> "\\\\u%04x".formatted(found.group().codePointAt(0))));
+        return add(value == null ? ""
+            : INVISIBLE.matcher(value).replaceAll(found -> String.format(Locale.ROOT, "\\\\u%04x", found.group().codePointAt(0))));
     }
 
     @Override

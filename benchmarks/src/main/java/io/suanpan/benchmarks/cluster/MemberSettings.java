@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
@@ -87,10 +88,10 @@ public record MemberSettings(
 
     /** Members in processes of their own: real nodes, which take no snapshots. */
     MemberProcesses processes() throws IOException {
-        final Path common = Files.writeString(Files.createDirectories(directory).resolve("members.conf"), """
+        final Path common = Files.writeString(Files.createDirectories(directory).resolve("members.conf"), String.format(Locale.ROOT, """
             ledger { accounts = %d, transfers = %d, holds = %d }
             cluster { timeouts = %s, purge = false, snapshot { every-commands = 0, every = 0 s } }
-            """.formatted(accounts, transfers, holds, patience));
+            """, accounts, transfers, holds, patience));
         return new MemberProcesses(
             new LocalMembers(members, directory, common, basePort, null, "127.0.0.1", basePort, List.of(JavaCommand.NO_BOUNDS_CHECKS)),
             new PrintWriter(Writer.nullWriter()), new PrintWriter(System.err, true, StandardCharsets.UTF_8));

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
@@ -132,18 +133,19 @@ final class Chart {
     }
 
     private void path(final String way, final String colour, final String dashes, final int width) {
-        svg.append("<path d='%s' fill='none' stroke='%s' stroke-dasharray='%s' stroke-width='%s'/>".formatted(way, colour, dashes, width));
+        svg.append(String.format(Locale.ROOT, "<path d='%s' fill='none' stroke='%s' stroke-dasharray='%s' stroke-width='%s'/>", way, colour,
+            dashes, width));
     }
 
     private void text(final double x, final double y, final String anchor, final String words) {
-        svg.append("<text x='%s' y='%s' text-anchor='%s'>%s</text>".formatted(x, y, anchor, Html.escape(words)));
+        svg.append(String.format(Locale.ROOT, "<text x='%s' y='%s' text-anchor='%s'>%s</text>", x, y, anchor, Html.escape(words)));
     }
 
     private String finish(final int height) {
-        return """
+        return String.format(Locale.ROOT, """
             <svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %s %s' role='img' font-family='sans-serif' font-size='12' fill='#333'>
             <title>%3$s</title><rect width='100%%' height='100%%' fill='#fff'/>
             <text x='4' y='16' font-size='14' font-weight='bold'>%3$s</text>%4$s</svg>
-            """.formatted(WIDTH, height, Html.escape(title), svg);
+            """, WIDTH, height, Html.escape(title), svg);
     }
 }

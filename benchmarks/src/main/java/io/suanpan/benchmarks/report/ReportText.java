@@ -3,6 +3,7 @@ package io.suanpan.benchmarks.report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -39,7 +40,7 @@ public final class ReportText {
         }
         if (report.isSearch()) {
             Step.all(report).forEach(step -> page.text.append(
-                String.format("  %12s for %7s   p50 %7s   p99 %7s   %s%n", step.cells(report.number("limit_us")).toArray())));
+                String.format(Locale.ROOT, "  %12s for %7s   p50 %7s   p99 %7s   %s%n", step.cells(report.number("limit_us")).toArray())));
             page.text.append('\n');
         }
         report.members().forEach((name, value) -> {
@@ -58,7 +59,8 @@ public final class ReportText {
     private void section(final Report section) {
         text.append(section.text("title")).append('\n');
         for (final Report line : section.parts("lines")) {
-            text.append(String.format("  %-" + LABEL + "s%s  [%s]%n", line.text("name"), line.text("value"), line.text("basis")));
+            text.append(
+                String.format(Locale.ROOT, "  %-" + LABEL + "s%s  [%s]%n", line.text("name"), line.text("value"), line.text("basis")));
             wrap(" ".repeat(LABEL + 2), line.text("formula"));
         }
         text.append('\n');
@@ -97,7 +99,7 @@ public final class ReportText {
     }
 
     private void line(final String group, final List<String> figures) {
-        StringBuilder line = new StringBuilder(String.format("  %-" + LABEL + "s", group));
+        StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-" + LABEL + "s", group));
         for (int i = 0; i < figures.size(); i++) {
             if (line.length() + figures.get(i).length() > WIDTH) {
                 text.append(line.toString().stripTrailing()).append('\n');

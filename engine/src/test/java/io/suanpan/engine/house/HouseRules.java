@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -59,6 +61,31 @@ public abstract class HouseRules {
     @Test
     void shouldHaveNoPackageCycles() {
         slices().matching("io.suanpan.(**)").should().beFreeOfCycles().check(classes);
+    }
+
+    @Test
+    void shouldReadNoPrivateStateOfTheJdkOrALibrary() {
+        requireNoUse("(sun|jdk.internal)[.].*|org.agrona.Unsafe(Api|Access)[.].*|java.lang.Class.getDeclaredField.*|.*privateLookupIn.*");
+    }
+
+    @Test
+    void shouldNotDependOnTheMachinesLocale() {
+        requireNoUse("java.lang.String.(formatted.*|(toLowerCase|toUpperCase|getBytes)[(][)])|.*(Locale.getDefault|defaultCharset).*"
+            + "|java.(lang.String|io.Print.*).(format|printf)[(]java.lang.String.*|.*[.]ofPattern[(]java.lang.String[)]");
+    }
+
+    private void requireNoUse(final String members) {
+        final Predicate<String> isRefused = Pattern.compile(members).asMatchPredicate();
+        noClasses().should()
+            .accessTargetWhere(DescribedPredicate.describe(members, access -> isRefused.test(access.getTarget().getFullName())))
+            .check(classes);
+    }
+
+    /** Fails when a library has another version than the one whose internals some code relies on. */
+    protected static void requireVersion(final Class<?> ofLibrary, final String jar, final String reliance) {
+        final String found = ofLibrary.getProtectionDomain().getCodeSource().getLocation().getPath();
+        assertTrue(found.endsWith('/' + jar), () -> found + " is not " + jar + ". " + reliance
+            + ". Compare them with the new version's source, run this module's campaigns, and then name that version here");
     }
 
     /** No later change may reach the settings that a component works with. */

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Currency;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -169,7 +170,7 @@ final class RowWriter {
             if (!matches.contains(false)) {
                 jdbc.update(update, values.toArray());
             } else if (matches.contains(true) && exact != null) {
-                values.add(String.format("%X", new BigInteger(1, wallet.owner().getBytes(StandardCharsets.UTF_8))));
+                values.add(String.format(Locale.ROOT, "%X", new BigInteger(1, wallet.owner().getBytes(StandardCharsets.UTF_8))));
                 jdbc.update(update + exact, values.toArray());
             } else if (!hasWarnedOfOwner) {
                 hasWarnedOfOwner = true;

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -99,7 +100,7 @@ final class WalletTable {
     }
 
     void add(final Wallet wallet, final Funds change) {
-        final String sql = String.format("UPDATE %s SET %s = COALESCE(%2$s, 0) + ?, %s = COALESCE(%3$s, 0) + ? WHERE %s = ?",
+        final String sql = String.format(Locale.ROOT, "UPDATE %s SET %s = COALESCE(%2$s, 0) + ?, %s = COALESCE(%3$s, 0) + ? WHERE %s = ?",
             rows.getTable(),
             rows.getBalanceColumn(), rows.getFrozenColumn(), rows.getOwnerColumn());
         if (!change.isNone() && jdbc.update(sql, amount(wallet, change.balance), amount(wallet, change.frozen), owner(wallet)) != 1) {

@@ -2,6 +2,7 @@ package io.suanpan.node.cli;
 
 import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -22,9 +23,9 @@ public final class VersionVerb extends Verb {
     }
 
     private static void printText(final BuildInfo build, final PrintWriter out) {
-        out.printf("suanpan %s%n", build.text());
-        out.printf("java    %s, %s, %s%n", property("java.version"), property("java.vm.name"), property("java.vendor"));
-        out.printf("os      %s %s %s, %d processors%n",
+        out.printf(Locale.ROOT, "suanpan %s%n", build.text());
+        out.printf(Locale.ROOT, "java    %s, %s, %s%n", property("java.version"), property("java.vm.name"), property("java.vendor"));
+        out.printf(Locale.ROOT, "os      %s %s %s, %d processors%n",
             property("os.name"), property("os.version"), property("os.arch"), Runtime.getRuntime().availableProcessors());
     }
 

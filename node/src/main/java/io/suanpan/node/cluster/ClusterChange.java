@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,7 @@ public final class ClusterChange {
                 }
             }
         }
-        steps.forEach(view -> out.printf("member %d will restart: %s%n", view.member(), view.pause()));
+        steps.forEach(view -> out.printf(Locale.ROOT, "member %d will restart: %s%n", view.member(), view.pause()));
         out.flush();
         return null;
     }
@@ -108,7 +109,8 @@ public final class ClusterChange {
     /** Takes the steps of the {@link #plan}. */
     public void run() throws InterruptedException {
         final View last = deadline.await(() -> awaited, AGAIN, this::next);
-        out.printf("all %d members vote, after %d ms. Write this into the settings of each; it needs no restart:%n", target.size(),
+        out.printf(Locale.ROOT, "all %d members vote, after %d ms. Write this into the settings of each; it needs no restart:%n",
+            target.size(),
             deadline.elapsedMs());
         out.println("cluster.members = " + setting(last.column("address")));
         if (!last.column("http_address").isEmpty()) {
@@ -153,13 +155,13 @@ public final class ClusterChange {
             return;
         }
         final long startMs = deadline.elapsedMs();
-        out.printf("member %d restarts%n", view.member());
+        out.printf(Locale.ROOT, "member %d restarts%n", view.member());
         out.flush();
         deadline.await(() -> "member " + view.member() + " to join with the new list", AGAIN, () -> {
             final View now = view(view.node(), client.get(view.node(), RosterResource.PATH, ATTEMPT));
             return now != null && now.members().equals(target) && now.hasJoined(now.member()) ? now : null;
         });
-        out.printf("member %d is back after %d ms%s%n", view.member(), deadline.elapsedMs() - startMs,
+        out.printf(Locale.ROOT, "member %d is back after %d ms%s%n", view.member(), deadline.elapsedMs() - startMs,
             view.pauses() ? "; payments have paused for up to that long" : "");
         out.flush();
     }

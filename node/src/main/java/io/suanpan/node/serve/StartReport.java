@@ -143,7 +143,7 @@ final class StartReport {
     }
 
     private void line(final String name, final String value) {
-        out.printf("%-11s %s%n", name, value);
+        out.printf(Locale.ROOT, "%-11s %s%n", name, value);
     }
 
     private static String text(final long seconds) {

@@ -6,6 +6,7 @@ import io.suanpan.node.cli.WaitOption;
 import io.suanpan.node.cluster.ClusterSnapshot;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.MemberReport;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,7 +25,7 @@ public final class ClusterSnapshotVerb extends Verb {
     public Integer call() throws InterruptedException {
         final Deadline deadline = wait.start(spec);
         final MemberReport leader = new ClusterSnapshot(nodes.nodes()).take(deadline);
-        out().printf("snapshot taken in %d ms, at sequence %d or earlier%n", deadline.elapsedMs(), leader.sequence());
+        out().printf(Locale.ROOT, "snapshot taken in %d ms, at sequence %d or earlier%n", deadline.elapsedMs(), leader.sequence());
         return ExitCode.OK;
     }
 }

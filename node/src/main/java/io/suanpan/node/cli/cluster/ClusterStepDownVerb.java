@@ -8,6 +8,7 @@ import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.ClusterReport;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.MemberReport;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,12 +36,12 @@ public final class ClusterStepDownVerb extends Verb {
         final MemberReport leader = deadline.await(() -> "another member to replace member " + before.member(),
             "Member " + before.member() + " has left the cluster for a moment and comes back automatically. See suanpan cluster status.",
             () -> successor(cluster.ask(), before));
-        out().printf("member %d is the leader of term %d, after %d ms%n", leader.member(), leader.term(),
+        out().printf(Locale.ROOT, "member %d is the leader of term %d, after %d ms%n", leader.member(), leader.term(),
             deadline.elapsedMs());
         deadline.await(() -> "member " + before.member() + " to come back as a follower",
             "It may still come back. See suanpan cluster status, and the log of member " + before.member() + ".",
             () -> cluster.ask().nodes().stream().anyMatch(node -> isBack(node, before)) ? before : null);
-        out().printf("member %d is back as a follower, after %d ms%n", before.member(), deadline.elapsedMs());
+        out().printf(Locale.ROOT, "member %d is back as a follower, after %d ms%n", before.member(), deadline.elapsedMs());
         return ExitCode.OK;
     }
 
