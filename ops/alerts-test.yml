@@ -1,7 +1,24 @@
-# Tests of the alerts that wait for hours or days: promtool test rules ops/alerts-test.yml
+# Tests of the alerts that wait for hours or days, or have a rare cause: promtool test rules ops/alerts-test.yml
 rule_files: [alerts.yml]
 evaluation_interval: 5m
 tests:
+  - name: lost order numbers ring although no record is lost
+    interval: 5m
+    input_series:
+      - series: 'suanpan_history_lost_records{cluster="main", instance="a"}'
+        values: 0 0
+      - series: 'suanpan_history_references_lost{cluster="main", instance="a"}'
+        values: 0 1
+    alert_rule_test:
+      - {eval_time: 0m, alertname: SuanpanHistoryDamaged}
+      - eval_time: 5m
+        alertname: SuanpanHistoryDamaged
+        exp_alerts:
+          - exp_labels: {cluster: main, instance: a, severity: critical}
+            exp_annotations:
+              summary: a has lost old records or order numbers
+              runbook: docs/operate/monitor.md#suanpanhistorydamaged
+
   - name: a night that is done each morning is silent
     interval: 5m
     input_series:

@@ -65,10 +65,10 @@ groups:
           runbook: docs/operate/monitor.md#suanpanbookswrong
 
       - alert: SuanpanHistoryDamaged
-        expr: suanpan_history_lost_records > 0
+        expr: suanpan_history_lost_records > 0 or suanpan_history_references_lost == 1
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has lost old records"
+          summary: "{{ $labels.instance }} has lost old records or order numbers"
           runbook: docs/operate/monitor.md#suanpanhistorydamaged
 
       - alert: SuanpanBooksMismatch

@@ -107,7 +107,7 @@ public final class DiskHistory implements RecordHistory {
 
     /** Whether searches by reference are refused until the history is rebuilt. */
     public boolean lacksReferences() {
-        return references.areLost();
+        return references.needRebuild();
     }
 
     /** Number of records that are not on disk yet. Any thread; approximate. */

@@ -133,6 +133,11 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
         return lastLost() > 0 && rebuilt.rows(lastLost()) == null;
     }
 
+    /** Returns true if references are lost or damaged, and no rebuilt history stands in. */
+    boolean needRebuild() {
+        return areLost() || (isDamaged && rebuiltRows(0) == null);
+    }
+
     private long lastLost() {
         return Math.max(missed, rows.lost());
     }

@@ -49,6 +49,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Alerts and dashboard in a real Prometheus. It watches a standalone node ("single"), a cluster with a standby ("three"), and a
@@ -87,6 +89,27 @@ class AlertsTest {
     void shouldWaitWithTheAlertsOfTheNights() throws IOException {
         assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
         assertTrue(RealPrometheus.promtool("test", "", "rules", "../ops/alerts-test.yml").contains("SUCCESS"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0, 1", "1, 0, 0, 0", "0, 1, 0, 0", "0, 0, 1, 0"})
+    @Tag(Campaign.LONG)
+    void shouldShowWhetherAReadyNodeAcceptsPayments(final int diskFull, final int closed, final int standby, final int shown)
+        throws IOException {
+        assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
+        final String tile = FlatJson.of(read("ops/grafana/suanpan.json")).values().stream()
+            .filter(value -> value != null && value.contains("suanpan_read_only")).findFirst().orElseThrow();
+        final Path test = Files.writeString(home.resolve("tile.yml"), """
+            tests:
+              - interval: 1m
+                input_series:
+                  - {series: 'suanpan_ready{cluster="a"}', values: 1}
+                  - {series: 'suanpan_read_only{cluster="a"}', values: %s}
+                  - {series: 'suanpan_books_closed{cluster="a"}', values: %s}
+                  - {series: 'suanpan_role{cluster="a",role="standby"}', values: %s}
+                promql_expr_test: [{expr: '%s', eval_time: 0m, exp_samples: [{labels: '{}', value: %s}]}]
+            """.formatted(diskFull, closed, standby, tile.replace("$cluster", "a"), shown));
+        assertTrue(RealPrometheus.promtool("test", "", "rules", test.toString()).contains("SUCCESS"));
     }
 
     @Test

@@ -110,6 +110,8 @@ final class NodeMeters {
         history("suanpan_history_behind_records", "Records that are not in the history yet.", source, DiskHistory::behind);
         history("suanpan_history_filter_bytes", "Heap that the filters of ids take.", source, DiskHistory::filterBytes);
         history("suanpan_history_lost_records", "Records that the history has lost.", source, DiskHistory::lost);
+        history("suanpan_history_references_lost", "1 while searches by order number need a rebuilt history.", source,
+            history -> history.lacksReferences() ? 1 : 0);
         return this;
     }
 
