@@ -1,12 +1,11 @@
 package io.suanpan.access;
 
 import io.suanpan.engine.command.Bounds;
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -204,7 +203,7 @@ public final class KeyFile {
 
     /** Replaces the file. A second writer at the same time is refused, because it could lose the change of the first. */
     private KeyRow change(final Function<List<KeyRow>, KeyRow> change) throws IOException {
-        Files.createDirectories(path.toAbsolutePath().getParent());
+        DurableFiles.createDirectories(path.toAbsolutePath().getParent());
         final Path next = path.resolveSibling(path.getFileName() + ".new");
         try {
             Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -216,11 +215,10 @@ public final class KeyFile {
             final KeyRow changed = change.apply(rows);
             final StringBuilder text = new StringBuilder(HEADING).append('\n');
             rows.forEach(row -> text.append(text(row)).append('\n'));
-            Files.writeString(next, text, StandardOpenOption.SYNC);
-            Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.publish(Files.writeString(next, text), path);
             return changed;
         } catch (final IOException | RuntimeException e) {
-            Files.delete(next);
+            Files.deleteIfExists(next);
             throw e;
         }
     }

@@ -2,6 +2,7 @@ package io.suanpan.feed;
 
 import io.suanpan.access.Tls;
 import io.suanpan.backoffice.events.SavedReplays;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.feed.sink.CursorFile;
 import io.suanpan.feed.sink.KafkaSettings;
 import io.suanpan.feed.sink.KafkaSink;
@@ -25,7 +26,6 @@ import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
@@ -175,7 +175,7 @@ public final class FeedVerb extends Verb {
     }
 
     private static FileChannel lockFile(final Path directory) throws IOException {
-        return FileChannel.open(Files.createDirectories(directory).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        return FileChannel.open(DurableFiles.createDirectories(directory).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     private static void requireAlone(final FileChannel lock, final Path directory) throws IOException {

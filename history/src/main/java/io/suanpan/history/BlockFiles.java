@@ -2,6 +2,7 @@ package io.suanpan.history;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -101,7 +102,7 @@ final class BlockFiles implements AutoCloseable {
     /** Creates the directory. Returns whether it has no blocks, which is also so after an interrupted creation. */
     private static boolean isNew(final Path directory) {
         try {
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 return files.noneMatch(file -> file.toString().endsWith(".sst"));
             }
@@ -360,7 +361,7 @@ final class BlockFiles implements AutoCloseable {
             IoUtil.delete(part.toFile(), false);
             files.createCheckpoint(part.toString());
             IoUtil.delete(copied.toFile(), false);
-            Files.move(part, copied);
+            DurableFiles.rename(part, copied);
         } catch (final IOException | RocksDBException e) {
             throw new HistoryException("history in " + directory + " cannot be copied to " + copied + ": " + e.getMessage(), e);
         }

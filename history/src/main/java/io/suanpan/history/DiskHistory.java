@@ -3,13 +3,13 @@ package io.suanpan.history;
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.log.ReferenceLog;
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.engine.state.Lineage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -89,7 +89,7 @@ public final class DiskHistory implements RecordHistory {
             final Path directory = context.directory();
             final Path aside = RebuiltHistory.aside(directory);
             try {
-                Files.move(directory, aside);
+                DurableFiles.rename(directory, aside);
             } catch (final IOException failure) {
                 e.addSuppressed(failure);
                 throw e;

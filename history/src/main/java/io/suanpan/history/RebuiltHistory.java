@@ -1,5 +1,6 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.log.RecordHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +53,7 @@ public final class RebuiltHistory implements AutoCloseable {
     public static void finish(final HistoryContext context) {
         final Path place = place(context.directory());
         try {
-            Files.move(place.resolve(UNFINISHED), place.resolve(String.format(Locale.ROOT, "%019d", System.currentTimeMillis())));
+            DurableFiles.rename(place.resolve(UNFINISHED), place.resolve(String.format(Locale.ROOT, "%019d", System.currentTimeMillis())));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot finish the rebuilt history", e);
         }
@@ -67,9 +68,9 @@ public final class RebuiltHistory implements AutoCloseable {
         final Path history = context.directory();
         try {
             if (Files.exists(history)) {
-                Files.move(history, aside(history));
+                DurableFiles.rename(history, aside(history));
             }
-            Files.move(place(history).resolve(UNFINISHED), history);
+            DurableFiles.rename(place(history).resolve(UNFINISHED), history);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot replace " + history, e);
         }

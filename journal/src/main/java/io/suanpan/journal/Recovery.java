@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
@@ -11,7 +12,6 @@ import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.entry.Parameters;
-import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
@@ -297,7 +297,7 @@ final class Recovery {
             return new ProcessStore(appender, context.entryCommands());
         }
         appender.force();
-        CycleFiles.forceDirectory(context.directory());
+        DurableFiles.force(context.directory());
         final CommitRing ring = new CommitRing(context.ringFile(), context.disk(), context.ringBytes(),
             EntryLayout.maxBytes(context.entryCommands()), base, forcer);
         forcer.start(base);

@@ -1,7 +1,7 @@
 package io.suanpan.analytics.tables;
 
 import io.suanpan.backoffice.events.SavedReplays;
-import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.file.FileTree;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class ParquetFolder {
         if (!exists() && Files.exists(root) && (!Files.isDirectory(root) || !children(root).isEmpty())) {
             throw VerbException.badInput("--out: " + root + " is neither an empty directory nor one of an earlier export. Name another");
         }
-        Files.createDirectories(root);
+        DurableFiles.createDirectories(root);
         final FileChannel channel = FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (channel.tryLock() == null) {
             channel.close();
@@ -96,16 +96,12 @@ public final class ParquetFolder {
     /** Moves a file from {@link #work} to its place. */
     void accept(final String file) throws IOException {
         final Path target = root.resolve(file);
-        Files.createDirectories(target.getParent());
         if (isKept) {
-            CycleFiles.force(work().resolve(file));
-        }
-        Files.move(work().resolve(file), target, StandardCopyOption.ATOMIC_MOVE);
-        for (Path directory = Path.of(file).getParent(); isKept && directory != null; directory = directory.getParent()) {
-            CycleFiles.forceDirectory(root.resolve(directory));
-        }
-        if (isKept) {
-            CycleFiles.forceDirectory(root);
+            DurableFiles.createDirectories(target.getParent());
+            DurableFiles.publish(work().resolve(file), target);
+        } else {
+            Files.createDirectories(target.getParent());
+            Files.move(work().resolve(file), target, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.events;
 
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.snapshot.StillState;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -65,7 +65,7 @@ public final class SavedReplays {
             }
         }
         try {
-            CycleFiles.force(holds);
+            DurableFiles.force(holds);
             StillState.write(replay.ledger(), replay.parameters(), catalog);
         } catch (final UncheckedIOException e) {
             throw e.getCause();

@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.export;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * File that appears completely or not at all. It is written as {@code FILE.part}, forced to disk, and only then
@@ -37,12 +37,11 @@ public final class WholeFile implements AutoCloseable {
     /**
      * Renames the file, because everything is written.
      *
-     * @throws IOException if that fails; the file does not exist then
+     * @throws IOException if that fails
      */
     public void complete() throws IOException {
-        out.getFD().sync();
         out.close();
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.publish(part, file);
         whole = true;
     }
 

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.engine.file.DurableFiles;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.Closeable;
@@ -90,7 +91,7 @@ final class ItemFile implements Closeable {
         private final Writer lines;
 
         Output(final Path file, final Origin origin) throws IOException {
-            Files.createDirectories(file.getParent());
+            DurableFiles.createDirectories(file.getParent());
             whole = new WholeFile(file);
             packed = new GZIPOutputStream(whole.stream(), 1 << 16);
             lines = new BufferedWriter(new OutputStreamWriter(packed, StandardCharsets.UTF_8));

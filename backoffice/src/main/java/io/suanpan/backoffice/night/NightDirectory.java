@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.file.FileTree;
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class NightDirectory implements Closeable {
     private final Set<String> decisions = new LinkedHashSet<>();
 
     NightDirectory(final Path path) throws IOException {
-        this.path = Files.createDirectories(path);
+        this.path = DurableFiles.createDirectories(path);
         lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (!takeLock()) {
@@ -53,15 +53,12 @@ final class NightDirectory implements Closeable {
 
     /** Directory for temporary files. */
     Path work() throws IOException {
-        return Files.createDirectories(file("work"));
+        return DurableFiles.createDirectories(file("work"));
     }
 
     static void write(final Path file, final String text) throws IOException {
-        Files.createDirectories(file.getParent());
-        try (WholeFile whole = new WholeFile(file)) {
-            whole.stream().write(text.getBytes(StandardCharsets.UTF_8));
-            whole.complete();
-        }
+        DurableFiles.createDirectories(file.getParent());
+        DurableFiles.write(file, text);
     }
 
     /** Newest book date whose open items a person has accepted. */

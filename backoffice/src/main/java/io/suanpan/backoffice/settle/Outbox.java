@@ -1,14 +1,13 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,13 +50,13 @@ final class Outbox {
 
     /** Creates the hidden directory of a process. */
     Path stage(final LocalDate date, final int nonce) throws IOException {
-        return Files.createDirectory(Files.createDirectories(directory).resolve("." + date + "." + nonce));
+        return Files.createDirectory(DurableFiles.createDirectories(directory).resolve("." + date + "." + nonce));
     }
 
-    /** Makes the names in a hidden directory durable, before a mark refers to them. */
+    /** Makes a hidden directory and its files durable, before a mark refers to them. */
     void force(final Path stage) throws IOException {
-        sync(stage);
-        sync(directory);
+        DurableFiles.forceTree(stage);
+        DurableFiles.force(directory);
     }
 
     /** Gives the files of settled runs their names, and deletes those of other processes. Returns the files that it has moved. */
@@ -95,6 +94,7 @@ final class Outbox {
                     for (final Path each : list(file)) {
                         Files.move(each, target.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
                     }
+                    DurableFiles.force(target);
                 } else {
                     Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
                 }
@@ -103,7 +103,7 @@ final class Outbox {
                 // another process has moved it
             }
         }
-        sync(directory);
+        DurableFiles.force(directory);
         discard(stage);
         return moved;
     }
@@ -123,12 +123,6 @@ final class Outbox {
             return files.sorted().toList();
         } catch (final NoSuchFileException e) {
             return List.of();
-        }
-    }
-
-    private static void sync(final Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }

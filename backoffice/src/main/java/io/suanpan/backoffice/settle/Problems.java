@@ -3,9 +3,9 @@ package io.suanpan.backoffice.settle;
 import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
+import io.suanpan.engine.file.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class Problems implements Closeable {
             first.add(subject + ": " + problem);
         }
         if (path != null && file == null) {
-            Files.createDirectories(path.toAbsolutePath().getParent());
+            DurableFiles.createDirectories(path.toAbsolutePath().getParent());
             file = new WholeFile(path);
             sheet = SheetFormat.CSV.open(file.stream(), "problems", List.of("subject", "problem"));
         }

@@ -1,12 +1,11 @@
 package io.suanpan.feed.sink;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.feed.format.Cursor;
-import io.suanpan.journal.file.CycleFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -58,10 +57,7 @@ public final class CursorFile {
 
     void force() throws IOException {
         if (file != null && unwritten != null) {
-            final Path aside = Files.writeString(file.resolveSibling("cursor.new"), unwritten + "\n" + receiver + '\n');
-            CycleFiles.force(aside);
-            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
-            CycleFiles.forceDirectory(file.toAbsolutePath().getParent());
+            DurableFiles.write(file, unwritten + "\n" + receiver + '\n');
         }
         unwritten = null;
         writtenNs = System.nanoTime();

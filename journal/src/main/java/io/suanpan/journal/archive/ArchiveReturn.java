@@ -3,6 +3,7 @@ package io.suanpan.journal.archive;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
@@ -77,25 +78,23 @@ public final class ArchiveReturn {
 
     /** Puts the files into the directory of a journal. Its own files stay only as far as these continue them. */
     public void replaceEnd(final Path queue) throws IOException {
-        Files.createDirectories(queue);
+        DurableFiles.createDirectories(queue);
         final boolean keepsEarlier = continues(queue);
         for (final ArchivedFile file : files) {
             try (InputStream raw = new ZstdInputStreamNoFinalizer(Files.newInputStream(file.archive()))) {
                 Files.copy(raw, part(queue, file), StandardCopyOption.REPLACE_EXISTING);
             }
-            CycleFiles.force(part(queue, file));
+            DurableFiles.force(part(queue, file));
         }
         final String first = files.get(0).name();
         final List<Path> own = CycleFiles.list(queue);
         for (int i = own.size() - 1; i >= 0; i--) {
             if (!keepsEarlier || own.get(i).getFileName().toString().compareTo(first) > 0) {
-                Files.delete(own.get(i));
-                CycleFiles.forceDirectory(queue);
+                DurableFiles.delete(own.get(i));
             }
         }
         for (final ArchivedFile file : files) {
-            Files.move(part(queue, file), queue.resolve(file.name()), StandardCopyOption.ATOMIC_MOVE);
-            CycleFiles.forceDirectory(queue);
+            DurableFiles.rename(part(queue, file), queue.resolve(file.name()));
         }
     }
 

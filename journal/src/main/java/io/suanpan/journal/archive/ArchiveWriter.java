@@ -2,9 +2,9 @@ package io.suanpan.journal.archive;
 
 import com.github.luben.zstd.EndDirective;
 import com.github.luben.zstd.ZstdCompressCtx;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
-import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DocumentScanner;
 import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 
@@ -49,15 +48,15 @@ final class ArchiveWriter {
         try {
             compress(original, part);
             settings.onStep().accept(ArchiveStep.COMPRESSED);
-            CycleFiles.force(part);
+            DurableFiles.force(part);
             settings.onStep().accept(ArchiveStep.FORCED);
             final ArchiveManifest manifest = readBack(original, part);
             settings.onStep().accept(ArchiveStep.READ_BACK);
-            name(part, archived.archive());
+            DurableFiles.rename(part, archived.archive());
             settings.onStep().accept(ArchiveStep.NAMED);
             final byte[] description = ManifestCodec.encode(manifest);
             sign(description);
-            put(archived.manifest(), description);
+            DurableFiles.write(archived.manifest(), description);
             settings.onStep().accept(ArchiveStep.DESCRIBED);
             return manifest;
         } finally {
@@ -123,28 +122,12 @@ final class ArchiveWriter {
     /** Signs a manifest, if there is a key. */
     void sign(final byte[] manifest) throws IOException {
         if (settings.signingKey() != null) {
-            put(archived.signature(), ManifestKeys.sign(settings.signingKey(), manifest));
+            DurableFiles.write(archived.signature(), ManifestKeys.sign(settings.signingKey(), manifest));
             settings.onStep().accept(ArchiveStep.SIGNED);
-        }
-    }
-
-    private static void put(final Path file, final byte[] bytes) throws IOException {
-        final Path part = part(file);
-        try {
-            Files.write(part, bytes);
-            CycleFiles.force(part);
-            name(part, file);
-        } finally {
-            Files.deleteIfExists(part);
         }
     }
 
     private static Path part(final Path file) {
         return file.resolveSibling(file.getFileName() + PART);
-    }
-
-    private static void name(final Path part, final Path file) throws IOException {
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        CycleFiles.forceDirectory(file.getParent());
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.journal.archive;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
@@ -182,9 +183,8 @@ public final class JournalArchiver {
         if (earlier && !new ArchiveCheck(null).check(archived, settings.progress()).requireWhole().sameEntries(original)) {
             throw new DamagedJournalException(original.beginPlace(), archived.archive() + " contains other entries than this file");
         }
-        CycleFiles.force(follower);
-        Files.delete(original.file());
-        CycleFiles.forceDirectory(settings.queueDirectory());
+        DurableFiles.force(follower);
+        DurableFiles.delete(original.file());
         settings.onStep().accept(ArchiveStep.REMOVED);
     }
 }

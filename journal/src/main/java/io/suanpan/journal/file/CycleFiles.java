@@ -1,11 +1,11 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,21 +33,14 @@ public final class CycleFiles {
         }
     }
 
-    /** Forces the bytes of a file to disk, including those written through a mapping. */
-    public static void force(final Path file) {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            channel.force(true);
+    /** Forces a file of the journal, or the names in its directory. A file that retention has deleted meanwhile needs nothing. */
+    public static void force(final Path path) {
+        try {
+            DurableFiles.force(path);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot force " + file, e);
-        }
-    }
-
-    /** Forces the file names of a directory to disk. */
-    public static void forceDirectory(final Path directory) {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot force " + directory, e);
+            if (!(e instanceof NoSuchFileException && path.toString().endsWith(SUFFIX))) {
+                throw new UncheckedIOException("cannot force " + path, e);
+            }
         }
     }
 }

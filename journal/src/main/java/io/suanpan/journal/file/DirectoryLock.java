@@ -1,5 +1,6 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -57,7 +58,7 @@ public final class DirectoryLock implements AutoCloseable {
         synchronized (TAKEN) {
             FileChannel channel = null;
             try {
-                Files.createDirectories(directory);
+                DurableFiles.createDirectories(directory);
                 channel = openLocked(
                     directory, false, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
                 final DirectoryLock lock = new DirectoryLock(directory.toRealPath(), channel);

@@ -1,13 +1,12 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.state.Lineage;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -63,11 +62,9 @@ public final class LineageNote {
         if (!Files.isDirectory(directory) || text(read(directory)).equals(text(lineage))) {
             return;
         }
-        final Path part = directory.resolve(NAME + ".part");
         try {
-            CycleFiles.force(Files.writeString(part, text(lineage)));
-            Files.move(part, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-        } catch (final IOException | UncheckedIOException e) {
+            DurableFiles.write(directory.resolve(NAME), text(lineage));
+        } catch (final IOException e) {
             LOG.warn("Cannot write {}: {}", directory.resolve(NAME), e.toString());
         }
     }

@@ -1,5 +1,6 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,8 +22,7 @@ public final class RestoreMark {
     public static void put(final Path data) {
         try {
             if (!exists(data)) {
-                Files.createFile(data.resolve(NAME));
-                CycleFiles.forceDirectory(data);
+                DurableFiles.write(data.resolve(NAME), "");
             }
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + data.resolve(NAME), e);
@@ -32,9 +32,7 @@ public final class RestoreMark {
     /** Removes the mark, durably. */
     public static void remove(final Path data) {
         try {
-            if (Files.deleteIfExists(data.resolve(NAME))) {
-                CycleFiles.forceDirectory(data);
-            }
+            DurableFiles.delete(data.resolve(NAME));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot delete " + data.resolve(NAME), e);
         }

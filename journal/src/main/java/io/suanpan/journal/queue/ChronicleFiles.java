@@ -1,5 +1,6 @@
 package io.suanpan.journal.queue;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.file.DiskBlocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ final class ChronicleFiles {
 
     static SingleChronicleQueue open(final QueueSettings settings, final CycleClock clock) {
         try {
-            Files.createDirectories(settings.directory());
+            DurableFiles.createDirectories(settings.directory());
             forgetMetadata(settings.directory());
             DiskBlocks.reserve(settings.directory().resolve(METADATA), 0, METADATA_BYTES);
         } catch (final IOException e) {

@@ -191,8 +191,8 @@ public final class QueueAppender implements AutoCloseable {
 
     /** Forces every file that this appender may have written. Not for the hot path. */
     public void force() {
-        unforced.stream().filter(Files::exists).forEach(CycleFiles::force);
+        unforced.forEach(CycleFiles::force);
         unforced.retainAll(List.of(room.file()));
-        CycleFiles.forceDirectory(settings.directory());
+        CycleFiles.force(settings.directory());
     }
 }

@@ -1,7 +1,7 @@
 package io.suanpan.journal.queue;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.ring.ThreadEnd;
-import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -169,7 +169,7 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
             closeChannel();
             file = next;
             channel = FileChannel.open(next, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            CycleFiles.forceDirectory(directory);
+            DurableFiles.force(directory);
         }
         disk.force(file, channel);
         forcedBytes = bytes;

@@ -1,7 +1,7 @@
 package io.suanpan.journal.queue;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.entry.EntryLayout;
-import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DocumentScanner;
 import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * Cuts a file after its last whole document, by writing the documents again through Chronicle into a new file of the
@@ -40,9 +39,7 @@ public final class QueueRewrite {
             clear(settings.directory());
             copy(settings, aside, file, end);
             final Path kept = keep ? keep(file) : null;
-            Files.move(aside.resolve(file.getFileName()), file, StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
-            CycleFiles.forceDirectory(settings.directory());
+            DurableFiles.rename(aside.resolve(file.getFileName()), file);
             clear(settings.directory());
             return kept;
         } catch (final IOException e) {
@@ -115,8 +112,7 @@ public final class QueueRewrite {
     public static Path drop(final Path file, final boolean keep) {
         try {
             final Path kept = keep ? keep(file) : null;
-            Files.delete(file);
-            CycleFiles.forceDirectory(file.toAbsolutePath().getParent());
+            DurableFiles.delete(file);
             return kept;
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot remove " + file, e);

@@ -1,6 +1,6 @@
 package io.suanpan.journal.ring;
 
-import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.file.DirectFile;
 import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 
@@ -75,10 +74,8 @@ public final class RingFile {
         }
         try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
             new RingHeader(1, nonce(), ringBytes, base).write(channel);
-            channel.force(true);
         }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        CycleFiles.forceDirectory(file.toAbsolutePath().getParent());
+        DurableFiles.publish(unfinished, file);
     }
 
     private static long nonce() {
@@ -92,7 +89,6 @@ public final class RingFile {
      * @throws IOException if it cannot be removed
      */
     public static void remove(final Path file) throws IOException {
-        Files.deleteIfExists(file);
-        CycleFiles.forceDirectory(file.toAbsolutePath().getParent());
+        DurableFiles.delete(file);
     }
 }

@@ -1,13 +1,12 @@
 package io.suanpan.node.cluster;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.node.cluster.HistoryFiles.HistoryFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
@@ -16,11 +15,13 @@ import org.agrona.IoUtil;
 
 /**
  * Incomplete copy of a history, in a directory next to the last complete copy. At the end it replaces that copy. It
- * survives the end of the process. Both directories contain the list from which they were made, so that only files with
+ * survives a power failure. Both directories contain the list from which they were made, so that only files with
  * the same content are used again.
  */
 final class HistoryPart {
     private static final String LIST = "copied-from.json";
+    /** Note that exists during a write: the name of the file, and its forced length. */
+    private static final String APPENDING = "appending";
 
     private final Path whole;
     private final Path part;
@@ -31,7 +32,20 @@ final class HistoryPart {
         this.part = whole.resolveSibling(whole.getFileName() + ".part");
         this.old = whole.resolveSibling(whole.getFileName() + ".old");
         if (Files.exists(old) && !Files.exists(whole)) { // the process ended while it replaced the one by the other
-            Files.move(old, whole);
+            DurableFiles.rename(old, whole);
+        }
+        cutInterruptedWrite();
+    }
+
+    /** After a power failure, a file can have its new length without the bytes. */
+    private void cutInterruptedWrite() throws IOException {
+        final Path note = part.resolve(APPENDING);
+        if (Files.exists(note)) {
+            final List<String> lines = Files.readAllLines(note);
+            try (FileChannel channel = FileChannel.open(part.resolve(lines.get(0)), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                channel.truncate(Long.parseLong(lines.get(1))).force(true);
+            }
+            DurableFiles.delete(note);
         }
     }
 
@@ -61,9 +75,8 @@ final class HistoryPart {
                 Files.delete(file);
             }
         }
-        final Path next = part.resolve(LIST + ".new");
-        Files.write(next, list.write());
-        Files.move(next, part.resolve(LIST), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.force(part); // the new list must not meet the deleted files
+        DurableFiles.write(part.resolve(LIST), list.write());
         for (final HistoryFile file : common(whole(), list)) {
             final Path from = whole.resolve(file.name());
             if (!isComplete(file) && Files.exists(from) && Files.size(from) == file.bytes()) {
@@ -92,27 +105,20 @@ final class HistoryPart {
         return Files.exists(path) ? Files.size(path) : 0;
     }
 
-    /** Adds the next part to a file. When the file is complete, it is forced to disk. */
+    /** Adds the next part to a file, and forces it. */
     void append(final HistoryFile file, final byte[] piece) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-            part.resolve(file.name()), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
-            final ByteBuffer rest = ByteBuffer.wrap(piece);
-            while (rest.hasRemaining()) {
-                channel.write(rest);
-            }
-            if (channel.size() == file.bytes()) {
-                channel.force(true);
-            }
-        }
+        DurableFiles.write(part.resolve(APPENDING), file.name() + '\n' + length(file));
+        DurableFiles.force(Files.write(part.resolve(file.name()), piece, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        Files.delete(part.resolve(APPENDING));
     }
 
     /** Replaces the last complete copy. */
     void finish() throws IOException {
         IoUtil.delete(old.toFile(), true);
         if (Files.exists(whole)) {
-            Files.move(whole, old);
+            DurableFiles.rename(whole, old);
         }
-        Files.move(part, whole);
+        DurableFiles.publish(part, whole);
         IoUtil.delete(old.toFile(), true);
     }
 }

@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
@@ -35,9 +36,7 @@ import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.format.SnapshotException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
@@ -97,12 +96,10 @@ public record ArchiveReplay(NodeSettings settings, Path data, Path archive, Jour
             RestoreMark.put(data);
             for (final CatalogEntry snapshot : snapshots) {
                 if (snapshot.sequence() > kept.sequence()) {
-                    Files.delete(snapshot.file());
-                    NodeBackup.force(snapshot.file().getParent());
+                    DurableFiles.delete(snapshot.file());
                 }
             }
-            Files.deleteIfExists(data.resolve(RingFile.NAME));
-            NodeBackup.force(data);
+            DurableFiles.delete(data.resolve(RingFile.NAME));
             files.replaceEnd(queue());
         }
         return new Result(kept.sequence(), kept().sequence());
@@ -182,15 +179,14 @@ public record ArchiveReplay(NodeSettings settings, Path data, Path archive, Jour
         final Path part = data.resolve(PART);
         final Path terms = Path.of(MemberParts.CLUSTER, ClusterFiles.TERMS);
         log.write(ledger, context.parameters(), files.end());
-        NodeBackup.forceAll(part);
-        NodeBackup.force(data);
+        DurableFiles.forceTree(part);
+        DurableFiles.force(data);
         files.replaceEnd(queue());
         FileTree.delete(data.resolve(MemberParts.ARCHIVE));
-        Files.move(part.resolve(MemberParts.ARCHIVE), data.resolve(MemberParts.ARCHIVE));
-        Files.move(part.resolve(terms), data.resolve(terms), StandardCopyOption.REPLACE_EXISTING);
-        NodeBackup.force(data.resolve(MemberParts.CLUSTER));
-        NodeBackup.force(data);
+        DurableFiles.rename(part.resolve(MemberParts.ARCHIVE), data.resolve(MemberParts.ARCHIVE));
+        DurableFiles.rename(part.resolve(terms), data.resolve(terms));
         FileTree.delete(part);
+        DurableFiles.force(data);
         LineageNote.writeAll(data, ledger.lineage());
     }
 

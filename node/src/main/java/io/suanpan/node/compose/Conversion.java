@@ -1,5 +1,6 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
@@ -24,7 +25,6 @@ import io.suanpan.snapshot.format.SnapshotException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -174,10 +174,9 @@ public final class Conversion {
 
     private void commit() throws IOException {
         new RosterFile(part).markSeeded();
-        NodeBackup.forceAll(part);
+        DurableFiles.forceTree(part);
         for (final String name : List.of(MemberParts.ARCHIVE, MemberParts.CLUSTER)) {
-            Files.move(part.resolve(name), data.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-            NodeBackup.force(data);
+            DurableFiles.rename(part.resolve(name), data.resolve(name));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.suanpan.node.compose;
 
-import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.MemberParts;
@@ -30,12 +30,11 @@ final class DefaultDurability {
         final Path note = directory.resolve(MemberParts.CLUSTER).resolve(NOTE);
         if (!Files.exists(note) && !Files.exists(note.resolveSibling(MIGRATED)) && (!files.exist() || files.isCopy())) {
             try {
-                Files.createDirectories(note.getParent());
-                Files.write(note, new byte[0]);
+                DurableFiles.createDirectories(note.getParent());
+                DurableFiles.write(note, "");
             } catch (final IOException e) {
                 throw new UncheckedIOException("cannot write " + note, e);
             }
-            CycleFiles.forceDirectory(note.getParent());
         }
         return Files.exists(note) ? ClusterDurability.CLUSTER_DISK : ClusterDurability.CLUSTER;
     }

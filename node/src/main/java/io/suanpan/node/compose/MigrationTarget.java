@@ -1,5 +1,6 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class MigrationTarget implements AutoCloseable {
     /** Marks, locks and empties a directory. */
     static MigrationTarget take(final Path to) throws IOException {
         final boolean isNew = !Files.exists(to);
-        final Path directory = Files.createDirectories(to).toRealPath();
+        final Path directory = DurableFiles.createDirectories(to).toRealPath();
         final Path mark = directory.resolve(FormatOneJournal.UNFINISHED);
         final boolean isUnfinished = Files.exists(mark);
         if (!isUnfinished && !contents(directory, mark).isEmpty()) {
@@ -45,8 +46,8 @@ final class MigrationTarget implements AutoCloseable {
             if (lock.tryLock() == null || !Files.exists(mark)) {
                 throw new OpeningException("another migration writes to " + to, null);
             }
-            NodeBackup.force(directory);
-            NodeBackup.force(directory.getParent());
+            DurableFiles.force(directory);
+            DurableFiles.force(directory.getParent());
             for (final Path file : contents(directory, mark)) {
                 FileTree.delete(file);
             }
@@ -77,11 +78,11 @@ final class MigrationTarget implements AutoCloseable {
     /** Forces all files, and then lets nodes open the directory. */
     void finish() throws IOException {
         for (final Path file : contents(directory, mark)) {
-            NodeBackup.forceAll(file);
+            DurableFiles.forceTree(file);
         }
-        NodeBackup.force(directory);
+        DurableFiles.force(directory);
         Files.delete(mark);
-        NodeBackup.force(directory);
+        DurableFiles.force(directory);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.history.HistoryBackup;
 import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalBackup;
@@ -11,10 +12,8 @@ import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
@@ -38,15 +37,11 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal) {
     public static NodeBackup make(final NodeSettings settings, final Path data, final Path to) throws IOException {
         FormatOneJournal.refuse(data);
         final Path parent = to.toAbsolutePath().getParent();
-        if (!Files.isDirectory(parent)) {
-            Files.createDirectories(parent);
-        }
+        DurableFiles.createDirectories(parent);
         final Path part = Files.createTempDirectory(parent, to.getFileName() + ".part-");
         try {
             final NodeBackup backup = copy(settings, data, part);
-            forceAll(part);
-            Files.move(part, to);
-            force(parent);
+            DurableFiles.publish(part, to);
             return backup;
         } finally {
             IoUtil.delete(part.toFile(), true);
@@ -83,20 +78,5 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal) {
             }
         }
         return 0;
-    }
-
-    /** Forces a directory, and everything in it. */
-    static void forceAll(final Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (final Path file : files.toList()) {
-                force(file);
-            }
-        }
-    }
-
-    static void force(final Path fileOrDirectory) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrDirectory)) {
-            channel.force(true);
-        }
     }
 }

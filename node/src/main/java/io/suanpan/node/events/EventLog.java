@@ -1,12 +1,12 @@
 package io.suanpan.node.events;
 
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -69,8 +69,7 @@ public final class EventLog implements HttpResource {
         }
         try {
             if (oldLines < 0 || oldLines > MOST_OLD_LINES) {
-                final Path part = Files.write(file.resolveSibling("events.part"), all().stream().map(Event::json).toList());
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.publish(Files.write(file.resolveSibling("events.part"), all().stream().map(Event::json).toList()), file);
                 oldLines = 0;
             } else {
                 Files.write(file, events.stream().map(Event::json).toList(), StandardOpenOption.APPEND);

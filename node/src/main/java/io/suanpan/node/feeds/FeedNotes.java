@@ -1,9 +1,9 @@
 package io.suanpan.node.feeds;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,10 +31,8 @@ public final class FeedNotes {
 
     /** Replaces the note of a feed. */
     public void write(final FeedNote note) throws IOException {
-        final Path aside = Files.createDirectories(directory(note.name())).resolve(FILE + ".new");
-        Files.writeString(aside,
+        DurableFiles.write(DurableFiles.createDirectories(directory(note.name())).resolve(FILE),
             "sequence=" + note.sequence() + "\ncomplete_ms=" + note.completeMs() + "\nneeds_after=" + note.needsAfter() + '\n');
-        Files.move(aside, aside.resolveSibling(FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** All notes, by name. One that cannot be read counts as that of a feed that has delivered nothing. */

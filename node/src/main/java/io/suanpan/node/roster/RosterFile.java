@@ -1,6 +1,6 @@
 package io.suanpan.node.roster;
 
-import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.node.config.SettingsException;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.MemberParts;
@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** File {@code cluster/roster} of a member. Only the owner of the directory writes it. */
@@ -55,14 +54,10 @@ public final class RosterFile {
 
     /** Replaces the file, and returns when the new one is on disk. */
     void write(final Roster roster) {
-        final Path part = file.resolveSibling("roster.part");
         try {
-            Files.write(part, RosterCodec.encode(roster));
-            CycleFiles.force(part);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(file, RosterCodec.encode(roster));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
         }
-        CycleFiles.forceDirectory(file.getParent());
     }
 }

@@ -2,6 +2,7 @@ package io.suanpan.node.serve;
 
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.SettingsException;
@@ -58,8 +59,8 @@ final class StartKeys {
     private static void write(final Path note) {
         try {
             if (!Files.exists(note)) {
-                Files.createDirectories(note.getParent());
-                Files.createFile(note);
+                DurableFiles.createDirectories(note.getParent());
+                DurableFiles.write(note, "");
             }
         } catch (final IOException e) { // a node must start on a full disk too
             LOG.warn("Cannot write {}, so a start without the file of keys would not be refused: {}", note, e.toString());

@@ -1,9 +1,9 @@
 package io.suanpan.node.tasks;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,7 @@ public final class TaskNotes {
         }
         try {
             // A rename also replaces the file of another user, and no scrape finds the note missing.
-            Files.move(Files.createTempFile(directory, task.text(), null), file(task, succeeded), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.publish(Files.createTempFile(directory, task.text(), null), file(task, succeeded));
             if (succeeded) {
                 Files.deleteIfExists(file(task, false));
             }

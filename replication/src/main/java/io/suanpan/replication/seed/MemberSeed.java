@@ -3,6 +3,7 @@ package io.suanpan.replication.seed;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.entry.DamagedJournalException;
@@ -124,19 +125,15 @@ public final class MemberSeed {
         deleteMarks(part);
         LineageNote.writeAll(part, LineageNote.ofData(from));
         RestoreMark.put(part);
-        for (final String directory : new String[] {MemberParts.CLUSTER, MemberParts.ARCHIVE, "."}) {
-            CycleFiles.forceDirectory(part.resolve(directory));
-        }
         Files.deleteIfExists(to);
-        Files.move(part, to);
-        CycleFiles.forceDirectory(to.getParent());
+        DurableFiles.publish(part, to);
         return report;
     }
 
     /** Copies the terms, the log and the snapshots of a directory. */
     static void copyLog(final SparseCopy copy, final Path from, final Path to) throws IOException {
         final Path recordingLog = Path.of(MemberParts.CLUSTER, RecordingLog.RECORDING_LOG_FILE_NAME);
-        Files.createDirectories(to.resolve(MemberParts.CLUSTER));
+        DurableFiles.createDirectories(to.resolve(MemberParts.CLUSTER));
         copy.file(from.resolve(recordingLog), to.resolve(recordingLog));
         copy.directory(from.resolve(MemberParts.ARCHIVE), to.resolve(MemberParts.ARCHIVE),
             name -> name.equals(RecordedLog.CATALOG) || name.endsWith(RECORDING));

@@ -1,12 +1,12 @@
 package io.suanpan.snapshot.file;
 
 import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.snapshot.format.SnapshotException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class SnapshotCatalog {
      * @throws IOException if that fails
      */
     public void prepare() throws IOException {
-        Files.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         for (final Path file : files()) {
             if (file.getFileName().toString().endsWith(ASIDE)) {
                 Files.delete(file);
@@ -150,6 +150,7 @@ public final class SnapshotCatalog {
      */
     public Path setAside(final Path file) throws IOException {
         final Path aside = file.resolveSibling(file.getFileName() + BAD);
-        return Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.rename(file, aside);
+        return aside;
     }
 }

@@ -1,11 +1,11 @@
 package io.suanpan.snapshot.file;
 
+import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
@@ -93,16 +93,9 @@ public final class SnapshotSink implements PageSink, AutoCloseable {
         channel.force(true);
         channel.close();
         phases.accept(SnapshotPhase.FORCED);
-        Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.rename(aside, file);
         phases.accept(SnapshotPhase.RENAMED);
-        forceDirectory(file.getParent());
         finished = true;
-    }
-
-    static void forceDirectory(final Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 
     /** Closes the file, and deletes it if it is incomplete. */

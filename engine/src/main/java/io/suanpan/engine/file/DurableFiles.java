@@ -1,0 +1,96 @@
+package io.suanpan.engine.file;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+
+/**
+ * Changes of files that survive a power failure once the method has returned. A disk keeps unforced pages and names in any order. So
+ * a file is forced before it gets its name, and its directory afterwards. Any thread; waits for the disk.
+ *
+ * <p>Never force a file that this process has locked: closing any handle of it releases the lock.
+ */
+public final class DurableFiles {
+    private DurableFiles() {}
+
+    /** Creates or replaces a small file, by way of {@code FILE.part}. A crash leaves the old content or the new one. One writer. */
+    public static void write(final Path file, final byte[] content) throws IOException {
+        final Path part = file.resolveSibling(file.getFileName() + ".part");
+        try {
+            publish(Files.write(part, content), file);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    /** As {@link #write(Path, byte[])}, in UTF-8. */
+    public static void write(final Path file, final String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Forces a finished file, or a directory with everything in it, and then {@linkplain #rename renames} it. */
+    public static void publish(final Path part, final Path target) throws IOException {
+        forceTree(part);
+        rename(part, target);
+    }
+
+    /** Renames in one step, and replaces a file with that name. It does not force the content. */
+    public static void rename(final Path from, final Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        force(parent(to));
+        if (!parent(from).equals(parent(to))) {
+            force(parent(from));
+        }
+    }
+
+    /** Creates a directory and its missing parents, and returns it. */
+    public static Path createDirectories(final Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Path existing = parent(directory);
+            while (!Files.exists(existing)) {
+                existing = existing.getParent();
+            }
+            Files.createDirectories(directory);
+            for (Path created = directory.toAbsolutePath(); !created.equals(existing); created = created.getParent()) {
+                force(created.getParent());
+            }
+        }
+        return directory;
+    }
+
+    /** Deletes a file, if it exists. */
+    public static void delete(final Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            force(parent(file));
+        }
+    }
+
+    /** Forces a file, or a directory with everything in it. Follows no links. */
+    public static void forceTree(final Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            for (final Path each : all.filter(path -> !Files.isSymbolicLink(path)).toList()) {
+                force(each);
+            }
+        }
+    }
+
+    /** Forces the bytes of a file, also those written through a mapping, or the names in a directory. */
+    public static void force(final Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        } catch (final AccessDeniedException e) {
+            if (!Files.isDirectory(path)) { // a user may deliver to a directory without the right to open it
+                throw e;
+            }
+        }
+    }
+
+    private static Path parent(final Path path) {
+        return path.toAbsolutePath().getParent();
+    }
+}
