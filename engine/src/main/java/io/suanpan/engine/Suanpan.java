@@ -1,5 +1,6 @@
 package io.suanpan.engine;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.Act;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -57,12 +58,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Suanpan implements AutoCloseable {
     private final Ring ring;
+    private final CommandLog log;
     private final LedgerHost host;
     private final SuanpanStatus status;
     private final BookSizes sizes;
 
-    private Suanpan(final Ring ring, final BookSizes sizes) {
+    private Suanpan(final Ring ring, final CommandLog log, final BookSizes sizes) {
         this.ring = ring;
+        this.log = log;
         this.host = ring.host();
         this.status = new HostStatus(host);
         this.sizes = sizes;
@@ -115,7 +118,7 @@ public final class Suanpan implements AutoCloseable {
             context.idleStrategy(), clock, IntStream.of(context.cores()).boxed().toList(),
             context.pinning(), context.faultHandler(), context.onDrained(), recovery.history()));
         ring.host().maxDaysAhead(context::maxDaysAhead);
-        return new Suanpan(ring, context.ledger().sizes());
+        return new Suanpan(ring, log, context.ledger().sizes());
     }
 
     /**
@@ -285,6 +288,12 @@ public final class Suanpan implements AutoCloseable {
      */
     public void lists(final Consumer<OperatorLists> reader) {
         host.lists(reader);
+    }
+
+    /** See {@link CommandLog#forceCommitted}. */
+    @Internal
+    public void forceLog() {
+        log.forceCommitted();
     }
 
     /** Counters and state of the engine. Any thread may read them. */

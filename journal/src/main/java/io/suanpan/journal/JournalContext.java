@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.journal.entry.EntryLayout;
@@ -43,6 +44,7 @@ public final class JournalContext extends Context<JournalContext> {
     private int entryCommands = LARGEST_BATCH;
     private JournalPoint beginning;
     private boolean isMigrating;
+    private boolean followsLog;
     private SortedMap<String, String> parameters = Collections.emptySortedMap();
     private String boot = Boot.id();
     private Disk disk = Disk.REAL;
@@ -119,6 +121,17 @@ public final class JournalContext extends Context<JournalContext> {
 
     boolean isMigrating() {
         return isMigrating;
+    }
+
+    /** Marks the journal of a member or standby. The cluster's log restores what a crash takes from its end. */
+    @Internal
+    public JournalContext followingLog() {
+        followsLog = true;
+        return this;
+    }
+
+    boolean followsLog() {
+        return followsLog;
     }
 
     /**

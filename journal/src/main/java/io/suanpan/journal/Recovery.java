@@ -1,6 +1,5 @@
 package io.suanpan.journal;
 
-import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
@@ -23,6 +22,7 @@ import io.suanpan.journal.queue.QueueForcer;
 import io.suanpan.journal.queue.QueueRewrite;
 import io.suanpan.journal.queue.QueueSettings;
 import io.suanpan.journal.queue.UnreadableQueueException;
+import io.suanpan.journal.recovery.LastRun;
 import io.suanpan.journal.recovery.RecoveryReport;
 import io.suanpan.journal.recovery.TailRepair;
 import io.suanpan.journal.ring.CommitRing;
@@ -49,6 +49,8 @@ final class Recovery {
     private final EntryOrder order;
     private final QueueSettings settings;
     private final long after;
+    private final LastRun lastRun;
+    private final RingScan ring;
     private final List<JournalFile> files;
     private final List<JournalFile> walked;
     private final long totalBytes;
@@ -68,18 +70,25 @@ final class Recovery {
         this.after = after;
         files = JournalFile.list(settings.directory());
         final List<JournalFile> all = context.files().list();
-        walked = all.subList(JournalFile.indexOf(all, after + 1), all.size());
+        ring = RingScan.of(context.ringFile());
+        lastRun = new LastRun(lock.powerMayHaveFailed(context.boot()), ring != null, context.followsLog(), lock.forcedSequence());
+        walked = all.subList(firstToWalk(all), all.size());
         totalBytes = walked.stream().mapToLong(JournalFile::bytes).sum();
         parameters = Parameters.encode(context.parameters());
     }
 
+    /** With a ring, a state can be ahead of the forced files. After a power failure, the ring must complete them too. */
+    private int firstToWalk(final List<JournalFile> all) {
+        final int needed = JournalFile.indexOf(all, after + 1);
+        return ring == null || !lastRun.powerFailed() ? needed
+            : Math.min(needed, all.size() - files.size() + JournalFile.indexOf(files, ring.forcedThrough() + 1));
+    }
+
     EntryStore run(final EntryHandler entryHandler) {
         handler = entryHandler;
-        final boolean powerFailed = lock.powerMayHaveFailed(context.boot());
         QueueRewrite.clear(settings.directory());
         begin();
-        final RingScan ring = RingScan.of(context.ringFile());
-        requireRing(ring);
+        requireRing();
         requireStart();
         try (WalkAhead ahead = new WalkAhead(walked)) {
             replay(ahead);
@@ -87,17 +96,18 @@ final class Recovery {
             requireVersion(walk);
             requireOneBeginning(walk);
             requireArchived(walk);
-            requireEnd(walk, ring);
+            requireEnd(walk);
             final TailRepair repair = new TailRepair(
                 context.isMigrating() ? settings.withFullFiles() : settings, files.stream().map(JournalFile::path).toList(), ring,
-                powerFailed);
+                lastRun);
             repair.repair(walk);
+            repair.secureFrom(ring == null ? Math.max(after, lastRun.forcedSequence()) : ring.forcedThrough());
             if (walk.parameters() != null) {
                 order.begin(walk.order().point());
             }
-            final EntryStore store = reopen(repair, walk.place().offset(), ring);
+            final EntryStore store = reopen(repair, walk.place().offset());
             report = repair.report(entries, order.nextSequence() - 1, walk.bytes(), restored, stateTimestamp);
-            lock.opened(context.boot(), context.durability() == Durability.DISK);
+            lock.opened(context.boot(), context.durability() == Durability.DISK, order.nextSequence() - 1);
             return store;
         }
     }
@@ -112,7 +122,7 @@ final class Recovery {
     }
 
     /** An answered command may be only in the ring until Chronicle has it too. */
-    private void requireRing(final RingScan ring) {
+    private void requireRing() {
         if (ring == null && lock.needsRing()) {
             throw new DamagedJournalException(new JournalPlace(context.ringFile(), 0, 0, after + 1),
                 "the commit ring is missing. The last run ended without a clean stop, so it may contain acknowledged commands");
@@ -162,7 +172,7 @@ final class Recovery {
     }
 
     /** Checked before anything is cut: if a state contains the results of entries, the journal must have had them. */
-    private void requireEnd(final JournalWalk walk, final RingScan ring) {
+    private void requireEnd(final JournalWalk walk) {
         final long next = files.isEmpty() ? order.nextSequence() : walk.place().sequence();
         final long last = Math.max(next - 1, ring == null ? 0 : ring.lastSequence());
         if (last < after) {
@@ -209,7 +219,7 @@ final class Recovery {
         }
     }
 
-    private EntryStore reopen(final TailRepair repair, final long position, final RingScan ring) {
+    private EntryStore reopen(final TailRepair repair, final long position) {
         final QueueForcer forcer = new QueueForcer(settings.directory(), context.disk(), context.ringBytes());
         final QueueAppender queue = queue(repair, position);
         boolean opened = false;
@@ -218,8 +228,8 @@ final class Recovery {
                 forcer.onFile(file);
                 context.rollListener().onFile(file);
             });
-            restore(ring, appender);
-            final EntryStore store = open(appender, forcer, ring != null);
+            restore(appender);
+            final EntryStore store = open(appender, forcer);
             opened = true;
             return store;
         } catch (final IOException e) {
@@ -272,7 +282,7 @@ final class Recovery {
             "Chronicle cannot read its header at the start of the file: " + cause.getMessage());
     }
 
-    private void restore(final RingScan ring, final EntryAppender appender) {
+    private void restore(final EntryAppender appender) {
         if (ring == null) {
             return;
         }
@@ -287,21 +297,20 @@ final class Recovery {
     }
 
     /** Forces Chronicle before the ring starts again, because the ring's old entries are lost then. */
-    private EntryStore open(final EntryAppender appender, final QueueForcer forcer, final boolean hasRing) throws IOException {
+    private EntryStore open(final EntryAppender appender, final QueueForcer forcer) throws IOException {
         final long base = order.nextSequence() - 1;
+        appender.force();
         if (context.durability() == Durability.PROCESS) {
-            if (hasRing) {
-                appender.force();
+            if (ring != null) {
+                lock.opened(context.boot(), false, base); // first, because a start refuses a lock that names a missing ring
                 RingFile.remove(context.ringFile());
             }
             return new ProcessStore(appender, context.entryCommands());
         }
-        appender.force();
-        DurableFiles.force(context.directory());
-        final CommitRing ring = new CommitRing(context.ringFile(), context.disk(), context.ringBytes(),
+        final CommitRing commits = new CommitRing(context.ringFile(), context.disk(), context.ringBytes(),
             EntryLayout.maxBytes(context.entryCommands()), base, forcer);
         forcer.start(base);
-        return new DiskStore(appender, ring, forcer);
+        return new DiskStore(appender, commits, forcer);
     }
 
     RecoveryReport report() {

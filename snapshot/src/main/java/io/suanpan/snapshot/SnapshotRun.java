@@ -33,6 +33,7 @@ final class SnapshotRun {
     private final SnapshotCatalog catalog;
     private final Consumer<SnapshotPhase> phases;
     private final LedgerThread ledger;
+    private final Runnable forceLog;
     private final SnapshotTrigger trigger;
     private final Supplier<ImageMemory> memory;
     private final long startNs = System.nanoTime();
@@ -44,7 +45,7 @@ final class SnapshotRun {
     SnapshotRun(
         final SnapshotContext context, final SnapshotCatalog catalog, final SortedMap<String, String> parameters,
         final Consumer<SnapshotPhase> phases, final LedgerThread ledger, final SnapshotTrigger trigger,
-        final Supplier<ImageMemory> memory) {
+        final Supplier<ImageMemory> memory, final Runnable forceLog) {
         this.context = context;
         this.catalog = catalog;
         this.parameters = parameters;
@@ -52,6 +53,7 @@ final class SnapshotRun {
         this.ledger = ledger;
         this.trigger = trigger;
         this.memory = memory;
+        this.forceLog = forceLog;
     }
 
     /** Takes the snapshot, unless the ledger is still at the given sequence. */
@@ -114,6 +116,7 @@ final class SnapshotRun {
         final SnapshotHeader header = writer.header(capture, facts, parameters);
         try (SnapshotSink sink = new SnapshotSink(file, context.freeBytes(), phases)) {
             final long bytes = writer.write(capture, header, sink);
+            forceLog.run(); // a start refuses a journal that ends before its snapshot
             sink.finish();
             return bytes;
         }

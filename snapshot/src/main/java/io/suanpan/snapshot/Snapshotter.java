@@ -45,6 +45,7 @@ public final class Snapshotter implements AutoCloseable {
     private volatile SnapshotStatus status = SnapshotStatus.NONE;
     private volatile boolean closing;
     private LedgerThread ledger;
+    private Runnable forceLog;
     private SnapshotSchedule schedule;
     private ImageMemory memory;
 
@@ -72,6 +73,7 @@ public final class Snapshotter implements AutoCloseable {
      */
     public void start(final Suanpan engine, final SnapshotFacts recovered) throws IOException {
         catalog.prepare();
+        forceLog = engine::forceLog;
         ledger = LedgerThread.of(engine, () -> closing);
         try {
             final int bookDate = ledger.ask(Ledger::bookDate);
@@ -130,7 +132,7 @@ public final class Snapshotter implements AutoCloseable {
     }
 
     private SnapshotOutcome take(final SnapshotTrigger trigger) {
-        return ended(new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory)
+        return ended(new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, forceLog)
             .take(schedule.lastSequence(), context.bytesPerSecond(), () -> closing));
     }
 
@@ -182,7 +184,7 @@ public final class Snapshotter implements AutoCloseable {
         if (schedule != null && context.atShutdown()) {
             ledger = LedgerThread.owner(atRest);
             ended(new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, SnapshotTrigger.SHUTDOWN,
-                this::memory)
+                this::memory, forceLog)
                 .take(schedule.lastSequence(), 0, () -> false));
         }
     }

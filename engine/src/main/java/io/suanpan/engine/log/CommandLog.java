@@ -63,6 +63,10 @@ public interface CommandLog extends AutoCloseable {
         return false;
     }
 
+    /** Forces all committed entries, so that a power failure cannot leave a snapshot without them. Any thread; appends continue. */
+    @Internal
+    default void forceCommitted() {}
+
     /** Guarantee of {@link #commit}. */
     Durability durability();
 

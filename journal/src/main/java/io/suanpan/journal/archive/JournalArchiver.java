@@ -133,9 +133,13 @@ public final class JournalArchiver {
         }
         requireFollows(original.end(), end, new JournalPlace(follower, 0, 0, end.nextSequence()));
         requireFollows(archivedEnd(archived), original.begin(), original.beginPlace());
+        // A power failure must not take entries from the journal that the archive has.
+        CycleFiles.force(file);
+        CycleFiles.force(follower);
+        CycleFiles.force(settings.queueDirectory());
         final ArchiveManifest manifest = described ? signed(archived) : new ArchiveWriter(settings, archived).write(original);
         if (!stays) {
-            remove(original, archived, follower, described);
+            remove(original, archived, described);
         }
         outcomes.add(new ArchiveOutcome(manifest, !described, !stays));
         return true;
@@ -174,16 +178,11 @@ public final class JournalArchiver {
         }
     }
 
-    /**
-     * Deletes an original. Forces the remaining files first: after a loss of power the journal must begin where the
-     * archive ends.
-     */
-    private void remove(final RollSummary original, final ArchivedFile archived, final Path follower, final boolean earlier)
-        throws IOException {
+    /** Deletes an original. */
+    private void remove(final RollSummary original, final ArchivedFile archived, final boolean earlier) throws IOException {
         if (earlier && !new ArchiveCheck(null).check(archived, settings.progress()).requireWhole().sameEntries(original)) {
             throw new DamagedJournalException(original.beginPlace(), archived.archive() + " contains other entries than this file");
         }
-        DurableFiles.force(follower);
         DurableFiles.delete(original.file());
         settings.onStep().accept(ArchiveStep.REMOVED);
     }

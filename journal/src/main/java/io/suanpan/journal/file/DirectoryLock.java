@@ -15,9 +15,10 @@ import java.util.Set;
 /**
  * Lock that gives a data directory to one process, and records how the last process left it.
  *
- * <p>The file has three lines: the owner's process id; the boot of the machine in which the journal was last recovered;
- * and {@code open}, {@code ring} (open, with a commit ring) or {@code clean}. The last two change only after a
- * completed recovery, so that a crash during recovery does not hide an earlier failure of the machine.
+ * <p>The file has four lines: the owner's process id; the boot of the machine in which the journal was last recovered;
+ * {@code open}, {@code ring} (open, with a commit ring) or {@code clean}; and a sequence up to which the journal is forced. Older
+ * builds drop the fourth line. The last three change only after a completed recovery, so that a crash during recovery does not hide
+ * an earlier failure of the machine.
  */
 public final class DirectoryLock implements AutoCloseable {
     /** Name of the lock file. */
@@ -37,6 +38,7 @@ public final class DirectoryLock implements AutoCloseable {
     private final FileChannel channel;
     private final String lastBoot;
     private final String lastState;
+    private long forcedSequence;
 
     private DirectoryLock(final Path taken, final FileChannel channel) throws IOException {
         this.taken = taken;
@@ -44,7 +46,9 @@ public final class DirectoryLock implements AutoCloseable {
         final String[] lines = read(channel).split("\n", -1);
         lastBoot = lines.length > 1 ? lines[1] : "";
         lastState = lines.length > 2 && !lines[2].isEmpty() ? lines[2] : OPEN;
+        forcedSequence = lines.length > 3 && lines[3].matches("\\d{1,18}") ? Long.parseLong(lines[3]) : 0;
         write(lastBoot, lastState);
+        DurableFiles.force(taken);
     }
 
     /**
@@ -134,7 +138,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     private void write(final String boot, final String state) throws IOException {
-        final String text = ProcessHandle.current().pid() + "\n" + boot + '\n' + state + '\n';
+        final String text = ProcessHandle.current().pid() + "\n" + boot + '\n' + state + '\n' + forcedSequence + '\n';
         final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
         channel.write(bytes, 0);
         channel.truncate(bytes.limit());
@@ -166,13 +170,20 @@ public final class DirectoryLock implements AutoCloseable {
         return CLEAN.equals(lastState);
     }
 
+    /** Sequence up to which the journal was certainly forced; 0 = unknown. */
+    public long forcedSequence() {
+        return forcedSequence;
+    }
+
     /**
      * Records that recovery is complete and the files are in use.
      *
      * @param boot     id of the current boot
      * @param withRing whether there is a commit ring
+     * @param forced   sequence up to which the journal is forced now
      */
-    public void opened(final String boot, final boolean withRing) {
+    public void opened(final String boot, final boolean withRing, final long forced) {
+        forcedSequence = forced;
         note(boot, withRing ? RING : OPEN);
     }
 

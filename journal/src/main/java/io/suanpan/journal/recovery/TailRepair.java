@@ -2,6 +2,8 @@ package io.suanpan.journal.recovery;
 
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.file.StoreHeader;
 import io.suanpan.journal.file.TailScan;
@@ -22,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Decides where a journal ends, and cuts it if that is safe.
  *
  * <p>The rules in order: Everything that Chronicle had forced must be present. A gap with whole entries or files behind
- * it is damage, unless the commit ring has all of them. Everything else after the last complete entry was being written
+ * it is damage, unless the commit ring has all of them, or the power has failed in a run without a ring.
+ * Everything else after the last complete entry was being written
  * when the writer died, and is cut. Unpublished bytes are overwritten in place. The file is written again if a
  * published document is damaged, if an earlier boot left the file in disorder, or if Chronicle's index is beyond its
  * documents. Later files, and a file without a whole entry, are removed.
@@ -37,7 +40,7 @@ public final class TailRepair {
     private final long forcedThrough;
     /** Last sequence in the commit ring; 0 = there is no ring. */
     private final long ringSequence;
-    private final boolean powerFailed;
+    private final LastRun lastRun;
     private Path newest;
     private boolean continued;
     private long cutBytes;
@@ -52,14 +55,14 @@ public final class TailRepair {
      * @param settings    settings of the queue
      * @param files       files of the queue, oldest first
      * @param ring        contents of the commit ring; null = there is none
-     * @param powerFailed whether unforced pages may be missing, including Chronicle's own index
+     * @param lastRun     facts about the last run
      */
-    public TailRepair(final QueueSettings settings, final List<Path> files, final RingScan ring, final boolean powerFailed) {
+    public TailRepair(final QueueSettings settings, final List<Path> files, final RingScan ring, final LastRun lastRun) {
         this.settings = settings;
         this.files = List.copyOf(files);
         this.forcedThrough = ring == null ? 0 : ring.forcedThrough();
         this.ringSequence = ring == null ? 0 : ring.lastSequence();
-        this.powerFailed = powerFailed;
+        this.lastRun = lastRun;
     }
 
     /**
@@ -77,17 +80,31 @@ public final class TailRepair {
                     walk.fault() + ", but the disk confirmed all entries up to sequence " + forcedThrough);
         }
         if (place.file() == null) {
+            report(place);
             return;
         }
         final int index = files.indexOf(place.file());
         final boolean drop = walk.documentsInFile() == 0 || (walk.fault() != null && place.document() == 0);
         final TailScan tail = TailScan.of(place.file(), walk.ended() ? place.offset() + Integer.BYTES : place.offset());
-        requireTail(walk, index, Math.max(tail.highestSequence(), highestElsewhere(walk, index, drop)));
+        final long highest = Math.max(tail.highestSequence(), highestElsewhere(walk, index, drop));
+        requireTail(walk, index, highest);
+        published = walk.fault() != null || (lastRun.mayHaveGaps() && highest >= place.sequence());
         cut(walk, index, drop, tail);
         if (newest != null && !continued) {
             EndMark.write(newest);
         }
         report(place);
+    }
+
+    /** Forces the remaining files from the one with a sequence on, and restores the end marks that a power failure has taken. */
+    public void secureFrom(final long sequence) {
+        final List<JournalFile> left = JournalFile.list(settings.directory());
+        for (final JournalFile file : left.subList(JournalFile.indexOf(left, sequence), left.size())) {
+            if (lastRun.powerFailed() && !file.path().equals(newest)) {
+                EndMark.write(file.path());
+            }
+            CycleFiles.force(file.path());
+        }
     }
 
     /** Highest complete entry in later files, or in the previous file if it has no end mark. */
@@ -103,30 +120,35 @@ public final class TailRepair {
     private void requireTail(final JournalWalk walk, final int index, final long highest) {
         final long next = walk.place().sequence();
         final boolean gap = highest > next || (walk.fault() != null && index < files.size() - 1);
-        if (gap && Math.max(next, highest) > ringSequence) {
-            throw new DamagedJournalException(walk.place(), walk.fault() == null ? "a document is missing" : walk.fault());
+        if (lastRun.mayHaveGaps() ? next <= lastRun.forcedSequence() : gap && Math.max(next, highest) > ringSequence) {
+            throw new DamagedJournalException(walk.place(), fault(walk));
         }
+    }
+
+    private static String fault(final JournalWalk walk) {
+        return walk.fault() == null ? "a document is missing" : walk.fault();
     }
 
     private void cut(final JournalWalk walk, final int index, final boolean drop, final TailScan tail) {
         final long offset = walk.place().offset();
-        published = walk.fault() != null;
+        final boolean keep = published && !(lastRun.powerFailed() && lastRun.followedLog());
         cutBytes = walk.ended() ? 0 : tail.end() - offset;
         if (cutBytes > 0) {
-            reason = published ? walk.fault() : "an entry that was not written completely";
+            reason = published ? fault(walk) : "an entry that was not written completely";
         }
         for (int later = files.size() - 1; later > index; later--) {
-            QueueRewrite.drop(files.get(later), false);
+            QueueRewrite.drop(files.get(later), keep && lastRun.mayHaveGaps());
         }
         if (drop) {
-            keptAside = QueueRewrite.drop(files.get(index), published);
+            keptAside = QueueRewrite.drop(files.get(index), keep);
             fallBack(walk, index - 1);
             return;
         }
         newest = files.get(index);
         continued = !walk.ended() && offset < settings.rollBytes();
-        if (published || powerFailed || StoreHeader.writePosition(newest) >= offset) {
-            rewrite(offset, published);
+        if (published || lastRun.powerFailed() || StoreHeader.writePosition(newest) >= offset) {
+            rewritten = true;
+            keptAside = QueueRewrite.cut(settings, newest, offset, keep);
         } else if (cutBytes > 0) {
             wipe(newest, offset, tail.end());
         }
@@ -137,25 +159,30 @@ public final class TailRepair {
         if (index >= 0) {
             newest = files.get(index);
             final boolean torn = !walk.previousEnded() && TailScan.of(newest, walk.previousEnd()).end() > walk.previousEnd();
-            if (torn || powerFailed) {
-                rewrite(walk.previousEnd(), false);
+            if (torn || lastRun.powerFailed()) {
+                rewritten = true;
+                QueueRewrite.cut(settings, newest, walk.previousEnd(), false);
             }
         }
     }
 
-    private void rewrite(final long end, final boolean keep) {
-        rewritten = true;
-        keptAside = QueueRewrite.cut(settings, newest, end, keep);
-    }
-
     private void report(final JournalPlace place) {
-        if (published) {
-            LOG.warn("The journal's end was cut at {}: {} bytes, because: {}. Copy of the old file: {}{}", place, cutBytes, reason,
-                keptAside,
-                ringSequence >= place.sequence() ? "; the commit ring contains the removed entries"
-                    : "; ITS LAST ENTRY IS LOST AND MAY HAVE BEEN ACKNOWLEDGED");
-        } else if (cutBytes > 0) {
-            LOG.warn("The journal's end was cut at {}: {} bytes, because: {}", place, cutBytes, reason);
+        if (published || cutBytes > 0) {
+            LOG.warn("The journal's end was cut at {}: {} bytes, because: {}{}", place, cutBytes, reason,
+                keptAside == null ? "" : ". Copy of the old file: " + keptAside);
+        }
+        if (lastRun.followedLog()) {
+            if (published) {
+                LOG.info("The journal takes the entries after sequence {} from the cluster's log", place.sequence() - 1);
+            }
+        } else if (lastRun.mayHaveGaps()) {
+            LOG.error("ANSWERED PAYMENTS MAY BE LOST: the machine stopped while the node ran with durability process. The journal ends at"
+                + " sequence {}. Let clients send their last commands again. Durability disk prevents this", place.sequence() - 1);
+        } else if (published && (ringSequence >= place.sequence() || lastRun.powerFailed())) {
+            LOG.info("The commit ring has all answered commands after sequence {}", place.sequence() - 1);
+        } else if (published) {
+            LOG.error("THE JOURNAL'S LAST ENTRY IS LOST AND MAY HAVE BEEN ACKNOWLEDGED. Check the disk, and let clients send the commands"
+                + " after sequence {} again", place.sequence() - 1);
         }
     }
 

@@ -5,13 +5,9 @@ import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.JournalPoint;
-import io.suanpan.journal.file.CycleFiles;
-import io.suanpan.journal.file.JournalFile;
 import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.service.AppliedHandler;
 import io.suanpan.replication.service.Feed;
-import java.nio.file.Files;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -50,7 +46,6 @@ public final class JournalFeed implements Feed {
     private long forceAfter; // published by forceWanted
     private volatile boolean forceWanted;
     private volatile JournalMark mark;
-    private volatile long markForced;
     private volatile long appended;
     private volatile boolean closing;
     private volatile Throwable failure;
@@ -90,11 +85,8 @@ public final class JournalFeed implements Feed {
         /** Most bytes are forced on the calling thread, so that appends wait only for the last few. */
         @Override
         public void force(final IdleStrategy waiting) {
-            final List<JournalFile> files = JournalFile.list(context.directory().resolve(JournalContext.QUEUE_DIRECTORY));
-            files.stream().skip(JournalFile.indexOf(files, markForced + 1)).map(JournalFile::path).filter(Files::exists)
-                .forEach(CycleFiles::force);
+            log.forceCommitted();
             JournalFeed.this.force(sequence, waiting);
-            markForced = sequence;
         }
     }
 
@@ -106,11 +98,10 @@ public final class JournalFeed implements Feed {
 
     @Override
     public void start(final long sequence, final long digest) {
-        log = ChronicleCommandLog.open(context);
+        log = ChronicleCommandLog.open(context.conclude().followingLog());
         replay(sequence);
         journaled = log.lastSequence();
         appended = journaled;
-        markForced = sequence;
         thread.start();
     }
 
