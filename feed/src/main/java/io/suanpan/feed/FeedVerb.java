@@ -175,7 +175,8 @@ public final class FeedVerb extends Verb {
     }
 
     private static FileChannel lockFile(final Path directory) throws IOException {
-        return FileChannel.open(DurableFiles.createDirectories(directory).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        return FileChannel.open(DurableFiles.createDirectories(directory).resolve("lock"), StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE);
     }
 
     private static void requireAlone(final FileChannel lock, final Path directory) throws IOException {

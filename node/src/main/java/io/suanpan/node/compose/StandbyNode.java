@@ -78,8 +78,10 @@ public final class StandbyNode extends WatchedNode {
     @Override
     public String obstacle() {
         final BackupStatus status = backup;
-        return status.live() ? null
-            : "it receives nothing from the cluster" + (status.lastFailure() == null ? "" : "; see the node's log for the cause");
+        if (status.live()) {
+            return standby.hasBegun() ? null : "it is still copying or loading a snapshot and the history";
+        }
+        return "it receives nothing from the cluster" + (status.lastFailure() == null ? "" : "; see the node's log for the cause");
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.suanpan.node.roster;
 import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.http.RefusedActException;
-import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.config.NodeSettings;
@@ -11,8 +10,8 @@ import io.suanpan.node.roster.Roster.State;
 import io.suanpan.node.roster.Standing.Place;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.ClusterMember;
+import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.replication.member.MemberAddress;
-import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ public final class RosterKeeper implements AutoCloseable {
     /** See {@link Admission#whileVoting}; of {@link #markedTerm}. */
     private final Map<Long, Long> marks = new HashMap<>();
 
-    private DirectoryLock lock;
+    private LogDirectory lock;
     private RosterPort port;
     private Roster stored;
     private ClusterFiles.Reached reached;
@@ -90,7 +89,7 @@ public final class RosterKeeper implements AutoCloseable {
     }
 
     private void start() throws IOException {
-        lock = DirectoryLock.take(data.resolve(MemberParts.CLUSTER));
+        lock = new LogDirectory(data);
         final ClusterFiles files = new ClusterFiles(data);
         final Roster given = Roster.first(settings.cluster().member().memberId(),
             !files.exist() ? State.EMPTY : files.isCopy() ? State.SEEDED : State.VOTER, new SecureRandom().nextLong(),

@@ -16,7 +16,10 @@ import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Role of a standby. It is ready while it receives the cluster's log. A fault while it applies the log ends the process at once. */
+/**
+ * Role of a standby. It is ready while it has its books and receives the cluster's log. A fault while it applies the log ends the process
+ * at once.
+ */
 public final class StandbyRole extends NodeRole {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyRole.class);
     private static final long FIRST_LOG_NS = TimeUnit.SECONDS.toNanos(15);

@@ -7,16 +7,17 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
-import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverCounters;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
+import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.DamagedRecordingException;
+import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.recording.RecordedLog;
@@ -32,7 +33,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 /**
  * Running backup: media driver, archive and Aeron's {@code ClusterBackup}. It copies all snapshots, and the log as far
  * as the members have agreed on it, from any member that answers. If that member is lost, it continues with another.
- * The copy survives a restart.
+ * The copy is forced, so it survives a power failure.
  *
  * <p>One thread must open it, call it and close it.
  */
@@ -44,7 +45,7 @@ public final class LogBackup implements AutoCloseable {
     private final BackupContext context;
     private final MemberParts parts;
     private final BackupEvents events;
-    private DirectoryLock lock;
+    private LogDirectory files;
     private MediaDriver driver;
     private Archive archive;
     private Aeron aeron;
@@ -56,13 +57,16 @@ public final class LogBackup implements AutoCloseable {
     private RecordedLog log;
     private boolean live;
     private long purgedBehind = -1;
+    private long purgedFor;
     private long failuresSeen;
+    private volatile long neededPosition = Long.MAX_VALUE;
     private volatile boolean ended;
 
     private LogBackup(final BackupContext context) {
         this.context = context.conclude();
         this.parts = new MemberParts(new ClusterMemberContext().members(List.of(context.address())).directory(context.directory())
-            .network(context.network()).upkeep(context.upkeep()).conclude(), ERRORS, this::onDamage);
+            .network(context.network()).upkeep(context.upkeep()).durability(ClusterDurability.CLUSTER_DISK).conclude(), ERRORS,
+            this::onDamage);
         this.events = new BackupEvents(new SnapshotEnds(parts.part(MemberParts.CLUSTER).toFile()));
     }
 
@@ -89,9 +93,10 @@ public final class LogBackup implements AutoCloseable {
     }
 
     private void start() {
-        lock = DirectoryLock.take(parts.part(MemberParts.CLUSTER));
+        files = new LogDirectory(context.directory());
         parts.clearMarks();
         RestoreMark.put(context.directory());
+        files.open(ClusterDurability.CLUSTER_DISK);
         new ClusterFiles(context.directory()).checkCopy();
         driver = MediaDriver.launch(parts.driver());
         archive = ArchiveStart.launch(parts::archive);
@@ -168,10 +173,17 @@ public final class LogBackup implements AutoCloseable {
 
     private void purgeBehindNewSnapshot() {
         final long snapshot = events.snapshot();
-        if (snapshot != purgedBehind) {
+        final long needed = neededPosition;
+        if (snapshot != purgedBehind || needed != purgedFor) {
             purgedBehind = snapshot;
-            purge.run();
+            purgedFor = needed;
+            purge.run(needed);
         }
+    }
+
+    /** Keeps the snapshot at a position of the log, and the log after it. Any thread. */
+    public void keepFrom(final long position) {
+        neededPosition = position;
     }
 
     /** End of the copied log. */
@@ -197,6 +209,6 @@ public final class LogBackup implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(backup, sourceLog, localArchive, aeron, archive, driver, lock);
+        CloseHelper.closeAll(backup, sourceLog, localArchive, aeron, archive, driver, files);
     }
 }

@@ -2,15 +2,12 @@ package io.suanpan.replication.member;
 
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.ArchiveException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.agrona.checksum.Crc32c;
 
-/** Starts an archive, also after a kill, a full disk or a loss of power. It first stores the ends of recordings. */
+/** Starts an archive, also just after a kill. {@link LogDirectory} must have repaired its files. */
 public final class ArchiveStart {
     /** Checksum of each fragment. Aeron stores it in place of the session id, which has no use in a recording. */
     static final String CHECKSUM = Crc32c.class.getName();
@@ -27,15 +24,9 @@ public final class ArchiveStart {
      *
      * @param settings creates new settings for each attempt; the archive's directory and that of mark files belong to this process
      * @return the archive
-     * @throws ArchiveException if it cannot start for another reason than an incomplete write
+     * @throws ArchiveException if it cannot start
      */
     public static Archive launch(final Supplier<Archive.Context> settings) {
-        final Path directory = settings.get().archiveDir().toPath();
-        try {
-            RecordingEnds.store(directory);
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot find the ends of the recordings in " + directory, e);
-        }
         final long forgottenNs = System.nanoTime() + FORGETTING_NS;
         while (true) {
             final Archive.Context context = settings.get();

@@ -6,7 +6,6 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.suanpan.engine.ring.LedgerHost;
-import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.driver.LogCopy;
@@ -35,7 +34,7 @@ public final class ClusterMember implements AutoCloseable {
     private final LedgerHost host;
     private final LedgerService service;
     private final JournalFeed journal; // null = this member keeps no journal
-    private DirectoryLock lock;
+    private LogDirectory files;
     private MediaDriver driver;
     private Archive archive;
     private ConsensusModule consensusModule;
@@ -76,9 +75,10 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private void start() {
-        lock = DirectoryLock.take(parts.part(MemberParts.CLUSTER));
+        files = new LogDirectory(context.directory());
         parts.clearMarks();
         try {
+            files.open(context.durability());
             new ClusterFiles(context.directory()).checkLog();
         } catch (final DamagedRecordingException e) {
             onDamage(e);
@@ -93,6 +93,7 @@ public final class ClusterMember implements AutoCloseable {
         if (RestoreMark.exists(context.directory())) {
             service.onPosition(new RestoredStart(context.directory(), parts, consensus));
         }
+        files.createVotes();
         consensusModule = ConsensusModule.launch(consensus);
         counters = MemberCounters.of(consensusModule.context(), archive.context());
         container = ClusteredServiceContainer.launch(parts.container(service, context.onTermination()));
@@ -234,6 +235,6 @@ public final class ClusterMember implements AutoCloseable {
     public void close() {
         service.expectClose();
         CloseHelper.closeAll(upkeep, consensusModule, container, service::awaitSnapshot, host, archive, driver,
-            journal == null ? null : journal::close, lock);
+            journal == null ? null : journal::close, files);
     }
 }

@@ -20,22 +20,20 @@ import org.agrona.IoUtil;
 
 /**
  * Frames of a recording, read before the archive starts. Their headers need a check, because Aeron's checksums cover only the payloads.
- * With a damaged length or type, a replay never ends, or the log seems to end there. An end that a crash has left incomplete passes.
+ * With a damaged length or type, a replay never ends, or the log seems to end there. It also finds the end that a crash has left.
  */
 final class LogFrames {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int ALIGNMENT = FrameDescriptor.FRAME_ALIGNMENT;
     /** No packet is longer, and every term is a multiple of it. */
     private static final int MOST_BYTES = 1 << 16;
-    private static final int PAGE_BYTES = 4096;
+    /** Smallest part of a write that a disk can lose. */
+    private static final int SECTOR_BYTES = 512;
 
     private final long recordingId;
     private final Path file;
     private final long base;
     private final ByteBuffer bytes;
-
-    /** Position behind the last whole frame, and whether an incomplete one follows it. */
-    record End(long position, boolean isIncomplete) {}
 
     private LogFrames(final long recordingId, final Path file, final ByteBuffer bytes) {
         this.recordingId = recordingId;
@@ -54,20 +52,20 @@ final class LogFrames {
         for (final Path file : segments(archive, recordingId)) {
             final long start = position;
             if (start >= base(file) && start < base(file) + Files.size(file)) {
-                position = read(recordingId, file, frames -> frames.walk(start));
+                position = read(recordingId, file, frames -> frames.walk(start, false));
             }
         }
     }
 
     /**
-     * Finds the end of a recording in its last file.
+     * Finds the position of the first frame in a file that is missing or incomplete.
      *
      * @param start position at which the recording begins
-     * @throws DamagedRecordingException if a frame goes beyond the file
+     * @throws DamagedRecordingException at a header that no interrupted write leaves
      */
-    static End end(final long recordingId, final Path file, final long start) throws IOException {
+    static long end(final long recordingId, final Path file, final long start) throws IOException {
         final long from = Math.max(start, base(file));
-        return from >= base(file) + Files.size(file) ? new End(from, false) : read(recordingId, file, frames -> frames.end(from));
+        return from >= base(file) + Files.size(file) ? from : read(recordingId, file, frames -> frames.walk(from, true));
     }
 
     /** Files of a recording, in their order. */
@@ -93,8 +91,8 @@ final class LogFrames {
         return Long.parseLong(name.substring(name.indexOf('-') + 1, name.indexOf('.')));
     }
 
-    /** Returns the position after the last frame of this file. */
-    private long walk(final long from) {
+    /** Returns the position after the last frame of this file, or that of the first incomplete one. */
+    private long walk(final long from, final boolean endsAtIncomplete) {
         int at = (int) (from - base);
         int before = -1;
         while (at <= bytes.capacity() - HEADER && !isEmpty(at, HEADER)) {
@@ -102,6 +100,9 @@ final class LogFrames {
                 throw damaged(before >= 0 && hasOtherLength(before) ? before : at);
             }
             before = at;
+            if (endsAtIncomplete && isIncomplete(at)) {
+                break;
+            }
             at += BitUtil.align(bytes.getInt(at), ALIGNMENT);
         }
         if (before >= 0 && hasOtherLength(before)) { // a wrong length can lead to zeros, which look like the end
@@ -110,39 +111,28 @@ final class LogFrames {
         return base + at;
     }
 
-    private End end(final long from) {
-        int at = (int) (from - base);
-        int last = at;
-        while (at <= bytes.capacity() - HEADER && bytes.getInt(at) > 0) {
-            if (bytes.getInt(at) > ((bytes.capacity() - at) & -ALIGNMENT)) {
-                throw damaged(at);
-            }
-            last = at;
-            at += BitUtil.align(bytes.getInt(at), ALIGNMENT);
-        }
-        return at > last && isIncomplete(last, at) ? new End(base + last, true) : new End(base + at, false);
-    }
-
     /**
-     * Returns true if a frame has a page of zeros and a wrong checksum, as an interrupted write leaves it. A wrong checksum alone means
-     * damage, and the replay reports it.
+     * Returns true if a frame reaches a sector of zeros and has a wrong checksum, as an interrupted write leaves it. A wrong checksum
+     * alone means damage, and the replay reports it.
      */
-    private boolean isIncomplete(final int at, final int end) {
-        if (!isData(at)) {
-            return false;
+    private boolean isIncomplete(final int at) {
+        final int end = at + BitUtil.align(bytes.getInt(at), ALIGNMENT);
+        if (end > bytes.capacity()) {
+            throw damaged(at);
         }
-        boolean lacksPage = false;
-        for (int page = (at & -PAGE_BYTES) + PAGE_BYTES; page < end; page += PAGE_BYTES) {
-            lacksPage |= isEmpty(page, Math.min(PAGE_BYTES, end - page));
+        for (int sector = (at & -SECTOR_BYTES) + SECTOR_BYTES; isData(at) && sector < end; sector += SECTOR_BYTES) {
+            if (isEmpty(sector, Math.min(SECTOR_BYTES, (bytes.capacity() - sector) & -ALIGNMENT))) {
+                final CRC32C checksum = new CRC32C();
+                checksum.update(bytes.slice(at + HEADER, end - at - HEADER));
+                return (int) checksum.getValue() != bytes.getInt(at + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+            }
         }
-        final CRC32C checksum = new CRC32C();
-        checksum.update(bytes.slice(at + HEADER, end - at - HEADER));
-        return lacksPage && (int) checksum.getValue() != bytes.getInt(at + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+        return false;
     }
 
     private boolean isEmpty(final int at, final int length) {
         long bits = 0;
-        for (int i = 0; i < length; i += Long.BYTES) {
+        for (int i = 0; i < length && bits == 0; i += Long.BYTES) {
             bits |= bytes.getLong(at + i);
         }
         return bits == 0;

@@ -140,6 +140,7 @@ public final class MemberParts {
             .threadingMode(ArchiveThreadingMode.SHARED)
             .threadFactory(this::thread)
             .idleStrategySupplier(network.idleStrategy())
+            .fileIoMaxLength(RecordingTail.WRITE_BYTES)
             .fileSyncLevel(fileSyncLevel)
             .catalogFileSyncLevel(fileSyncLevel)
             .nanoClock(driverClock.nanoClock())

@@ -7,19 +7,22 @@ import io.aeron.archive.codecs.RecordingDescriptorDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
+import io.aeron.cluster.ConsensusModule;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.replication.recording.RecordedLog;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.InputStream;
+import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the ends of recordings whose writer has died, before their archive starts. It cuts off a write that a kill, a full disk or a loss
@@ -30,18 +33,33 @@ import org.slf4j.LoggerFactory;
  * archive, which refuses it.
  */
 final class RecordingEnds {
-    private static final Logger LOG = LoggerFactory.getLogger(RecordingEnds.class);
     private static final int ENTRY_HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
+    /** No entry of the catalog is longer. */
+    private static final int ENTRY_BYTES = 1024;
+    /** Texts at the end of an entry: two forms of the channel, and the source. */
+    private static final int ENTRY_TEXTS = 3;
 
-    private RecordingEnds() {}
+    private final Path archive;
+    private final boolean mayHaveGaps;
+    private final LongSupplier neededLogPosition;
 
-    /** Gives every recording in a directory its end. No archive may run there. */
-    static void store(final Path archive) throws IOException {
+    /** Prepares the work for a directory in which no archive runs. {@link RecordingTail} explains the other parameters. */
+    RecordingEnds(final Path archive, final boolean mayHaveGaps, final LongSupplier neededLogPosition) {
+        this.archive = archive;
+        this.mayHaveGaps = mayHaveGaps;
+        this.neededLogPosition = neededLogPosition;
+    }
+
+    /** Gives every recording its end. */
+    void store() throws IOException {
         final Path file = archive.resolve(RecordedLog.CATALOG);
+        if (Files.isRegularFile(file) && isBlank(file) && !hasFilesAfter(-1)) { // Aeron forces a new catalog only with its first entry
+            DurableFiles.delete(file);
+        }
         if (Files.isRegularFile(file) && Files.size(file) >= CatalogHeaderDecoder.BLOCK_LENGTH) {
             final MappedByteBuffer catalog = IoUtil.mapExistingFile(file.toFile(), RecordedLog.CATALOG);
             try {
-                store(archive, new UnsafeBuffer(catalog));
+                store(new UnsafeBuffer(catalog));
                 catalog.force();
             } finally {
                 IoUtil.unmap(catalog);
@@ -49,7 +67,21 @@ final class RecordingEnds {
         }
     }
 
-    private static void store(final Path archive, final UnsafeBuffer catalog) throws IOException {
+    private static boolean isBlank(final Path catalog) throws IOException {
+        try (InputStream in = Files.newInputStream(catalog)) {
+            final byte[] header = in.readNBytes(CatalogHeaderDecoder.BLOCK_LENGTH);
+            return Arrays.equals(header, new byte[header.length]);
+        }
+    }
+
+    private boolean hasFilesAfter(final long recordingId) throws IOException {
+        try (Stream<Path> files = Files.list(archive)) {
+            return files.map(file -> file.getFileName().toString()).filter(name -> name.matches("\\d{1,18}-\\d+\\.rec"))
+                .anyMatch(name -> Long.parseLong(name.substring(0, name.indexOf('-'))) > recordingId);
+        }
+    }
+
+    private void store(final UnsafeBuffer catalog) throws IOException {
         final CatalogHeaderDecoder header = new CatalogHeaderDecoder()
             .wrap(catalog, 0, CatalogHeaderDecoder.BLOCK_LENGTH, CatalogHeaderDecoder.SCHEMA_VERSION);
         if (SemanticVersion.major(header.version()) != ArchiveMarkFile.MAJOR_VERSION || !BitUtil.isPowerOfTwo(header.alignment())) {
@@ -57,42 +89,47 @@ final class RecordingEnds {
         }
         final RecordingDescriptorHeaderDecoder entry = new RecordingDescriptorHeaderDecoder();
         final RecordingDescriptorDecoder recording = new RecordingDescriptorDecoder();
+        long lastId = -1;
         int at = CatalogHeaderDecoder.BLOCK_LENGTH;
         while (at <= catalog.capacity() - ENTRY_HEADER) {
             final int length = entry.wrap(catalog, at, ENTRY_HEADER, RecordingDescriptorHeaderDecoder.SCHEMA_VERSION).length();
             if (length < RecordingDescriptorDecoder.BLOCK_LENGTH || length > catalog.capacity() - at - ENTRY_HEADER) {
-                return;
+                break;
             }
             recording.wrap(catalog, at + ENTRY_HEADER, RecordingDescriptorDecoder.BLOCK_LENGTH, RecordingDescriptorDecoder.SCHEMA_VERSION);
-            if (entry.stateRaw() == RecordingState.VALID.value() && recording.stopPosition() == AeronArchive.NULL_POSITION) {
-                new RecordingDescriptorEncoder().wrap(catalog, at + ENTRY_HEADER).stopPosition(end(archive, recording))
-                    .stopTimestamp(System.currentTimeMillis());
+            if (recording.recordingId() >= header.nextRecordingId() || !hasTexts(new UnsafeBuffer(catalog, at + ENTRY_HEADER, length))) {
+                break;
             }
+            if (entry.stateRaw() == RecordingState.VALID.value()) {
+                end(recording, new RecordingDescriptorEncoder().wrap(catalog, at + ENTRY_HEADER));
+            }
+            lastId = recording.recordingId();
             at += BitUtil.align(ENTRY_HEADER + length, header.alignment());
         }
+        // A new entry and the header can lie in three pages. Aeron forces them before it creates a file for the recording.
+        if (header.nextRecordingId() <= lastId + 2 && !hasFilesAfter(lastId) && at < catalog.capacity()) {
+            catalog.setMemory(at, Math.min(ENTRY_BYTES, catalog.capacity() - at), (byte) 0);
+        }
     }
 
-    private static long end(final Path archive, final RecordingDescriptorDecoder recording) throws IOException {
-        final List<Path> segments = LogFrames.segments(archive, recording.recordingId());
-        if (segments.isEmpty()) {
-            return recording.startPosition();
+    private static boolean hasTexts(final UnsafeBuffer entry) {
+        long at = RecordingDescriptorDecoder.BLOCK_LENGTH;
+        for (int text = 0; text < ENTRY_TEXTS; text++) {
+            if (at + Integer.BYTES > entry.capacity() || entry.getInt((int) at, ByteOrder.LITTLE_ENDIAN) <= 0) {
+                return false;
+            }
+            at += (long) Integer.BYTES + entry.getInt((int) at, ByteOrder.LITTLE_ENDIAN);
         }
-        final Path last = segments.get(segments.size() - 1);
-        final LogFrames.End end = LogFrames.end(recording.recordingId(), last, recording.startPosition());
-        if (end.isIncomplete()) {
-            cut(last, end.position() - LogFrames.base(last));
-        }
-        return end.position();
+        return true;
     }
 
-    /** Leaves zeros from an offset on. It needs no space on the disk. */
-    private static void cut(final Path segment, final long offset) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-            final long length = file.length();
-            file.setLength(offset);
-            file.setLength(length);
-            file.getFD().sync();
+    private void end(final RecordingDescriptorDecoder recording, final RecordingDescriptorEncoder stored) throws IOException {
+        final boolean isLog = recording.streamId() == ConsensusModule.Configuration.logStreamId();
+        final RecordingTail tail = new RecordingTail(archive, recording.recordingId(), isLog ? neededLogPosition : () -> 0);
+        if (recording.stopPosition() == AeronArchive.NULL_POSITION) {
+            stored.stopPosition(tail.end(recording.startPosition(), mayHaveGaps)).stopTimestamp(System.currentTimeMillis());
+        } else if (isLog) {
+            tail.clearBehind(recording.stopPosition());
         }
-        LOG.warn("The end of {} was incomplete and has been removed", segment);
     }
 }

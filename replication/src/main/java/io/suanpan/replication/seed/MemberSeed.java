@@ -11,9 +11,12 @@ import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
+import io.suanpan.replication.member.DamagedRecordingException;
+import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.recording.RecordedLog;
+import io.suanpan.replication.recording.RestartPoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,15 +64,15 @@ public final class MemberSeed {
     public static SeedReport seed(final Path from, final Path to, final JournalContext journal) {
         final MemberSeed seed = new MemberSeed(from, to, journal);
         seed.requirePlaces();
-        final DirectoryLock lock = DirectoryLock.take(from.resolve(MemberParts.CLUSTER));
+        final LogDirectory lock = new LogDirectory(from);
         boolean done = false;
         try {
-            final SeedReport report = seed.make();
+            final SeedReport report = seed.make(lock.powerFailed());
             done = true;
             return report;
         } catch (final IOException e) {
             throw new SeedException("cannot copy: " + e.getMessage(), e);
-        } catch (final AeronException | UncheckedIOException e) {
+        } catch (final AeronException | DamagedRecordingException | UncheckedIOException e) {
             throw new SeedException(e.getMessage(), e);
         } finally {
             if (!done) {
@@ -111,17 +114,21 @@ public final class MemberSeed {
         }
     }
 
-    private SeedReport make() throws IOException {
+    private SeedReport make(final boolean powerFailed) throws IOException {
         copyLog(copy, from, part);
         final Path queue = from.resolve(JournalContext.QUEUE_DIRECTORY);
         if (Files.isDirectory(queue)) {
             copy.directory(queue, part.resolve(JournalContext.QUEUE_DIRECTORY), name -> name.endsWith(CycleFiles.SUFFIX));
+            if (Files.exists(from.resolve(DirectoryLock.FILE))) { // it says whether the journal's end can have gaps
+                copy.file(from.resolve(DirectoryLock.FILE), part.resolve(DirectoryLock.FILE));
+            }
         }
         final Path history = from.resolve(MemberParts.HISTORY);
         if (Files.isDirectory(history)) {
             copy.directory(history, part.resolve(MemberParts.HISTORY), name -> !name.equals("LOCK"));
         }
-        final SeedReport report = examine();
+        final SeedReport report = examine(
+            powerFailed ? new RestartPoint(from.resolve(MemberParts.CLUSTER).toFile()).read() : Long.MAX_VALUE);
         deleteMarks(part);
         LineageNote.writeAll(part, LineageNote.ofData(from));
         RestoreMark.put(part);
@@ -146,7 +153,7 @@ public final class MemberSeed {
     }
 
     /** Checks the copy as a member would, and adjusts the journal. */
-    private SeedReport examine() {
+    private SeedReport examine(final long forcedPosition) {
         try (OpenedCopy copied = new OpenedCopy(part);
             RecordingLog recordingLog = new RecordingLog(part.resolve(MemberParts.CLUSTER).toFile(), false)) {
             final AeronArchive archive = copied.archive();
@@ -156,7 +163,7 @@ public final class MemberSeed {
                 throw new SeedException(from + ": does not contain the newest term yet; let the backup continue for a moment", null);
             }
             return new SeededJournal(archive, recordingLog, journal, new NetworkContext().idleStrategy().get())
-                .fit(log.startPosition(), log.end(archive), copy.bytes());
+                .fit(log.startPosition(), log.end(archive), forcedPosition, copy.bytes());
         }
     }
 }

@@ -6,6 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
 import io.suanpan.replication.member.ClusterMemberContext;
+import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.upkeep.UpkeepContext;
@@ -28,6 +29,7 @@ final class OpenedCopy implements AutoCloseable {
         final AeronErrors errors = new AeronErrors("copy of the log");
         final MemberParts parts = new MemberParts(new ClusterMemberContext().directory(directory).network(new NetworkContext()
             .aeronDirectory("/dev/shm/suanpan-seed-" + ProcessHandle.current().pid())).conclude(), errors, errors::onError);
+        LogDirectory.repairCopy(directory);
         boolean opened = false;
         try {
             driver = MediaDriver.launch(parts.driver());

@@ -13,6 +13,7 @@ import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.recording.ServiceSnapshot;
 import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.state.SnapshotHead;
+import java.nio.file.Files;
 import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -41,13 +42,20 @@ final class SeededJournal {
         return JournalFile.list(journal.directory().resolve(JournalContext.QUEUE_DIRECTORY));
     }
 
-    SeedReport fit(final long logStart, final long logEnd, final long bytes) {
+    /** Chooses the snapshot. An existing journal and its history count only up to the forced position. */
+    SeedReport fit(final long logStart, final long logEnd, final long forcedPosition, final long bytes) {
         DamagedJournalException why = null;
         for (RecordingLog.Entry entry = newest(); entry != null; entry = newest()) {
+            if (exists && entry.logPosition > forcedPosition) {
+                recordingLog.invalidateLatestSnapshot();
+                passedOver++;
+                continue;
+            }
             final SnapshotHead head = head(entry.recordingId);
             if (FormatOneParameters.are(head.parameters())) {
                 throw new SeedException("the cluster's snapshot has format 1. " + FormatOneJournal.advice("OLD"), null);
             }
+            requireHistory(head);
             try {
                 final long last = openBehind(head);
                 final long first = files().isEmpty() ? last + 1 : files().get(0).firstSequence();
@@ -63,6 +71,14 @@ final class SeededJournal {
                 + (why == null ? "" : ": " + why.getMessage()), why);
         }
         return new SeedReport(bytes, logStart, logEnd, -1, 0, passedOver, 1, 0);
+    }
+
+    /** A member that starts from a snapshot cannot make the older records and order numbers again. */
+    private void requireHistory(final SnapshotHead head) {
+        if (FormatOneParameters.isWithHistory(head.parameters()) && !Files.isDirectory(journal.directory().resolve(MemberParts.HISTORY))) {
+            throw new SeedException("the source has a snapshot, but its history is missing or still being copied. Let the backup or"
+                + " standby finish, or copy the directory history-copy of a member to the directory history of the source", null);
+        }
     }
 
     /** Newest snapshot that is whole. It discards those after it. */
@@ -82,7 +98,7 @@ final class SeededJournal {
         if (head.journal() == null && !exists) {
             return head.sequence(); // the members of this cluster keep no journal
         }
-        journal.durability(Durability.PROCESS).parameters(head.parameters()).beginning(head.journal());
+        journal.durability(Durability.PROCESS).followingLog().parameters(head.parameters()).beginning(head.journal());
         try (ChronicleCommandLog log = ChronicleCommandLog.open(journal)) {
             log.replay(head.sequence(), (frames, digestSequence, digest, bookDate) -> {});
             return log.lastSequence();

@@ -5,12 +5,15 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.Header;
 import io.suanpan.replication.recording.RecordedLog;
 import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 
 /**
  * Reads the log while it is being copied, by replaying the recording on this machine. If the copying stops, the replay
- * ends; it starts again at the same position when there is more. One thread.
+ * ends; it starts again behind the last whole message when there is more. One thread.
  */
 final class LogTail implements AutoCloseable {
     private static final int STREAM_ID = 2_002;
@@ -20,16 +23,21 @@ final class LogTail implements AutoCloseable {
     private final AeronArchive archive;
     private final RecordedLog log;
     private final FragmentHandler handler;
+    private final FragmentHandler onFragment = this::onFragment;
     private FragmentAssembler assembler;
     private Subscription subscription;
     private Image image;
     private long position;
+    /** End of the last fragment, which can be within a message. */
+    private long readPosition;
+    private boolean isInMessage;
     private long nextLookNs = System.nanoTime();
 
     LogTail(final AeronArchive archive, final RecordedLog log, final long position, final FragmentHandler handler) {
         this.archive = archive;
         this.log = log;
         this.position = position;
+        this.readPosition = position;
         this.handler = handler;
     }
 
@@ -42,12 +50,23 @@ final class LogTail implements AutoCloseable {
             image = subscription.imageCount() == 0 ? null : subscription.imageAtIndex(0);
             return image == null ? 0 : 1;
         }
-        final int fragments = image.poll(assembler, FRAGMENTS_AT_ONCE);
-        position = image.position();
+        final int fragments = image.poll(onFragment, FRAGMENTS_AT_ONCE);
+        readPosition = image.position();
+        if (!isInMessage) {
+            position = readPosition;
+        }
         if (fragments == 0 && (image.isClosed() || image.isEndOfStream())) {
             close();
         }
         return fragments;
+    }
+
+    private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        assembler.onFragment(buffer, offset, length, header);
+        isInMessage = (header.flags() & FrameDescriptor.END_FRAG_FLAG) == 0;
+        if (!isInMessage) {
+            position = header.position();
+        }
     }
 
     private int begin() {
@@ -55,7 +74,7 @@ final class LogTail implements AutoCloseable {
             return 0;
         }
         nextLookNs = System.nanoTime() + LOOK_NS;
-        if (log.end(archive) <= position) {
+        if (log.end(archive) <= readPosition) {
             return 0;
         }
         assembler = new FragmentAssembler(handler);

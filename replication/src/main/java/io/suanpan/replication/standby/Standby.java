@@ -10,7 +10,7 @@ import io.suanpan.engine.ring.ThreadEnd;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.recording.RecordedLog;
-import io.suanpan.replication.service.HistoryExpiry;
+import io.suanpan.replication.recording.RestartPoint;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -28,13 +28,14 @@ import org.agrona.concurrent.SystemEpochNanoClock;
  */
 public final class Standby implements CommandSource, AutoCloseable {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long EXPIRY_LOOK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SNAPSHOT_LOOK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final StandbyContext context;
     private final LogBackup backup;
     private final LedgerHost host;
     private final EpochNanoClock clock = new SystemEpochNanoClock();
     private final Thread thread = new Thread(this::run, "suanpan-standby");
+    private long restartPosition;
     private volatile StandbyStart.Begun begun;
     private volatile long appliedPosition;
     private volatile boolean closing;
@@ -44,6 +45,7 @@ public final class Standby implements CommandSource, AutoCloseable {
         this.context = context.conclude();
         this.host = this.context.newHost(this.context.backup().network().idleStrategy().get());
         this.backup = LogBackup.launch(context.backup());
+        backup.keepFrom(0);
     }
 
     /**
@@ -86,28 +88,40 @@ public final class Standby implements CommandSource, AutoCloseable {
 
     private void follow(final AeronArchive archive, final RecordedLog log, final StandbyStart start, final IdleStrategy idle) {
         appliedPosition = begun.position();
-        final HistoryExpiry expiry = begun.expiry();
+        restartPosition = begun.position();
+        backup.keepFrom(restartPosition);
         long lookedNs = System.nanoTime();
         try (LogTail tail = new LogTail(archive, log, begun.position(), begun.reader())) {
             while (!closing) {
                 final int fragments = tail.poll();
                 appliedPosition = tail.position();
-                if (expiry != null && System.nanoTime() - lookedNs > EXPIRY_LOOK_NS) {
+                if (System.nanoTime() - lookedNs > SNAPSHOT_LOOK_NS) {
                     lookedNs = System.nanoTime();
-                    expire(expiry, start.snapshotUpTo(appliedPosition), idle);
+                    secure(start.snapshotUpTo(appliedPosition), idle);
                 }
                 begun.feed().requireHealthy();
                 idle.idle(fragments + host.poll());
             }
+            secure(start.snapshotUpTo(appliedPosition), idle);
         } finally {
             begun.feed().close();
         }
     }
 
-    private void expire(final HistoryExpiry expiry, final long snapshotPosition, final IdleStrategy idle) {
-        if (expiry.gainsBy(snapshotPosition)) {
-            begun.feed().force(idle); // a start uses only snapshots that the journal reaches
-            expiry.onSnapshot(appliedPosition);
+    /** Lets the next start begin at a snapshot that was applied. Only then may older parts of log and history be deleted. */
+    private void secure(final long snapshotPosition, final IdleStrategy idle) {
+        if (snapshotPosition <= restartPosition) {
+            return;
+        }
+        begun.feed().force(idle);
+        if (begun.history() != null) {
+            begun.history().references().force();
+        }
+        new RestartPoint(backup.clusterDirectory()).write(snapshotPosition);
+        restartPosition = snapshotPosition;
+        backup.keepFrom(snapshotPosition);
+        if (begun.expiry() != null && begun.expiry().gainsBy(snapshotPosition)) {
+            begun.expiry().onSnapshot(appliedPosition);
         }
     }
 
@@ -144,6 +158,11 @@ public final class Standby implements CommandSource, AutoCloseable {
     public long journaled() {
         final StandbyStart.Begun now = begun;
         return now == null ? 0 : now.feed().appended();
+    }
+
+    /** Whether the ledger runs. A new standby may first have to copy a snapshot and a history. Any thread. */
+    public boolean hasBegun() {
+        return begun != null;
     }
 
     /** False after copying or applying has failed. */

@@ -9,8 +9,11 @@ import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.file.TailScan;
+import io.suanpan.journal.queue.QueueRewrite;
 import io.suanpan.replication.feed.JournalFeed;
 import io.suanpan.replication.recording.RecordedLog;
+import io.suanpan.replication.recording.RestartPoint;
 import io.suanpan.replication.recording.ServiceSnapshot;
 import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.service.CommandApplier;
@@ -30,9 +33,9 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Starts a standby from the newest snapshot that its journal reaches. If the journal is empty, the standby starts at
- * the beginning of the log, so that its journal has everything. If that part of the log is purged, it starts from the
- * newest snapshot, which says where the journal begins.
+ * Starts a standby from the newest snapshot that its journal and its {@link RestartPoint} reach. If the journal is empty, the standby
+ * starts at the beginning of the log, so that its journal has everything. If that part of the log is purged, it starts from the newest
+ * snapshot, which says where the journal begins.
  */
 final class StandbyStart {
     private final StandbyContext context;
@@ -52,17 +55,17 @@ final class StandbyStart {
     }
 
     /** Reader of the log after the start, and the position at which it continues in the log. Without an expiry, the history keeps all. */
-    record Begun(LogReader reader, JournalFeed feed, HistoryExpiry expiry, long position) {}
+    record Begun(LogReader reader, JournalFeed feed, RecordHistory history, HistoryExpiry expiry, long position) {}
 
     /** Starts the ledger; returns null if the required data was not copied yet. */
     Begun begin(final RecordedLog log) {
         final Path directory = context.backup().directory();
-        final List<JournalFile> files = JournalFile.list(directory.resolve(JournalContext.QUEUE_DIRECTORY));
+        final List<JournalFile> files = journalFiles(directory);
         final long journaled = files.isEmpty() ? 0 : lastSequence(directory, files);
         if (files.isEmpty() && log.startPosition() == 0) {
             return fromGenesis();
         }
-        final List<RecordingLog.Entry> snapshots = snapshots(Long.MAX_VALUE).toList();
+        final List<RecordingLog.Entry> snapshots = snapshots(files.isEmpty() ? Long.MAX_VALUE : restartPosition(log)).toList();
         if (files.isEmpty() && !snapshots.isEmpty() && !context.historyCopy().test(snapshots.get(0).logPosition)) {
             return null;
         }
@@ -86,8 +89,25 @@ final class StandbyStart {
                 + " begins at position " + log.startPosition() + ". Start again with an empty directory");
     }
 
+    /** Deletes a first file that a crash has left without entries and without its beginning. */
+    private static List<JournalFile> journalFiles(final Path directory) {
+        final List<JournalFile> files = JournalFile.list(directory.resolve(JournalContext.QUEUE_DIRECTORY));
+        if (files.size() == 1 && files.get(0).firstSequence() == JournalFile.UNKNOWN
+            && TailScan.of(files.get(0).path(), 0).highestSequence() == 0) {
+            QueueRewrite.drop(files.get(0).path(), false);
+            return List.of();
+        }
+        return files;
+    }
+
+    /** A backup or an older build can have continued the directory, and purged the snapshot of the point. */
+    private long restartPosition(final RecordedLog log) {
+        final long position = new RestartPoint(clusterDirectory).read();
+        return log.startPosition() == 0 || snapshotUpTo(position) > 0 ? position : Long.MAX_VALUE;
+    }
+
     private static long lastSequence(final Path directory, final List<JournalFile> files) {
-        long last = Math.max(0, files.get(files.size() - 1).firstSequence() - 1);
+        long last = Math.max(0, files.get(JournalFile.indexOf(files, Long.MAX_VALUE)).firstSequence() - 1);
         try (JournalReader reader = JournalReader.open(directory, last + 1, Long.MAX_VALUE)) {
             while (reader.next()) {
                 last = reader.entry().lastSequence();
@@ -124,6 +144,7 @@ final class StandbyStart {
     }
 
     private Begun begun(final Ledger ledger, final Long2LongHashMap principals, final long position, final JournalPoint beginning) {
+        new RestartPoint(clusterDirectory).write(position); // first, because the history goes back to this state
         final JournalFeed feed = new JournalFeed(context.journal().conclude().beginning(beginning));
         final RecordHistory history = HistoryOpening.open(context.history(), ledger);
         host.start(ledger, history, position);
@@ -132,6 +153,6 @@ final class StandbyStart {
         feed.start(ledger.sequence(), ledger.digest());
         final CommandApplier applier = new CommandApplier(ledger, feed, host.progress(), host.results(),
             new LoggedSettings(context.ledger()));
-        return new Begun(new LogReader(applier, principals), feed, expiry, position);
+        return new Begun(new LogReader(applier, principals), feed, history, expiry, position);
     }
 }

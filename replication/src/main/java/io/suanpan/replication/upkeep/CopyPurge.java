@@ -31,12 +31,19 @@ public final class CopyPurge {
         this.context = context;
     }
 
-    /** Deletes snapshots and log that are no longer needed. Recordings that are being read wait for the next run. */
-    public void run() {
+    /**
+     * Deletes snapshots and log that are no longer needed. Recordings that are being read wait for the next run.
+     *
+     * @param neededPosition position of a snapshot that must stay. Nothing is deleted while it is not among the newest
+     */
+    public void run(final long neededPosition) {
         if (!context.purges()) {
             return;
         }
         final KeptSnapshots kept = KeptSnapshots.read(clusterDirectory, context.keep());
+        if (kept.oldestPosition() > neededPosition) {
+            return;
+        }
         try (LogArchive copy = new LogArchive(archive.get())) {
             final int snapshots = copy.purgeSnapshotsBut(kept);
             final LogExtent log = copy.log();

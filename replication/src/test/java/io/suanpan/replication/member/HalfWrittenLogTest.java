@@ -1,14 +1,21 @@
 package io.suanpan.replication.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.journal.file.Boot;
+import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.replication.recording.RecordedLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -20,6 +27,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +144,60 @@ class HalfWrittenLogTest {
             channel.write(half, last.end());
         }
         startCrashed(before);
+    }
+
+    /** The catalog has a new entry that its header does not count, and the list of terms has grown without its bytes. */
+    @Test
+    void shouldForgetEntriesThatAeronHasNotForced() throws IOException {
+        final LedgerProgress.Reading before;
+        final Path log;
+        try (ClusterRig rig = new ClusterRig(directory, 1).startAll(); PlainClient client = new PlainClient(rig.addresses())) {
+            client.ask(List.of(open(1), open(2)));
+            before = rig.awaitEqual(2);
+            log = crashed();
+        }
+        final Path catalog = log.resolveSibling(RecordedLog.CATALOG);
+        final UnsafeBuffer entries = new UnsafeBuffer(Files.readAllBytes(catalog));
+        final int first = CatalogHeaderDecoder.BLOCK_LENGTH;
+        final int length = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH + entries.getInt(first);
+        entries.putBytes(first + length, entries, first, length);
+        new RecordingDescriptorEncoder().wrap(entries, first + length + RecordingDescriptorHeaderDecoder.BLOCK_LENGTH).recordingId(1);
+        Files.write(catalog, entries.byteArray());
+        final Path cluster = log.getParent().resolveSibling(MemberParts.CLUSTER);
+        final long termBytes = Files.size(cluster.resolve(ClusterFiles.TERMS));
+        Files.write(cluster.resolve(ClusterFiles.TERMS), new byte[128], StandardOpenOption.APPEND);
+        final Path lock = cluster.resolve(DirectoryLock.FILE);
+        Files.writeString(lock, Files.readString(lock).replace(Boot.id(), "an earlier boot"));
+        new LogDirectory(cluster.getParent()).close();
+        assertEquals(termBytes, Files.size(cluster.resolve(ClusterFiles.TERMS)));
+        startCrashed(before);
+    }
+
+    @Test
+    void shouldBeginAgainWithABlankCatalog() throws IOException {
+        Files.write(Files.createDirectories(directory.resolve("member-0").resolve(MemberParts.ARCHIVE)).resolve(RecordedLog.CATALOG),
+            new byte[PIECE_BYTES]);
+        try (ClusterRig rig = new ClusterRig(directory, 1).startAll(); PlainClient client = new PlainClient(rig.addresses())) {
+            client.ask(List.of(open(1)));
+            assertEquals(1, rig.awaitEqual(1).sequence());
+        }
+    }
+
+    @Test
+    void shouldRefuseAMissingPageThatTheJournalKnows() throws IOException {
+        final Path log;
+        try (ClusterRig rig = new ClusterRig(directory, 1).startAll(); PlainClient client = new PlainClient(rig.addresses())) {
+            client.ask(List.of(open(1), open(2)));
+            transfer(client, 200);
+            ClusterRig.await("the journal", () -> rig.member(0).journaled() >= 202);
+            log = crashed();
+        }
+        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.allocate(PAGE_BYTES), PAGE_BYTES);
+        }
+        try (LogDirectory files = new LogDirectory(directory.resolve("crashed/member-0"))) {
+            assertThrows(DamagedRecordingException.class, () -> files.open(ClusterDurability.CLUSTER_DISK));
+        }
     }
 
     /** The last whole message crosses the end of a piece. An incomplete one behind it is shorter than a page, but lies in two. */

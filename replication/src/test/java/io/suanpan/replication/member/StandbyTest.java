@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.Act;
@@ -29,10 +30,12 @@ import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.seed.MemberSeed;
+import io.suanpan.replication.seed.SeedException;
 import io.suanpan.replication.seed.SeedReport;
 import io.suanpan.replication.standby.Standby;
 import io.suanpan.replication.standby.StandbyContext;
 import io.suanpan.replication.wire.EgressMessage;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -150,6 +153,20 @@ class StandbyTest {
         }
         assertEquals(8, journal("site/member-2", 1).size());
         assertEquals(journal("site/member-0", 1), journal("site/member-2", 1));
+    }
+
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldNotSeedFromASnapshotWithoutItsHistory() {
+        try (ClusterRig rig = new ClusterRig(directory, 1).withHistory().startAll();
+            PlainClient client = new PlainClient(rig.addresses())) {
+            client.ask(List.of(open(1), open(2), transfer(7)));
+            rig.takeSnapshot();
+        }
+        final String reason = assertThrows(SeedException.class,
+            () -> MemberSeed.seed(directory.resolve("member-0"), directory.resolve("seed"), ClusterRig.journal())).getMessage();
+        assertTrue(reason.contains("its history is missing"), reason);
+        assertFalse(Files.exists(directory.resolve("seed")));
     }
 
     @Test
