@@ -1,0 +1,128 @@
+package io.suanpan.node;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.journal.file.Boot;
+import io.suanpan.journal.file.DirectoryLock;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * File system that can lose power: ext4 in an image file. The image has only what the kernel has written to the device. A cut continues
+ * with a copy of the image, and adds a random part of the pages that were only in the cache.
+ */
+final class VolatileDisk implements AutoCloseable {
+    private static final int PAGE_BYTES = 4096;
+    /** The file system must not save more than a program asks for. */
+    private static final String OPTIONS = "loop,commit=3600,noauto_da_alloc,noinit_itable,noatime";
+
+    private final Path image;
+    private final Path root;
+
+    /** Mounts an empty disk below a directory. Skips the test if this process may not mount. */
+    VolatileDisk(final Path home) throws IOException {
+        image = home.resolve("disk.img");
+        root = Files.createDirectories(home.resolve("disk"));
+        assumeTrue(run("sh", "-c", "mkfs.ext4 -q -b 4096 -N 8192 -J size=16 \"$0\" 8G", image) && run("mount", "-o", OPTIONS, image, root),
+            "this needs mkfs.ext4, and the right to mount a loop device");
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /** Cuts the power, and boots again. No process may use the disk. Returns the number of lost pages. */
+    int cut(final SplittableRandom random) throws IOException {
+        if (random.nextBoolean()) { // the force of any new file saves the names and lengths of all others
+            DurableFiles.write(root.resolve("other"), "");
+        }
+        final Path copy = image.resolveSibling("next.img");
+        final Path next = Files.createDirectories(root.resolveSibling("next"));
+        copyImage(copy);
+        assertTrue(run("mount", "-o", OPTIONS, copy, next));
+        int lost = 0;
+        try (Stream<Path> files = Files.walk(next)) {
+            for (final Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                final Path cached = root.resolve(next.relativize(file));
+                if (Files.exists(cached) && Files.getAttribute(cached, "unix:ino").equals(Files.getAttribute(file, "unix:ino"))) {
+                    lost += keepSomePages(cached, file, random);
+                }
+                if (file.endsWith(DirectoryLock.FILE)) {
+                    Files.writeString(file, Files.readString(file).replace(Boot.id(), new UUID(0, 0).toString()));
+                }
+            }
+        } finally {
+            assertTrue(run("sync", "-f", next) && run("umount", "-l", next));
+        }
+        close();
+        Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);
+        assertTrue(run("mount", "-o", OPTIONS, image, root));
+        return lost;
+    }
+
+    @Override
+    public void close() throws IOException {
+        assertTrue(run("umount", "-l", root));
+    }
+
+    /** A copy counts only if the kernel has not used the device meanwhile. */
+    private void copyImage(final Path copy) throws IOException {
+        final Path device = Path.of("/sys/block").resolve(Path.of(Files.getFileStore(root).name()).getFileName());
+        String before;
+        do {
+            before = Files.readString(device.resolve("stat"));
+            assertTrue(run("cp", "--sparse=always", image, copy));
+        } while (!Files.readString(device.resolve("inflight")).matches("[0\\s]+")
+            || !before.equals(Files.readString(device.resolve("stat"))));
+    }
+
+    private static int keepSomePages(final Path cached, final Path stored, final SplittableRandom random) throws IOException {
+        final double keptShare = random.nextDouble();
+        int lost = 0;
+        try (InputStream now = new BufferedInputStream(Files.newInputStream(cached), 1 << 18);
+            InputStream then = new BufferedInputStream(Files.newInputStream(stored), 1 << 18);
+            FileChannel out = FileChannel.open(stored, StandardOpenOption.WRITE)) {
+            final byte[] page = new byte[PAGE_BYTES];
+            final byte[] old = new byte[PAGE_BYTES];
+            final long bytes = Files.size(cached);
+            final long oldBytes = out.size();
+            for (long at = 0; at < bytes; at += PAGE_BYTES) {
+                final int length = now.readNBytes(page, 0, PAGE_BYTES);
+                Arrays.fill(old, at < oldBytes ? then.readNBytes(old, 0, PAGE_BYTES) : 0, PAGE_BYTES, (byte) 0);
+                if (Arrays.equals(page, 0, length, old, 0, length)) {
+                    continue;
+                }
+                if (random.nextDouble() < keptShare) {
+                    out.write(ByteBuffer.wrap(page, 0, length), at);
+                } else {
+                    lost++;
+                }
+            }
+        }
+        return lost;
+    }
+
+    private static boolean run(final Object... command) throws IOException {
+        final Process process = new ProcessBuilder(Stream.of(command).map(Object::toString).toList()).redirectErrorStream(true).start();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        final boolean succeeded = process.onExit().join().exitValue() == 0;
+        if (!succeeded) {
+            System.out.println(Arrays.toString(command) + ": " + output);
+        }
+        return succeeded;
+    }
+}
