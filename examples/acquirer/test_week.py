@@ -72,7 +72,8 @@ def run(home, day=None, later_lines=0, delay_s=0.0):
 
 class WeekTest(unittest.TestCase):
     def test_should_pay_every_merchant_once_although_it_is_killed(self):
-        seed = int(os.environ.get("SEED", random.randrange(2**32)))
+        commit = subprocess.run(["git", "rev-parse", "HEAD"], capture_output=True, text=True, check=False).stdout
+        seed = int(os.environ.get("SEED", int(commit[:8] or "0", 16)))
         print(f"SEED={seed}", flush=True)
         chance = random.Random(seed)
         with tempfile.TemporaryDirectory() as directory:

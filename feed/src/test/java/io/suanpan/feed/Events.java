@@ -6,13 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.suanpan.engine.process.Programs;
+import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,10 +51,17 @@ final class Events {
         return block.group(1);
     }
 
-    /** Runs the manual's consumer. Returns its line for each account. */
+    /** Adds up the legs, and returns a line for each account. In campaigns the manual's consumer, which needs Python, must agree. */
     static List<String> addUp(final List<String> events, final Path scratch) throws IOException, InterruptedException {
-        requireEachVersionOnce(events);
-        final Process python = new ProcessBuilder("python3", "-c", block("python")).redirectErrorStream(true)
+        final List<String> lines = addEachVersionOnce(events);
+        if (Campaign.isOn()) {
+            assertEquals(lines, consume(events, scratch));
+        }
+        return lines;
+    }
+
+    private static List<String> consume(final List<String> events, final Path scratch) throws IOException, InterruptedException {
+        final Process python = new ProcessBuilder(Programs.require("python3"), "-c", block("python")).redirectErrorStream(true)
             .redirectInput(Files.write(scratch.resolve("events.ndjson"), events).toFile()).start();
         final String said = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, python.waitFor(), said);
@@ -60,15 +69,20 @@ final class Events {
     }
 
     /** Stricter than the manual's consumer, which ignores repeats. */
-    private static void requireEachVersionOnce(final List<String> events) {
-        final Map<Long, Long> versions = new HashMap<>();
+    private static List<String> addEachVersionOnce(final List<String> events) {
+        final Map<Long, long[]> accounts = new TreeMap<>();
         for (final String event : events) {
             for (final JsonNode leg : parse(event).path("legs")) {
+                int column = 2; // behind the account and its version
                 for (final JsonNode account : List.of(leg.get("debit"), leg.get("credit"))) {
-                    assertEquals(versions.merge(account.get("account_id").asLong(), 1L, Long::sum), account.get("version").asLong(), event);
+                    final long[] row = accounts.computeIfAbsent(account.get("account_id").asLong(), id -> new long[] {id, 0, 0, 0, 0, 0});
+                    assertEquals(++row[1], account.get("version").asLong(), event);
+                    row[column++] += leg.get("pending").asLong();
+                    row[column++] += leg.get("posted").asLong();
                 }
             }
         }
+        return accounts.values().stream().map(Events::line).toList();
     }
 
     /** Line of the manual's consumer. */

@@ -10,6 +10,7 @@ import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -42,8 +43,7 @@ class EngineKillTest {
     @ParameterizedTest
     @EnumSource(value = Durability.class, names = "MEMORY", mode = EnumSource.Mode.EXCLUDE)
     void shouldHaveDoneEverythingAcknowledgedExactlyOnce(final Durability durability) throws Exception {
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("EngineKillTest " + durability.text() + ": -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(EngineKillTest.class);
         final SplittableRandom random = new SplittableRandom(seed);
         for (int kill = 1; kill <= KILLS; kill++) {
             payUntilKilled(durability, kill, 1 + random.nextInt(MOST_ACKNOWLEDGED));

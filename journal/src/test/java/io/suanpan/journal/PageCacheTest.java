@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
@@ -14,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Journal pages in the page cache, as {@code fincore(1)} reports them. */
+@Tag(Campaign.LONG)
 class PageCacheTest {
     private static final int ENTRIES = 800;
     private static final int COMMANDS = 512;
@@ -30,7 +34,7 @@ class PageCacheTest {
     void shouldLetGoOfPagesLongWrittenAndLoseNothing(final Durability durability) throws Exception {
         // Not the system's temporary directory, which may be memory.
         final Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "page-cache");
-        assumeTrue(PageCache.isControllable() && residentBytes(directory) == 0, "needs Linux and fincore");
+        assumeTrue(PageCache.isControllable(), "needs Linux");
         final JournalContext context = JournalRig.context(directory, durability).cachedBytes(CACHED_BYTES);
         try (JournalRig rig = new JournalRig(context)) {
             for (int i = 0; i < ENTRIES; i++) {
@@ -50,11 +54,9 @@ class PageCacheTest {
     private static long residentBytes(final Path directory) throws IOException, InterruptedException {
         long bytes = 0;
         for (final Path file : CycleFiles.list(directory.resolve(JournalContext.QUEUE_DIRECTORY))) {
-            final Process process = new ProcessBuilder("fincore", "-b", "-n", "-o", "RES", file.toString()).start();
+            final Process process = new ProcessBuilder(Programs.require("fincore"), "-b", "-n", "-o", "RES", file.toString()).start();
             final String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (process.waitFor() != 0) {
-                return -1;
-            }
+            assertEquals(0, process.waitFor(), "exit code of fincore");
             bytes += Long.parseLong(text);
         }
         return bytes;

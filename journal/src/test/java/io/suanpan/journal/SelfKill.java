@@ -9,7 +9,7 @@ public final class SelfKill {
     /** Sends SIGKILL to this process. Does not return. */
     public static void now() {
         try {
-            new ProcessBuilder("kill", "-KILL", Long.toString(ProcessHandle.current().pid())).start().waitFor();
+            new ProcessBuilder("sh", "-c", "kill -KILL " + ProcessHandle.current().pid()).start().waitFor();
         } catch (final IOException | InterruptedException e) {
             throw new IllegalStateException("cannot kill this process", e);
         }

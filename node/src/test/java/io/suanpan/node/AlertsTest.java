@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -87,7 +86,7 @@ class AlertsTest {
     @Test
     @Tag(Campaign.LONG)
     void shouldWaitWithTheAlertsOfTheNights() throws IOException {
-        assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
+        RealPrometheus.require();
         assertTrue(RealPrometheus.promtool("test", "", "rules", "../ops/alerts-test.yml").contains("SUCCESS"));
     }
 
@@ -115,7 +114,7 @@ class AlertsTest {
     @Test
     @Tag(Campaign.LONG)
     void shouldRaiseEveryAlert() throws Exception {
-        assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
+        RealPrometheus.require();
         RealPrometheus.check("", "config", "../ops/prometheus.yml");
         start();
         requireCounts();

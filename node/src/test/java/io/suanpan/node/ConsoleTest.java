@@ -3,8 +3,8 @@ package io.suanpan.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,10 +33,11 @@ class ConsoleTest {
     @ParameterizedTest
     @ValueSource(strings = {"standalone", "cluster"})
     void shouldServeAnOperator(final String script) throws IOException, InterruptedException {
-        final ProcessBuilder steps = new ProcessBuilder(program("node"), "src/test/console/" + script + ".js", program("chromium"),
+        final ProcessBuilder steps = new ProcessBuilder(Programs.require("node"), "src/test/console/" + script + ".js",
+            Programs.require("chromium"),
             home.toString(), OUT.toString());
         if (!Files.exists(OUT.resolve("package-lock.json"))) {
-            run(new ProcessBuilder(program("npm"), "install", "--prefix", OUT.toString(), "--no-audit", "--no-fund",
+            run(new ProcessBuilder(Programs.require("npm"), "install", "--prefix", OUT.toString(), "--no-audit", "--no-fund",
                 "playwright-core@1.66.1", "axe-core@4.11.0"));
         }
         steps.command().addAll(Program.process(List.of("-Xmx768m")).command());
@@ -53,13 +53,6 @@ class ConsoleTest {
             answers.keySet()::toString);
         answers.forEach((path, answer) -> assertNull(
             api.fault(api.part("paths", path, "get", "responses", "200", "content", "application/json", "schema"), answer), path));
-    }
-
-    private static String program(final String name) {
-        final List<Path> found = Stream.of(System.getenv("PATH").split(":")).map(bin -> Path.of(bin, name)).filter(Files::isExecutable)
-            .toList();
-        assumeTrue(!found.isEmpty(), "SKIPPED: " + name + " is not installed");
-        return found.get(0).toString();
     }
 
     private void run(final ProcessBuilder builder) throws IOException, InterruptedException {

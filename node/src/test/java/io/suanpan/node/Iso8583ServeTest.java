@@ -3,6 +3,7 @@ package io.suanpan.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.cli.Terminal;
@@ -41,7 +42,7 @@ class Iso8583ServeTest {
             final Process adapter = Program.process("iso8583", "--config", settings("nodes = [\"127.0.0.1:" + port(node.out()) + "\"]"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
             try {
-                final Process cards = new ProcessBuilder("python3", EXAMPLE.resolve("switch.py").toString(),
+                final Process cards = new ProcessBuilder(Programs.require("python3"), EXAMPLE.resolve("switch.py").toString(),
                     port(adapter.inputReader().readLine())).redirectErrorStream(true).start();
                 final String printed = new String(cards.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 assertTrue(Files.readString(Path.of("../docs/integrate/iso8583.md")).contains("```text\n" + printed + "```"), printed);

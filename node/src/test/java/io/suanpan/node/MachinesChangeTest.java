@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.cli.Terminal;
 import java.io.FilterWriter;
@@ -62,8 +63,7 @@ class MachinesChangeTest {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void shouldKeepEveryPaymentAndOneLeaderFromOneNodeToFiveMembers() throws Exception {
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("MachinesChangeTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(MachinesChangeTest.class);
         final int steps = chooseKills(new Random(seed));
         machines = new Machines(home);
         NightShift.writeBooks(machines.data(0), Machines.SETTINGS, MORE_THAN_THE_MEMORY_HAS, Duration.ZERO);

@@ -15,7 +15,9 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.compose.EngineOpening;
 import io.suanpan.node.compose.NodeEngine;
@@ -34,8 +36,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,9 +130,8 @@ class ReferenceTest {
 
     /** The page shows the rule in Python, and some ids. */
     @Test
+    @Tag(Campaign.LONG)
     void shouldDeriveIdsAsThePageSays() throws Exception {
-        Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.isExecutable(Path.of(bin, "python3"))),
-            "there is no python3");
         final String page = Files.readString(PAGE);
         final StringBuilder program = new StringBuilder(page.split("```python\n", 2)[1].split("```", 2)[0]);
         final List<String> expected = new ArrayList<>();
@@ -145,7 +145,7 @@ class ReferenceTest {
         }
         assertFalse(expected.isEmpty());
         final Path out = home.resolve("out");
-        final Process process = new ProcessBuilder("python3", "-c", program.toString()).redirectErrorStream(true)
+        final Process process = new ProcessBuilder(Programs.require("python3"), "-c", program.toString()).redirectErrorStream(true)
             .redirectOutput(out.toFile()).start();
         assertTrue(process.waitFor(Await.DEADLINE_S, TimeUnit.SECONDS));
         assertEquals(expected, Files.readAllLines(out));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.Program.Ended;
@@ -114,7 +115,7 @@ class RollingUpgradeTest {
     }
 
     private static ProcessBuilder script(final String language, final String file, final String arguments) {
-        return new ProcessBuilder((language + ",src/test/resources/payers/" + file + "," + arguments).split(","));
+        return new ProcessBuilder((Programs.require(language) + ",src/test/resources/payers/" + file + "," + arguments).split(","));
     }
 
     private void startPayer(final int account, final ProcessBuilder payer) throws IOException {

@@ -3,9 +3,11 @@ package io.suanpan.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.process.FreePorts;
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.process.UnsteadyNetwork;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,12 +52,12 @@ class ScriptClientsTest {
 
     @Test
     void shouldPayEachOrderOnceThroughABadNetworkAlthoughTheNodeIsKilled() throws IOException {
+        TESTS.keySet().forEach(Programs::require);
         final Path data = home.resolve("data");
         try (ServingNode first = new ServingNode(home, data, SETTINGS)) {
             for (final String language : TESTS.keySet()) {
                 start(language, first.port());
             }
-            Assumptions.assumeFalse(scripts.isEmpty(), "SKIPPED: neither python3 nor node is installed");
             awaitAll("the last tests wait for their network", script -> script.network.breaks() > 0);
             scripts.forEach(script -> script.network.leadTo(first.port()));
             awaitAll("connections break", script -> script.network.breaks() > BREAKS);
@@ -73,12 +73,7 @@ class ScriptClientsTest {
     }
 
     private void start(final String language, final int port) throws IOException {
-        if (Stream.of(System.getenv("PATH").split(":")).noneMatch(bin -> Files.isExecutable(Path.of(bin, language)))) {
-            System.out.println("SKIPPED: " + language + " is not installed, so " + TESTS.get(language) + " was not run");
-            return;
-        }
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("ScriptClientsTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(ScriptClientsTest.class);
         final UnsteadyNetwork network = new UnsteadyNetwork(FreePorts.take(1), seed);
         final Path out = home.resolve(language);
         scripts.add(new Script(new ProcessBuilder(language, "../clients/" + TESTS.get(language), "http://127.0.0.1:" + port,

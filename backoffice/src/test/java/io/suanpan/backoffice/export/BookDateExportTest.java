@@ -19,6 +19,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalFiles;
@@ -213,7 +214,7 @@ class BookDateExportTest {
      * ring.
      */
     private String untilComplete(final int date) throws IOException {
-        final long deadline = System.nanoTime() + 10 * SECOND_NS;
+        final long deadline = System.nanoTime() + Await.DEADLINE_S * SECOND_NS;
         String export = "";
         while (!export.contains("\"complete\":true")) {
             assertTrue(System.nanoTime() < deadline, export);

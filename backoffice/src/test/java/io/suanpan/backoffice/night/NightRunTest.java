@@ -19,6 +19,7 @@ import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.client.Command;
 import io.suanpan.engine.command.NightNote.Step;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,8 +112,7 @@ class NightRunTest {
     @Test
     @Tag(Campaign.SCALED)
     void shouldCorrectEachFaultOnceAndNothingElse() throws IOException {
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("NightRunTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(NightRunTest.class);
         final Random random = new Random(seed);
         final int days = Campaign.size(5, 25);
         final List<List<String>> bills = Stream.<List<String>>generate(ArrayList::new).limit(days + 2L).toList();

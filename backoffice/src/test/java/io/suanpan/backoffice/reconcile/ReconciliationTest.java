@@ -14,6 +14,7 @@ import io.suanpan.backoffice.reconcile.bill.ColumnMap;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.MappedBill;
 import io.suanpan.backoffice.sheet.SheetFormat;
+import io.suanpan.engine.stream.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -337,7 +338,7 @@ class ReconciliationTest {
     /** With any amount of memory, the result equals that of a comparison with maps. */
     @Test
     void shouldMatchAsMapsDo() throws IOException {
-        final long seed = System.nanoTime();
+        final long seed = Seeds.next(ReconciliationTest.class);
         final SplittableRandom random = new SplittableRandom(seed);
         final WrittenExport export = new WrittenExport();
         final List<String> rows = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class SortedLinesTest {
     @ParameterizedTest
     @CsvSource({"0, 1000000", "1, 1000000", "10000, 100000000", "10000, 100000", "500, 1", "20000, 2000"})
     void shouldSort(final int count, final long memoryBytes) throws IOException {
-        final long seed = System.nanoTime();
+        final long seed = Seeds.next(SortedLinesTest.class);
         final SplittableRandom random = new SplittableRandom(seed);
         final List<String> lines = new ArrayList<>();
         for (int i = 0; i < count; i++) {

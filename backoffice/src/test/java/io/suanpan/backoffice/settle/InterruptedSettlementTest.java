@@ -144,7 +144,7 @@ class InterruptedSettlementTest extends OnLedger {
 
     private void atEachRequest(final Tap.Act act, final Check check) throws IOException {
         final int step = Campaign.step(5, 2);
-        int request = new SplittableRandom(Seeds.ofToday(getClass())).nextInt(step);
+        int request = new SplittableRandom(Seeds.next(getClass())).nextInt(step);
         for (;; request += step) {
             prepare();
             try (Tap tap = new Tap(ledger.address(), request, act)) {

@@ -37,7 +37,7 @@ class CaptureTest {
 
     @Test
     void shouldReadEveryWordAsItWasAndGoOnFromIt() {
-        final long first = Seeds.ofToday(CaptureTest.class);
+        final long first = Seeds.next(CaptureTest.class);
         for (long seed = first; seed < first + WORLDS; seed++) {
             try {
                 play(seed);
@@ -98,7 +98,7 @@ class CaptureTest {
 
     @Test
     void shouldReadOnAnotherThreadWhileCommandsFlow() throws InterruptedException {
-        final long seed = Seeds.ofToday(CaptureTest.class);
+        final long seed = Seeds.next(CaptureTest.class);
         final CommandStream stream = new CommandStream(seed);
         final FramedLedger live = new FramedLedger(stream.world().context(), RING);
         stream.batches(COMMANDS_BEFORE).forEach(live::apply);

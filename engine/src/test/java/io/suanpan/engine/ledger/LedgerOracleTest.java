@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * Comparison of the ledger with the independent model, for seeded streams in many small worlds. Results, balances,
  * versions, counts and digests are equal for every division of the stream, and every ledger balances.
  *
- * <p>Some worlds are the same in every run; the others change each day. A failure prints the seed of its stream;
+ * <p>Some worlds are the same in every run; the others change with each commit. A failure prints the seed of its stream;
  * {@code -Dsuanpan.seed=} runs that stream first.
  */
 @Tag(Campaign.SCALED)
@@ -27,7 +27,7 @@ class LedgerOracleTest {
     @Test
     void shouldAgreeWithModel() {
         final Coverage coverage = new Coverage();
-        run(Seeds.ofToday(LedgerOracleTest.class), NEW_WORLDS, coverage);
+        run(Seeds.next(LedgerOracleTest.class), NEW_WORLDS, coverage);
         run(1, SAME_WORLDS, coverage);
         System.out.println(coverage);
         if (Campaign.isOn()) { // a few worlds do not see everything

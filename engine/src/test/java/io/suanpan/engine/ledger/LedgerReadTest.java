@@ -50,7 +50,7 @@ class LedgerReadTest {
     /** A read that was just applied as a command is read again beside it: the same answer, to the sequence and the nanosecond. */
     @Test
     void shouldAnswerAsTheLastCommandDidAndMoveNothing() {
-        final long first = Seeds.ofToday(LedgerReadTest.class);
+        final long first = Seeds.next(LedgerReadTest.class);
         for (long seed = first; seed < first + WORLDS; seed++) {
             try {
                 play(seed);

@@ -28,7 +28,7 @@ public final class SmallDisk implements AutoCloseable {
      * @throws IOException if the ballast cannot be written
      */
     public static SmallDisk mount(final Path mountPoint, final int bytes, final int ballastBytes) throws IOException {
-        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "suanpan-test", mountPoint.toString()) == 0,
+        assumeTrue(run(Programs.require("mount"), "-t", "tmpfs", "-o", "size=" + bytes, "suanpan-test", mountPoint.toString()) == 0,
             "this needs the right to mount a tmpfs");
         final SmallDisk disk = new SmallDisk(mountPoint);
         Files.write(disk.ballast, new byte[ballastBytes]);

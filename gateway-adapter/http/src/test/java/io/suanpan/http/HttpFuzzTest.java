@@ -15,6 +15,7 @@ import io.suanpan.engine.command.WildCommands;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import io.suanpan.text.CommandWriter;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
@@ -49,7 +50,7 @@ class HttpFuzzTest {
     private static final Set<Operation> OF_THE_NODE = EnumSet.of(Operation.CHECKPOINT, Operation.RECALL, Operation.RECORD,
         Operation.GROW, Operation.ACT, Operation.UPGRADE);
 
-    private final long seed = Long.getLong("suanpan.seed", System.nanoTime());
+    private final long seed = Seeds.next(HttpFuzzTest.class);
     private final Random random = new Random(seed);
     private final WildCommands commands = new WildCommands(seed);
     private final CommandBatch batch = new CommandBatch(1);
@@ -60,7 +61,6 @@ class HttpFuzzTest {
 
     @BeforeEach
     void open() throws IOException {
-        System.out.println("HttpFuzzTest: -Dsuanpan.seed=" + seed);
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(100).transfers(1_000).holds(10)));
         door = new HttpDoor(new HttpContext().port(0), new Node(engine, Durability.MEMORY));
         door.open();

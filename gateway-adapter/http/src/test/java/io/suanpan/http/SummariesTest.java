@@ -12,6 +12,7 @@ import io.suanpan.engine.ledger.PostingSample;
 import io.suanpan.engine.ledger.PostingSample.HotAccount;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -83,8 +84,7 @@ class SummariesTest {
 
     @Test
     void shouldSampleBothLegsOfPaymentsAndSkipOverwrittenRows() {
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("SummariesTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(SummariesTest.class);
         pay(RING + 100, i -> 2 + i % 2);
         final PostingSample sample = new PostingSample(0, new SplittableRandom(seed).longs(PostingSample.SIZE).toArray());
         engine.lists(lists -> {

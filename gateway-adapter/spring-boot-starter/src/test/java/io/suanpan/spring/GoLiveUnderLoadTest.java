@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -50,8 +51,7 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
         network.losesAnswer = () -> isLedgerDown;
         instances.set(0, start("shadow"));
         instances.set(1, start("shadow"));
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("GoLiveUnderLoadTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(GoLiveUnderLoadTest.class);
         for (int thread = 0; thread < 4; thread++) {
             final Random random = new Random(seed + thread);
             threads.add(CompletableFuture.runAsync(() -> load(random), task -> new Thread(task).start()));

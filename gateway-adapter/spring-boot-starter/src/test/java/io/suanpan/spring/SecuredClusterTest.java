@@ -11,6 +11,7 @@ import io.suanpan.access.Role;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.command.Bounds;
 import io.suanpan.engine.process.FreePorts;
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import java.nio.file.Path;
@@ -51,9 +52,11 @@ class SecuredClusterTest {
     @BeforeAll
     static void startCluster(@TempDir final Path home) throws Exception {
         certificate = home.resolve("node.pem").toString();
-        assertEquals(0, new ProcessBuilder("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
-            "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "node.key", "-out", "node.pem")
-            .directory(home.toFile()).start().waitFor());
+        assertEquals(0,
+            new ProcessBuilder(Programs.require("openssl"), "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+                "-nodes",
+                "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "node.key", "-out", "node.pem")
+                .directory(home.toFile()).start().waitFor());
         final KeyFile keys = new KeyFile(home.resolve("keys"));
         key = keys.createWithin("shop", Role.TRANSACT, 0, null, Bounds.parse("ledgers=156"));
         nextKey = keys.createWithin("next", Role.TRANSACT, 0, null, Bounds.parse("ledgers=156"));

@@ -16,6 +16,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.process.UnsteadyNetwork;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +37,7 @@ class ChaosTest {
 
     @Test
     void shouldApplyEachPaymentOnceAndReportWhatTheLedgerHas() throws IOException {
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("ChaosTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(ChaosTest.class);
         final AtomicReferenceArray<Outcome> outcomes = new AtomicReferenceArray<>(PAYMENTS);
         try (Bank bank = new Bank(1_000 + 2 * PAYMENTS); UnsteadyNetwork network = new UnsteadyNetwork(bank.door.port(), seed);
             SuanpanClient connected = SuanpanClient.connect(network.address())) {

@@ -15,6 +15,7 @@ import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -228,8 +229,7 @@ class ProtocolTest {
     @Test
     @Tag(Campaign.SCALED)
     void shouldSurviveRandomBytes() throws IOException {
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("ProtocolTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(ProtocolTest.class);
         final Random random = new Random(seed);
         try (Bank bank = new Bank()) {
             for (int i = 0; i < Campaign.size(300, 10_000); i++) {

@@ -23,7 +23,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag(Campaign.LONG)
 class SoakTest {
+    private static final int RUNS = Campaign.size(3, 3);
+    /** The child pauses after each batch, so a run lasts for two snapshots on any machine. */
+    private static final int BATCHES_A_RUN = 800;
+    private static final String SNAPSHOT_EVERY = "1500 ms";
+
     @TempDir
     private Path home;
     private Path data;
@@ -41,36 +45,30 @@ class SoakTest {
 
     @Test
     void shouldKeepItsBooksThroughRestartsAndKills() throws Exception {
-        soak(TimeUnit.SECONDS.toNanos(Campaign.size(15, 15)), TimeUnit.SECONDS.toNanos(6), "1500 ms");
-    }
-
-    private void soak(final long durationNs, final long runNs, final String every) throws Exception {
         final long seed = Seeds.next(SoakTest.class);
-        final NodeSettings settings = SoakProcess.settings(home, every);
+        final NodeSettings settings = SoakProcess.settings(home, SNAPSHOT_EVERY);
         data = home.resolve("data");
-        final long start = System.nanoTime();
-        int runs = 0;
         int fromSnapshot = 0;
-        while (runs < 2 || System.nanoTime() - start < durationNs) {
-            final boolean killed = runs % 2 == 0;
-            run(seed, runs++, killed, runNs, every);
+        for (int run = 0; run < RUNS; run++) {
+            final boolean killed = run % 2 == 0;
+            run(seed, run, killed);
             fromSnapshot += restart(settings, killed);
             verify();
         }
         final long digest = digest(settings, false);
         assertEquals(digest(settings, true), digest);
         assertEquals(0, sum(settings));
-        System.out.println("SoakTest: " + runs + " runs, " + acknowledged + " commands acknowledged, " + fromSnapshot
+        System.out.println("SoakTest: " + RUNS + " runs, " + acknowledged + " commands acknowledged, " + fromSnapshot
             + " restarts from a snapshot, digest " + Long.toHexString(digest));
         assertTrue(fromSnapshot > 0);
     }
 
-    private void run(final long seed, final int run, final boolean killed, final long runNs, final String every) throws IOException {
+    private void run(final long seed, final int run, final boolean killed) throws IOException {
         final Process child = ChildJvm.of(List.of("-ea", "-Xmx512m"), SoakProcess.class, home.toString(),
-            data.toString(), Long.toString(seed), Integer.toString(run), every).redirectInput(ProcessBuilder.Redirect.PIPE).start();
+            data.toString(), Long.toString(seed), Integer.toString(run), SNAPSHOT_EVERY).redirectInput(ProcessBuilder.Redirect.PIPE)
+            .start();
         try (BufferedReader output = new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8))) {
-            final long start = System.nanoTime();
-            while (System.nanoTime() - start < runNs) {
+            for (int batch = 0; batch < BATCHES_A_RUN; batch++) {
                 acknowledge(output.readLine());
             }
             if (killed) {

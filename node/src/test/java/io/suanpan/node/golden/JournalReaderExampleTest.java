@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.backoffice.audit.JournalDump;
+import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,12 +20,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Example {@code examples/journal-reader}: it reads the same commands as {@code suanpan journal dump}. */
+@Tag(Campaign.LONG)
 class JournalReaderExampleTest {
     private static final Path READER = Path.of("../examples/journal-reader/read_journal.py");
     /** Members that the dump derives from a field, or writes in another form. */
@@ -38,8 +41,6 @@ class JournalReaderExampleTest {
     @ParameterizedTest
     @ValueSource(strings = {ReleasedData.FORMAT_1, ReleasedData.FORMAT_2})
     void shouldReadTheSameCommandsAsTheDump(final String commit) throws Exception {
-        Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.isExecutable(Path.of(bin, "python3"))),
-            "there is no python3");
         final Path data = ReleasedData.unpack(commit, "aging", home).path("data");
         final List<String> dumped = dump(data);
         final List<String> read = read(data);
@@ -62,7 +63,7 @@ class JournalReaderExampleTest {
     }
 
     private List<String> read(final Path data) throws IOException, InterruptedException {
-        final List<String> command = new ArrayList<>(List.of("python3", READER.toString()));
+        final List<String> command = new ArrayList<>(List.of(Programs.require("python3"), READER.toString()));
         try (Stream<Path> files = Files.list(data.resolve("journal"))) {
             files.map(Path::toString).filter(file -> file.endsWith(".cq4")).forEach(command::add);
         }

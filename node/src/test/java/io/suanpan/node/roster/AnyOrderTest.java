@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import io.suanpan.node.config.SettingsException;
 import io.suanpan.node.roster.Roster.State;
 import io.suanpan.node.roster.Standing.Place;
@@ -56,8 +57,7 @@ class AnyOrderTest {
     @ParameterizedTest
     @CsvSource({"0, 012", "012, 013", "012, 01234", "01234, 01256"})
     void shouldNeverHaveTwoMajoritiesOrLoseAPayment(final String before, final String after) {
-        final long seed = Long.getLong("suanpan.seed", System.nanoTime());
-        System.out.println("AnyOrderTest: -Dsuanpan.seed=" + seed);
+        final long seed = Seeds.next(AnyOrderTest.class);
         random = new Random(seed);
         from = list(before);
         to = list(after);

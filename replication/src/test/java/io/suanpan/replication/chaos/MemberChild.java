@@ -159,7 +159,7 @@ final class MemberChild {
     }
 
     private void signal(final String signal) {
-        Commands.run("kill", signal, Long.toString(process.pid()));
+        Commands.run("sh", "-c", "kill " + signal + ' ' + process.pid());
     }
 
     /** Ends it in good order; returns whether it went. */

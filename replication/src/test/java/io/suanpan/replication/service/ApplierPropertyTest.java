@@ -42,7 +42,7 @@ class ApplierPropertyTest {
     /** Rows of the memory. The ring frees rows after each answer, so this must be enough for every next read. */
     private static final int ROWS = 1 << 15;
 
-    private final long firstSeed = Seeds.ofToday(ApplierPropertyTest.class);
+    private final long firstSeed = Seeds.next(ApplierPropertyTest.class);
 
     private static CommandApplier applier(final CommandStream stream) {
         return new CommandApplier(new Ledger(stream.world().context()), (frames, sequence, digest, bookDate, position) -> {},
