@@ -7,7 +7,10 @@ import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiField;
 import japicmp.model.JApiMethod;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,23 +22,37 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import javassist.CtClass;
+import javassist.CtField;
 import javassist.CtMember;
+import javassist.bytecode.ClassFile;
+import javassist.bytecode.ConstPool;
 
-/** Compares the API of a released commit with today's, by japicmp. Each break is one line, as in contradictions.txt. */
+/**
+ * Compares the API of a released commit with today's: the types by japicmp, the values of their constants, and the environment variables.
+ * Each break is one line, as in contradictions.txt.
+ */
 public final class Compatibility {
     /** japicmp counts these as breaks. The language does not, unless two interfaces have the same default method. */
     private static final Set<JApiCompatibilityChangeType> HARMLESS = Set.of(
         JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, JApiCompatibilityChangeType.METHOD_NEW_DEFAULT);
+    private static final String VARIABLE = "SUANPAN_[A-Z_]+|NO_COLOR";
 
     private final ApiPage page;
     private final String commit;
+    /** Only the constants of the last release count, because the first releases disagree on some. */
+    private final boolean isLast;
     private final Set<String> breaks = new TreeSet<>();
 
-    private Compatibility(final ApiPage page, final String commit) {
+    private Compatibility(final ApiPage page, final String commit) throws IOException {
         this.page = page;
         this.commit = commit;
+        final List<String> releases = Files.readAllLines(Path.of("config", "releases"));
+        this.isLast = releases.get(releases.size() - 1).startsWith(commit);
     }
 
     /** Arguments: the commit, its directory, its jars, its libraries, today's jars, today's libraries. */
@@ -45,6 +62,9 @@ public final class Compatibility {
         final Compatibility check = new Compatibility(
             new ApiPage(Stream.of(page, Path.of(args[1]).resolve(page)).filter(Files::exists).toList()), args[0]);
         check.compare(args[2], args[3], args[4], args[5]);
+        final Set<String> variables = variables(Path.of(args[1]), args[2]);
+        variables.removeAll(variables(Path.of(""), args[4]));
+        variables.forEach(name -> check.breaks.add(check.commit + " " + name + " VARIABLE_REMOVED"));
 
         final List<String> allowed = Files.readAllLines(Path.of(".ci", "api", "contradictions.txt")).stream()
             .filter(line -> line.startsWith(check.commit + " ")).toList();
@@ -60,6 +80,24 @@ public final class Compatibility {
 
     private static boolean matches(final String line, final String found) {
         return found.matches(Pattern.quote(line).replace("*", "\\E.*\\Q"));
+    }
+
+    /** Finds the environment variables that the launcher of a build expands, and those that are a whole string in one of its classes. */
+    private static Set<String> variables(final Path build, final String jars) throws IOException {
+        final Set<String> names = new TreeSet<>();
+        Pattern.compile("\\$\\{(" + VARIABLE + ")").matcher(Files.readString(build.resolve("suanpan"))).results()
+            .forEach(name -> names.add(name.group(1)));
+        for (final String path : jars.split(":", -1)) {
+            try (ZipFile jar = new ZipFile(path)) {
+                for (final ZipEntry entry : jar.stream().filter(each -> each.getName().endsWith(".class")).toList()) {
+                    final DataInputStream bytes = new DataInputStream(new BufferedInputStream(jar.getInputStream(entry)));
+                    final ConstPool pool = new ClassFile(bytes).getConstPool();
+                    IntStream.range(1, pool.getSize()).filter(i -> pool.getTag(i) == ConstPool.CONST_String).mapToObj(pool::getStringInfo)
+                        .filter(text -> text.matches(VARIABLE)).forEach(names::add);
+                }
+            }
+        }
+        return names;
     }
 
     private void compare(final String oldJars, final String oldLibraries, final String newJars, final String newLibraries) {
@@ -104,6 +142,14 @@ public final class Compatibility {
             .forEach(each -> breaks.add(commit + " " + name + "." + text(each) + " METHOD_REMOVED"));
         type.getFields().stream().filter(each -> wasApi(each.getOldFieldOptional()))
             .forEach(each -> add(name + "." + each.getName(), each));
+        type.getFields().stream().filter(each -> isLast && wasApi(each.getOldFieldOptional()) && hasOtherValue(each))
+            .forEach(each -> breaks.add(commit + " " + name + "." + each.getName() + " CONSTANT_CHANGED"));
+    }
+
+    /** The compiler copies the value of a constant into a program, and japicmp does not compare it. */
+    private static boolean hasOtherValue(final JApiField field) {
+        final Optional<Object> old = field.getOldFieldOptional().map(CtField::getConstantValue);
+        return old.isPresent() && field.getNewFieldOptional().filter(now -> !old.get().equals(now.getConstantValue())).isPresent();
     }
 
     /** Whether a type neither declares nor inherits a method that it had. japicmp overlooks some that an internal interface declared. */

@@ -15,6 +15,7 @@ directories of the nodes, each archive has what the released build answered:
 """
 
 import json
+import os
 import random
 import shutil
 import signal
@@ -32,7 +33,7 @@ from typing import Any
 Json = dict[str, Any]
 
 ROOT = Path(__file__).resolve().parents[4]
-FORMAT_1 = "79e2dab6"
+FORMATS = dict(line.split() for line in (ROOT / "config/releases").read_text().splitlines() if line[0] != "#")
 HTTP = 23400
 MEMBERS = [f"127.0.0.1:{23420 + 10 * member}" for member in range(3)]
 DATES = ["2024-03-01", "2024-03-02", "2024-03-03", "2024-03-04"]
@@ -77,9 +78,10 @@ def is_ready(port: int) -> bool:
 class Traffic:
     """Random commands of all kinds. Many use or name ids that a ledger of 300 records has forgotten."""
 
-    def __init__(self, has_references: bool, ids_have_time: bool = False) -> None:
+    def __init__(self, has_references: bool, has_orders: bool = False, ids_have_time: bool = False) -> None:
         self.random = random.Random(27)
         self.has_references = has_references
+        self.has_orders = has_orders
         self.ids_have_time = ids_have_time
         self.sent: list[Json] = []
         self.holds: list[str] = []
@@ -193,6 +195,28 @@ class Traffic:
         self.send(legs)
         self.send([*legs[:2], {**legs[2], "amount": 6}])
 
+    def numbered(self, op: str, **members: object) -> str:
+        """Sends a command whose id follows from a new order number, and returns that id."""
+        command = {"op": op, "reference": f"订单-{self.new_id()}", **members}
+        answer = post(HTTP, "/v1/commands", command)
+        if answer["result"] == "ok":
+            self.retries[answer["id"]] = command
+        return str(answer["id"])
+
+    def order(self) -> None:
+        """Sends an order with several legs, and what can follow it. Account 2 has none of its legs."""
+        merchant = self.random.randrange(4, ACCOUNTS - 1)
+        sale = {"debit_account_id": 1, "credit_account_id": merchant, "amount": self.random.randrange(100, 900)}
+        fee = {"credit_account_id": ACCOUNTS, "code": 2, "rate_ppm": self.random.choice([6000, 29000]), "min": 1}
+        self.send([{"op": "set_rule", "rule": "standard", "fees": [fee]}])
+        self.send([{"op": "set_name", "account_id": merchant, "owner": f"商户 {self.numbers}"}])
+        paid = self.numbered("pay", rule="standard", ledger=156, code=1, **sale)
+        self.numbered("refund", original_id=paid, amount=70, fees="proportional")
+        held = self.numbered("entry", ledger=156, code=1, legs=[{"op": "hold", **sale}] * 2)
+        captured = self.numbered("capture", hold_id=held, whole=True)
+        if self.random.randrange(2):
+            self.numbered("reverse", original_id=captured)
+
     def begin(self) -> None:
         guarded = ["debits_must_not_exceed_credits", "history"]
         self.send(
@@ -229,6 +253,8 @@ class Traffic:
             self.send([self.command() for _ in range(self.random.randrange(1, 30))])
             if self.random.randrange(4) == 0:
                 self.chain()
+            if self.has_orders:
+                self.order()
 
     def day(self, number: int) -> None:
         self.run(25)
@@ -260,7 +286,8 @@ class Release:
             [ROOT / ".ci/released", commit], check=True, stdout=subprocess.PIPE, text=True
         ).stdout.strip()
         self.launcher = f"{build}/suanpan"
-        self.is_format_1 = commit == FORMAT_1
+        self.format = int(FORMATS[commit])
+        self.is_format_1 = self.format == 1
         self.home = home
         self.settings = SETTINGS + ("" if self.is_format_1 else "journal.ring-bytes = 8 MiB\n")
 
@@ -287,7 +314,7 @@ def standalone(release: Release) -> None:
     """`data` after a clean stop, its first files in the signed `archive`, and `crashed` after a loss of power."""
     home = release.home
     (home / "suanpan.conf").write_text(release.settings + ("" if release.is_format_1 else "snapshot.keep = 1\n"))
-    traffic = Traffic(not release.is_format_1)
+    traffic = Traffic(not release.is_format_1, release.format >= 3)
     with release.process(f"serve --config suanpan.conf --data data --http {HTTP}") as node:
         wait_for(lambda: is_ready(HTTP))
         traffic.begin()
@@ -370,7 +397,7 @@ def cluster(release: Release) -> None:
     source = f"--config suanpan.conf --from {','.join(MEMBERS)}" + (
         "" if release.is_format_1 else f" --nodes {','.join(addresses)}"
     )
-    traffic = Traffic(not release.is_format_1)
+    traffic = Traffic(not release.is_format_1, release.format >= 3)
     with release.process(serve[0]) as first, release.process(serve[1]) as second, release.process(serve[2]) as third:
         wait_for(lambda: all(is_ready(HTTP + member) for member in range(3)))
         with release.process(f"standby {source} --data standby --at 127.0.0.1:23460 --http {HTTP + 5}"):
@@ -396,6 +423,8 @@ def cluster(release: Release) -> None:
 
 
 def main(commit: str, kinds: list[str]) -> None:
+    # With the optimising compiler, 5dd34a37 calculates wrong hashes on some processors.
+    os.environ["SUANPAN_JAVA_OPTS"] = "-XX:TieredStopAtLevel=1"
     for write in (standalone, aging, cluster):
         if write.__name__ in kinds:
             with tempfile.TemporaryDirectory() as home:

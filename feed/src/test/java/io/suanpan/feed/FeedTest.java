@@ -19,6 +19,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Rounding;
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.stream.Campaign;
@@ -52,7 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The feed to standard output, beside a node in this process. */
 class FeedTest {
@@ -239,13 +240,14 @@ class FeedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"79e2dab6", "0a681893"})
+    @MethodSource(Release.ALL)
     @Tag(Campaign.LONG)
-    void shouldFollowTheJournalOfARelease(final String release) throws Exception {
-        final Path unpacked = Files.createDirectory(home.resolve(release));
+    void shouldFollowTheJournalOfARelease(final Release release) throws Exception {
+        final Path unpacked = Files.createDirectory(home.resolve(release.commit()));
         final Process tar = new ProcessBuilder("tar", "--extract", "--no-same-owner", "--directory", unpacked.toString()).start();
         try (InputStream in = new ZstdInputStream(Files.newInputStream(
-            Path.of("../node/src/test/resources/released", release + "-standalone.tar.zst"))); OutputStream out = tar.getOutputStream()) {
+            Path.of("../node/src/test/resources/released", release.commit() + "-standalone.tar.zst")));
+            OutputStream out = tar.getOutputStream()) {
             in.transferTo(out);
         }
         assertEquals(0, tar.waitFor());

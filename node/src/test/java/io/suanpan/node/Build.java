@@ -31,7 +31,8 @@ record Build(Path home) {
 
     /** Prepares a class with the jars of a released commit, and one more part of the class path behind them. */
     ProcessBuilder java(final Class<?> main, final String more, final String... args) {
-        final ProcessBuilder builder = ChildJvm.of(List.of("-Xmx256m"), main, args);
+        // With the optimising compiler, 5dd34a37 calculates wrong hashes on some processors.
+        final ProcessBuilder builder = ChildJvm.of(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), main, args);
         final List<String> command = builder.command();
         command.removeIf(option -> option.matches("-(XX:SharedArchiveFile|Djava.library.path)=.*")); // of this build
         command.set(command.indexOf("-cp") + 1, home.resolve(".build/program") + "/*" + (more.isEmpty() ? "" : ":" + more));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.compose.NodeEngine;
 import io.suanpan.node.compose.OpeningException;
@@ -22,6 +23,8 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data of the released builds, with real processes: clusters, and migrations that are killed. */
 @Tag(Campaign.LONG)
@@ -105,9 +108,10 @@ class ReleasedCampaignTest {
         return said.lines().filter(line -> line.startsWith("state")).findFirst().orElseThrow();
     }
 
-    @Test
-    void shouldStartAClusterOfFormatTwoAsItIs() throws Exception {
-        data = ReleasedData.unpack(ReleasedData.FORMAT_2, "cluster", home);
+    @ParameterizedTest
+    @MethodSource(Release.WITHOUT_MIGRATION)
+    void shouldStartAClusterAsItIs(final Release release) throws Exception {
+        data = ReleasedData.unpack(release.commit(), "cluster", home);
         data.run(0, "cluster seed --config @suanpan.conf --from @standby --to @seeded");
         try (ThreeMembers cluster = start("member-0", "seeded", "member-2")) {
             books(cluster.nodes().get(0)).requireWhole();

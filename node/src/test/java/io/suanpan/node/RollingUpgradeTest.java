@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.process.Programs;
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.Program.Ended;
+import io.suanpan.node.golden.ReleasedData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrade of a cluster that the release 0a681893 has begun, while the three clients of that release pay. */
+/** Upgrade of a cluster that a release has begun, while the three clients of that release pay. */
 @Tag(Campaign.LONG)
 class RollingUpgradeTest {
-    /** Message with which that release stops at the switch. */
+    /** Message with which the release of format 2 stops at the switch. */
     private static final String STOPS = "a message from another member is MALFORMED";
     private static final String NEWEST = Integer.toString(RulesVersion.NEWEST.number());
 
@@ -42,7 +44,7 @@ class RollingUpgradeTest {
 
     @BeforeEach
     void prepare() throws IOException, InterruptedException {
-        old = Build.released("0a681893");
+        old = Build.released(ReleasedData.FORMAT_2);
         cluster = new MixedCluster(home);
     }
 
@@ -54,12 +56,7 @@ class RollingUpgradeTest {
 
     @Test
     void shouldUpgradeMemberByMemberUnderLoad() throws IOException {
-        for (int id = 0; id <= STANDBY; id++) {
-            cluster.start(id, old);
-        }
-        cluster.awaitReady();
-        startPayers();
-        cluster.snapshot();
+        startOldCluster();
         assertTrue(upgrade(0).complaint().contains("runs an older build"));
 
         final int last = cluster.leader();
@@ -87,6 +84,29 @@ class RollingUpgradeTest {
         awaitPayments();
         requireOldBuildToStop(first);
         requireEachOrderOnce();
+        final Ended trial = Program.ask("upgrade", "--dry-run", "--data", cluster.data(1).toString());
+        assertEquals(List.of("7777777"), trial.out().lines().map(line -> FlatJson.of(line).get("id")).distinct().toList(), trial.err());
+    }
+
+    /** A leader of each build has followers of the other, and each build loads a snapshot of the other. */
+    @Test
+    void shouldMixWithTheLastReleaseUnderLoad() throws IOException, InterruptedException {
+        old = Build.released(Release.last().commit());
+        startOldCluster();
+        final int leader = cluster.leader();
+        for (int i = 1; i <= MEMBERS.size(); i++) {
+            replace((leader + i) % MEMBERS.size(), Build.THIS);
+        }
+        cluster.snapshot();
+        final int follower = (cluster.leader() + 1) % MEMBERS.size();
+        replace(follower, old);
+        if (Release.last().format() < RulesVersion.NEWEST.number()) {
+            replace(follower, Build.THIS);
+            replace(STANDBY, Build.THIS);
+        }
+        NightShift.until("the rules are the newest", () -> upgrade(cluster.leader()).exitCode() == 0);
+        awaitPayments();
+        requireEachOrderOnce();
     }
 
     @Test
@@ -102,6 +122,15 @@ class RollingUpgradeTest {
         NightShift.until("the standby names its rules", () -> Stream.of(0, 1)
             .anyMatch(id -> NEWEST.equals(cluster.get(id, "/v1/rules").get("copies.0.newest_rules"))));
         awaitSameState(List.of(0, 1, STANDBY));
+    }
+
+    private void startOldCluster() throws IOException {
+        for (int id = 0; id <= STANDBY; id++) {
+            cluster.start(id, old);
+        }
+        cluster.awaitReady();
+        startPayers();
+        cluster.snapshot();
     }
 
     private void startPayers() throws IOException {
@@ -195,8 +224,6 @@ class RollingUpgradeTest {
             final Ended verified = Program.ask("journal", "verify", "--data", cluster.data(id).toString());
             assertEquals(0, verified.exitCode(), verified.out() + verified.err());
         }
-        final Ended trial = Program.ask("upgrade", "--dry-run", "--data", cluster.data(1).toString());
-        assertEquals(List.of("7777777"), trial.out().lines().map(line -> FlatJson.of(line).get("id")).distinct().toList(), trial.err());
     }
 
     private void awaitSameState(final List<Integer> ids) {

@@ -48,15 +48,32 @@ final class Declarations {
             addConstants(surface, Build.find("tcp.Wire"), value -> true);
             addFrames(surface);
         }
+        for (final String name : List.of("node.cli.ExitCode", "replication.service.FaultHandler")) {
+            addConstants(surface, Build.find(name), value -> true);
+        }
         for (final String setting : defaults("io/suanpan/iso8583/defaults.conf")) {
             surface.add("settings of iso8583", setting.split(" ", 2)[0]);
         }
         return surface;
     }
 
+    /** The constants of {@code RuleChange} up to a version of the rules, each behind its version; empty = the build has no versions. */
+    static List<String> ruleChanges(final int version) throws ReflectiveOperationException {
+        final Class<?> type = Build.find("engine.command.RuleChange");
+        final List<String> changes = new ArrayList<>();
+        for (final Object change : type == null ? new Object[0] : type.getEnumConstants()) {
+            final int since = (int) type.getMethod("since").invoke(change);
+            if (since <= version) {
+                changes.add(since + " " + change);
+            }
+        }
+        return changes.stream().sorted().toList();
+    }
+
     /** All settings of a node with their defaults, one on each line. */
     static List<String> settings() throws ReflectiveOperationException {
-        return defaults("reference.conf");
+        final List<String> settings = defaults("io/suanpan/node/config/reference.conf");
+        return settings.isEmpty() ? defaults("reference.conf") : settings;
     }
 
     /** Each word that a setting can have, as a line of a file. The build names them when it refuses another word. */

@@ -17,13 +17,20 @@ final class Recorder {
     public static void main(final String[] args) throws Exception {
         final Path lists = Files.createDirectories(Survey.RELEASED.resolve(args[0]));
         final Path work = Path.of(args[1]);
-        final Path settings = Files.write(lists.resolve("settings.conf"), Declarations.settings());
+        Files.write(lists.resolve("settings.conf"), Declarations.settings());
         Files.write(lists.resolve("choices.conf"), Declarations.choices(work));
         Declarations.survey().write(lists.resolve("declared.tsv"));
+        Files.write(lists.resolve("rules.txt"), Declarations.ruleChanges(Integer.MAX_VALUE));
         for (final String name : List.of(args).subList(2, args.length)) {
-            try (Survey survey = new Survey(Files.createDirectory(work.resolve(name)), settings)) {
+            try (Survey survey = new Survey(Files.createDirectory(work.resolve(name)))) {
+                if (name.equals("next-day")) {
+                    survey.unpack(lists);
+                }
                 survey.run(name).write(lists.resolve(name + ".tsv"));
                 survey.skipped().forEach(step -> System.out.println("not offered: " + step));
+                if (name.equals("office")) {
+                    survey.pack(lists);
+                }
             }
         }
         for (final String name : List.of("export.csv", "export.ndjson", "statement.csv", "corrections.ndjson")) {

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,38 +23,73 @@ import org.junit.jupiter.params.provider.MethodSource;
  * module that has all verbs.
  */
 class ReleasedSurfaceTest {
-    /** Release whose complete settings start the nodes. It has those that are deprecated. */
-    private static final Path FIRST = Survey.RELEASED.resolve("79e2dab6");
-
     @TempDir
     private Path home;
 
-    static List<Path> releases() throws IOException {
-        try (Stream<Path> all = Files.list(Survey.RELEASED)) {
-            return all.filter(path -> path.getFileName().toString().matches("\\p{XDigit}{8}")).sorted().toList();
+    static List<Path> releases() {
+        return since(1);
+    }
+
+    static List<Path> withOffice() {
+        return since(3);
+    }
+
+    @Test
+    void shouldNotChangeReleasedRules() throws Exception {
+        final Release last = Release.last();
+        assertEquals(Files.readAllLines(Survey.RELEASED.resolve(last.commit()).resolve("rules.txt")),
+            Declarations.ruleChanges(last.format()), "The rules up to version " + last.format() + " are frozen; use a later version");
+    }
+
+    @Test
+    void shouldNameExactlyTheReleasesInTheManual() throws IOException {
+        final List<String> rows = Files.readAllLines(Path.of("../docs/operate/upgrade.md")).stream()
+            .dropWhile(line -> !line.startsWith("| release |")).skip(2).takeWhile(line -> !line.isEmpty())
+            .map(line -> line.replaceFirst("^\\| commit (\\w+) \\| (\\d+) .*", "$1 $2")).toList();
+        assertEquals(Release.all().stream().map(release -> release.commit() + ' ' + release.format()).toList(), rows);
+        for (final Release release : Release.all()) {
+            assertTrue(Files.readString(Path.of("../README.md")).contains(release.commit()), "README lacks " + release);
+            assertTrue(Files.readString(Path.of("../CHANGELOG.md")).contains("## Commit " + release.commit()), "no section on " + release);
         }
     }
 
     @Test
     void shouldKeepVerbsOptionsNumbersAndFrames() throws Exception {
-        assertKept("declared", Declarations.survey(), List.of());
+        assertKept(releases(), "declared", Declarations.survey(), List.of());
     }
 
     @Test
     void shouldKeepRoutesMembersMetricsColumnsAndIds() throws Exception {
-        assertSurveyKept("standalone");
+        assertSurveyKept(releases(), "standalone");
     }
 
     @Test
     @Tag(Campaign.LONG)
     void shouldKeepThemOnMembersAndStandbys() throws Exception {
-        assertSurveyKept("cluster");
+        assertSurveyKept(releases(), "cluster");
     }
 
     @Test
     @Tag(Campaign.LONG)
     void shouldKeepTheFiguresOfBenchmarks() throws Exception {
-        assertSurveyKept("bench");
+        assertSurveyKept(releases(), "bench");
+    }
+
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldKeepOrdersImportsAndThePlansOfSettlementsAndNights() throws Exception {
+        assertSurveyKept(withOffice(), "office");
+    }
+
+    /** Its events, tables and payouts must be those of the release, and nothing may be sent or paid a second time. */
+    @ParameterizedTest
+    @MethodSource("withOffice")
+    @Tag(Campaign.LONG)
+    void shouldContinueItsFeedTablesAndSettlement(final Path release) throws Exception {
+        try (Survey survey = new Survey(home)) {
+            survey.unpack(release);
+            assertKept(List.of(release), "next-day", survey.run("next-day"), survey.skipped());
+        }
     }
 
     @ParameterizedTest
@@ -93,15 +128,21 @@ class ReleasedSurfaceTest {
         assertEquals(Files.readString(release.resolve("corrections.ndjson")), Files.readString(corrections));
     }
 
-    private void assertSurveyKept(final String name) throws Exception {
-        try (Survey survey = new Survey(home, FIRST.resolve("settings.conf"))) {
-            assertKept(name, survey.run(name), survey.skipped());
+    private static List<Path> since(final int format) {
+        return Release.all().stream().filter(release -> release.format() >= format).map(Release::commit).map(Survey.RELEASED::resolve)
+            .toList();
+    }
+
+    private void assertSurveyKept(final List<Path> releases, final String name) throws Exception {
+        try (Survey survey = new Survey(home)) {
+            assertKept(releases, name, survey.run(name), survey.skipped());
         }
     }
 
-    private static void assertKept(final String name, final Surface now, final List<String> skipped) throws IOException {
+    private static void assertKept(final List<Path> releases, final String name, final Surface now, final List<String> skipped)
+        throws IOException {
         final List<String> broken = new ArrayList<>();
-        for (final Path release : releases()) {
+        for (final Path release : releases) {
             final Path file = release.resolve("contradicted.txt");
             final List<String> contradicted = Files.exists(file) ? Files.readAllLines(file) : List.of();
             Surface.read(release.resolve(name + ".tsv")).brokenBy(now).stream()

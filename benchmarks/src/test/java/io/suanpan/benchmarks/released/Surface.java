@@ -90,6 +90,33 @@ final class Surface {
         });
     }
 
+    /** Adds the number of JSON values, and every value in each of them. Those at the same path are one fact, in their order. */
+    void addValues(final String subject, final String json) throws IOException {
+        int count = 0;
+        try (JsonParser parser = new JsonFactory().createParser(json)) {
+            while (parser.nextToken() != null) {
+                final int start = (int) parser.currentTokenLocation().getCharOffset();
+                final int end = (int) parser.skipChildren().currentLocation().getCharOffset();
+                final Map<String, String> values = new LinkedHashMap<>();
+                walk(json.substring(start, end), (path, token, text) -> values.merge(path,
+                    token == JsonToken.VALUE_STRING ? '"' + text + '"' : text, (before, next) -> before + ',' + next));
+                final String numbered = subject + ' ' + ++count;
+                values.keySet().removeIf(path -> path.startsWith("messages[]")); // for people
+                values.forEach((path, text) -> add(numbered, path + '=' + text));
+            }
+        }
+        add(subject, "count=" + count);
+    }
+
+    /** Adds the number of rows of a CSV file, and every cell with its position. */
+    void addCells(final String subject, final String text) {
+        final List<String> rows = text.lines().toList();
+        add(subject, "count=" + rows.size());
+        for (int i = 0; i < rows.size(); i++) {
+            addCsv(subject + ' ' + (i + 1), rows.get(i));
+        }
+    }
+
     /** Adds the routes of an OpenAPI description, and its members, parameters and values wherever it defines them. */
     void addDescription(final String subject, final String json) throws IOException {
         walk(json, (path, token, text) -> {

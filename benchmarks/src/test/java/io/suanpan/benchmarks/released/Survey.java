@@ -2,6 +2,7 @@ package io.suanpan.benchmarks.released;
 
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.process.FreePorts;
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.ring.Await;
 import java.io.File;
 import java.io.IOException;
@@ -40,6 +41,7 @@ final class Survey implements AutoCloseable {
     private static final Pattern TCP_PORT = Pattern.compile("(?i)tcp .*127\\.0\\.0\\.1:(\\d+)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\w+");
     private static final List<String> HEADERS = List.of("content-type", "allow", "retry-after", "cache-control", "x-suanpan-durability");
+    private static final String FILES = "office.tar.gz";
     private static final int PORTS_OF_A_MEMBER = 10;
 
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -51,15 +53,15 @@ final class Survey implements AutoCloseable {
     private final Path home;
 
     /**
-     * Creates a survey.
+     * Creates a survey. The complete settings of the oldest release start its nodes, because they have those that are deprecated.
      *
-     * @param home     empty directory for its files
-     * @param defaults file with settings, before those of the survey
+     * @param home empty directory for its files
      */
-    Survey(final Path home, final Path defaults) throws IOException {
+    Survey(final Path home) throws IOException {
         this.home = home;
         variables.putAll(Map.of("$home", home.toString(), "$survey", RELEASED.resolve("survey").toString(),
             "$member_address", "localhost:" + basePort, "$standby_address", "localhost:" + (basePort + PORTS_OF_A_MEMBER)));
+        final Path defaults = RELEASED.resolve(Release.all().get(0).commit()).resolve("settings.conf");
         final String settings = Files.readString(defaults) + Files.readString(RELEASED.resolve("survey/small.conf"));
         Files.writeString(home.resolve("node.conf"), settings);
         Files.writeString(home.resolve("member.conf"), settings + "cluster.members = [\"localhost:" + basePort + "\"]\n");
@@ -75,6 +77,18 @@ final class Survey implements AutoCloseable {
             }
         }
         return surface;
+    }
+
+    /** Keeps the files that the steps have written, in the directory of a release. Leaves out logs and settings. */
+    void pack(final Path release) throws IOException, InterruptedException {
+        execute("tar", "--create", "--gzip", "--sparse", "--sort=name", "--owner=0", "--group=0", "--numeric-owner", "--exclude=LOG*",
+            "--exclude=*.out", "--exclude=*.err", "--exclude=node.conf", "--exclude=member.conf", "--file=" + release.resolve(FILES),
+            "--directory=" + home, ".");
+    }
+
+    /** Takes over the files that a release has written. */
+    void unpack(final Path release) throws IOException, InterruptedException {
+        execute("tar", "--extract", "--gzip", "--no-same-owner", "--file=" + release.resolve(FILES), "--directory=" + home);
     }
 
     /** Steps that ended otherwise than expected, with what the build said. It does not offer them. */
@@ -99,9 +113,18 @@ final class Survey implements AutoCloseable {
             case "await" -> Await.until(subject, () -> Pattern.compile(expected).matcher(send("GET", rest).body()).find());
             case "suanpan" -> addEnd(subject, expected, Build.run(rest));
             case "process" -> addEnd(subject, expected, runProcess(rest));
-            case "file" -> addFile(subject, Path.of(rest[0]));
+            case "copy" -> execute("cp", "-R", rest[0] + "/.", home.toString());
+            case "file" -> addFile(subject, expected, Path.of(rest[0]));
             case "tcp" -> addExchange(subject, expected, rest);
             default -> addAnswer(subject, expected, send(words[0], rest));
+        }
+    }
+
+    private static void execute(final String... command) throws IOException, InterruptedException {
+        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        final List<String> said = process.inputReader().lines().toList();
+        if (process.waitFor() != 0) {
+            throw new IOException(command[0] + " has failed: " + said);
         }
     }
 
@@ -115,6 +138,7 @@ final class Survey implements AutoCloseable {
             throw new AssertionError(name + " did not start: " + text(said));
         }
         variables.put('$' + name, address.group(1));
+        TCP_PORT.matcher(text(said)).results().limit(1).forEach(port -> variables.put('$' + name + "_tcp", "127.0.0.1:" + port.group(1)));
         Await.until(name + " is ready", () -> send("GET", address.group(1) + "/health/ready").statusCode() == 200);
     }
 
@@ -180,14 +204,20 @@ final class Survey implements AutoCloseable {
     private void addOutput(final String subject, final String expected, final String output) throws IOException {
         if (expected.endsWith(" names")) {
             surface.addNames(subject, output);
+        } else if (expected.endsWith(" values")) {
+            surface.addValues(subject, output.replace(home.toString(), "$home"));
+        } else if (expected.endsWith(" lines")) {
+            output.lines().forEach(line -> surface.add(subject, line));
         } else if (!expected.endsWith(" only")) {
             surface.addJson(subject, output);
         }
     }
 
-    private void addFile(final String subject, final Path file) throws IOException {
+    private void addFile(final String subject, final String expected, final Path file) throws IOException {
         if (!Files.exists(file)) {
             skipped.add(subject + ": there is no " + file);
+        } else if (expected.equals("values")) {
+            surface.addCells(subject, text(file));
         } else if (file.toString().endsWith(".csv")) {
             surface.addCsv(subject, text(file));
         } else {

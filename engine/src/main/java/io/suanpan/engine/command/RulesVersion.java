@@ -16,7 +16,7 @@ public enum RulesVersion {
     V1(1),
     /** Rules of the release 0a681893. A state that names no version has this one. */
     V2(2),
-    /** Rules that are not released yet, and may still change. */
+    /** Rules of the release 5dd34a37. */
     V3(3);
 
     /** Oldest version that this build supports. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.process.Release;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.node.compose.SnapshotRange;
@@ -18,18 +19,25 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tools that read the directories of stopped members and standbys. */
+@ParameterizedClass
+@MethodSource(Release.WITHOUT_MIGRATION)
 class ClusterBooksTest {
+    @Parameter
+    private Release release;
     @TempDir
     private Path home;
     private ReleasedData data;
 
     @BeforeEach
     void unpack() throws Exception {
-        data = ReleasedData.unpack(ReleasedData.FORMAT_2, "cluster", home);
+        data = ReleasedData.unpack(release.commit(), "cluster", home);
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.process.Release;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournaledParameters;
@@ -28,8 +29,10 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Standalone nodes of format 2 open as they are. */
+/** Standalone nodes of format 2 and later open as they are. */
 class FormatTwoTest {
     private static final String JOURNAL = "--data @data --archive @archive";
     private static final long NEW_ACCOUNT = 9_000_000_000L;
@@ -37,14 +40,15 @@ class FormatTwoTest {
     @TempDir
     private Path home;
 
-    @Test
-    void shouldKnowPaymentsAndReferencesThatOnlyTheHistoryHas() throws Exception {
-        final ReleasedData data = ReleasedData.unpack(ReleasedData.FORMAT_2, "standalone", home);
+    @ParameterizedTest
+    @MethodSource(Release.WITHOUT_MIGRATION)
+    void shouldKnowPaymentsAndReferencesThatOnlyTheHistoryHas(final Release release) throws Exception {
+        final ReleasedData data = ReleasedData.unpack(release.commit(), "standalone", home);
         try (NodeEngine node = data.opening("data").takingSnapshots().open()) {
-            assertEquals(RulesVersion.V2, node.engine().status().ledger().rules());
+            assertEquals(RulesVersion.of(release.format()), node.engine().status().ledger().rules());
             assertTrue(node.history().durable() - node.snapshot().transfers() > data.lines("retries.ndjson").size());
             final Map<String, String> order = data.lines("retries.ndjson").stream().map(FlatJson::of)
-                .filter(command -> command.containsKey("reference")).findFirst().orElseThrow();
+                .filter(command -> command.containsKey("reference") && command.containsKey("id")).findFirst().orElseThrow();
             assertEquals(order.get("id"), Long.toString(node.history().references().find(order.get("reference"), 1).get(0).lo()));
             data.books(node).requireWhole();
         }
@@ -91,9 +95,10 @@ class FormatTwoTest {
         }
     }
 
-    @Test
-    void shouldGiveAnEmbeddedLedgerAHistoryWithWhatItHadForgotten() throws Exception {
-        final ReleasedData data = ReleasedData.unpack(ReleasedData.FORMAT_2, "aging", home);
+    @ParameterizedTest
+    @MethodSource(Release.WITHOUT_MIGRATION)
+    void shouldGiveAnEmbeddedLedgerAHistoryWithWhatItHadForgotten(final Release release) throws Exception {
+        final ReleasedData data = ReleasedData.unpack(release.commit(), "aging", home);
         final LedgerContext ledger = LedgerContext.of(JournaledParameters.read(data.path("data")));
         Suanpan.open(new SuanpanContext().ledger(ledger).commandLog(ChronicleCommandLog.open(data.settings().journal()
             .directory(data.path("data")).archives(List.of(data.path("archive"))).parameters(ledger.parameters())))).close();
@@ -104,9 +109,10 @@ class FormatTwoTest {
         ReleasedJournal.requireAudit(data, JOURNAL);
     }
 
-    @Test
-    void shouldOpenANodeWithoutAHistory() throws Exception {
-        final ReleasedData data = ReleasedData.unpack(ReleasedData.FORMAT_2, "aging", home);
+    @ParameterizedTest
+    @MethodSource(Release.WITHOUT_MIGRATION)
+    void shouldOpenANodeWithoutAHistory(final Release release) throws Exception {
+        final ReleasedData data = ReleasedData.unpack(release.commit(), "aging", home);
         for (final boolean genesis : new boolean[] {false, true}) {
             try (NodeEngine node = data.opening("data").archives(List.of(data.path("archive"))).fromGenesis(genesis).open()) {
                 assertEquals(genesis, node.snapshot() == null);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.backoffice.audit.JournalDump;
 import io.suanpan.engine.process.Programs;
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalFiles;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Example {@code examples/journal-reader}: it reads the same commands as {@code suanpan journal dump}. */
 @Tag(Campaign.LONG)
@@ -39,9 +40,9 @@ class JournalReaderExampleTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {ReleasedData.FORMAT_1, ReleasedData.FORMAT_2})
-    void shouldReadTheSameCommandsAsTheDump(final String commit) throws Exception {
-        final Path data = ReleasedData.unpack(commit, "aging", home).path("data");
+    @MethodSource(Release.ALL)
+    void shouldReadTheSameCommandsAsTheDump(final Release release) throws Exception {
+        final Path data = ReleasedData.unpack(release.commit(), "aging", home).path("data");
         final List<String> dumped = dump(data);
         final List<String> read = read(data);
         assertEquals(dumped.size(), read.size());

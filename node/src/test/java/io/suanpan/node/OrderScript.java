@@ -1,0 +1,85 @@
+package io.suanpan.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Random scripts for {@code exec} with the orders of version 3 of the rules. Each number comes in several forms and attempts. */
+final class OrderScript {
+    private static final int ACCOUNTS = 6;
+    private static final long START_NS = 1_700_000_000_000_000_000L;
+    private static final long STEP_NS = 100_000_000;
+    private static final Pattern MADE = Pattern.compile("\"op\":\"(?:pay|entry|hold|transfer|capture)\",\"id\":(\"[^\"]+\")[^{]*\"ok\"");
+
+    private final SplittableRandom random;
+    private final List<String> sent = new ArrayList<>();
+    private final List<String> made = new ArrayList<>(List.of("1"));
+
+    OrderScript(final long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /** Draws a script. Its commands can name the payments in the answers to the script before it. */
+    String next(final int commands, final String answers) {
+        MADE.matcher(answers).results().forEach(id -> made.add(id.group(1)));
+        final StringBuilder script = new StringBuilder();
+        for (int i = 0; i < commands; i++) {
+            final String command = sent.size() < ACCOUNTS ? opening(sent.size() + 1) : command();
+            sent.add(command);
+            script.append("{'op':'clock','at_ns':").append(START_NS + sent.size() * STEP_NS).append("}\n{").append(command).append("}\n");
+        }
+        return script.toString().replace('\'', '"');
+    }
+
+    private static String opening(final int id) {
+        return "'op':'open_account','ledger':156,'code':1,'id':" + id + (id > 2 ? ",'flags':['debits_must_not_exceed_credits']" : "");
+    }
+
+    private String command() {
+        final String payment = made.get(random.nextInt(made.size()));
+        return switch (random.nextInt(16)) {
+            case 0, 1 -> order("pay") + ",'rule':'standard','ledger':156," + leg();
+            case 2, 3 -> order(any("transfer", "hold")) + ",'ledger':156," + leg();
+            case 4, 5 -> order("entry") + ",'ledger':156,'legs':" + legs(any("transfer", "hold"));
+            case 6, 7 -> order("refund") + ",'original_id':" + payment + any("", ",'amount':333") + any("", ",'fees':'proportional'");
+            case 8 -> order("reverse") + ",'original_id':" + payment;
+            case 9 -> order("capture") + ",'hold_id':" + payment + any("", ",'whole':true", ",'rule':'standard'");
+            case 10 -> order("release") + ",'hold_id':" + payment + any("", ",'whole':true");
+            case 11 -> any("'op':'lookup_transfer','id':" + payment, "'op':'lookup_account','id':" + account());
+            case 12 -> any(rule(), "'op':'set_name','account_id':" + account() + ",'name':'商户 " + sent.size() + "'");
+            default -> sent.get(random.nextInt(sent.size()));
+        };
+    }
+
+    private String order(final String operation) {
+        final int newest = sent.size() / 4;
+        final int number = random.nextInt(8) == 0 ? random.nextInt(newest) : newest + random.nextInt(3);
+        return "'op':'" + operation + "','reference':'订单-" + number + "'" + any("", "", "", "", ",'attempt':2", ",'dry_run':true");
+    }
+
+    private String legs(final String operation) {
+        return IntStream.range(0, random.nextInt(2, 4)).mapToObj(leg -> "{'op':'" + operation + "'," + leg() + '}')
+            .collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private String leg() {
+        return "'code':1,'debit_account_id':" + account() + ",'credit_account_id':" + account() + ",'amount':" + random.nextInt(20_000);
+    }
+
+    private String rule() {
+        return "'op':'set_rule','rule':'standard','fees':[{'credit_account_id':2,'code':2,'min':1,'max':300,'rate_ppm':"
+            + random.nextInt(30_000) + ",'rounding':'" + any("down", "up", "half_up", "half_even")
+            + "','bands':[{'from':15000,'fixed':30}]},{'credit_account_id':1,'code':3,'rate_ppm':500000,'of':1}]";
+    }
+
+    private int account() {
+        return random.nextInt(1, ACCOUNTS + 1);
+    }
+
+    private String any(final String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
