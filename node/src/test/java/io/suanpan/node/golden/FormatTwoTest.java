@@ -55,8 +55,10 @@ class FormatTwoTest {
         ReleasedJournal.requireAudit(data, JOURNAL);
         ReleasedJournal.requireExports(data, JOURNAL);
         ReleasedJournal.requireResults(data, new JournalFiles(data.path("data"), List.of(data.path("archive")), 0));
-        assertTrue(data.run(1, "migrate --data @data --to @new").contains("needs no migration"));
-        assertFalse(data.path("new").toFile().exists());
+        if (release.commit().equals(ReleasedData.FORMAT_2)) { // later books can have wrong hashes, see WrongHashesTest
+            assertTrue(data.run(1, "migrate --data @data --to @new").contains("needs no migration"));
+            assertFalse(data.path("new").toFile().exists());
+        }
     }
 
     @Test
