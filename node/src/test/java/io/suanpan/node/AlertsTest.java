@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -86,7 +87,7 @@ class AlertsTest {
     @Test
     @Tag(Campaign.LONG)
     void shouldWaitWithTheAlertsOfTheNights() throws IOException {
-        RealPrometheus.require();
+        assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
         assertTrue(RealPrometheus.promtool("test", "", "rules", "../ops/alerts-test.yml").contains("SUCCESS"));
     }
 
@@ -114,7 +115,7 @@ class AlertsTest {
     @Test
     @Tag(Campaign.LONG)
     void shouldRaiseEveryAlert() throws Exception {
-        RealPrometheus.require();
+        assumeTrue(RealPrometheus.isInstalled(), "this needs prometheus and promtool");
         RealPrometheus.check("", "config", "../ops/prometheus.yml");
         start();
         requireCounts();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
-import io.suanpan.engine.process.Programs;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -40,8 +40,9 @@ final class RealPrometheus implements AutoCloseable {
             "--web.listen-address=127.0.0.1:0").redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
-    static void require() {
-        Stream.of("prometheus", "promtool").forEach(Programs::require);
+    static boolean isInstalled() {
+        return Stream.of("prometheus", "promtool").allMatch(program -> Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+            .anyMatch(directory -> Files.isExecutable(Path.of(directory, program))));
     }
 
     /** Entry of {@code static_configs}. */
