@@ -13,9 +13,12 @@ import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.process.ChildJvm;
+import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.FileTree;
 import io.suanpan.node.EmbeddedNode;
+import io.suanpan.node.Main;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
 import java.io.IOException;
@@ -27,10 +30,12 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -263,6 +268,46 @@ class VerbsTest {
         assertEquals("book_date,reference,amount\r\n2026-12-02,,5\r\n", query("csv", query, "--data", node, "--from", "2026-12-02"));
         FileTree.delete(node.resolve("snapshots"));
         assertEquals("book_date,reference,amount\r\n2026-12-02,OLD,5\r\n", query("csv", query, "--data", node, "--parquet", own));
+    }
+
+    @Test
+    void shouldGiveTheSameValuesInAnyFolder() throws IOException {
+        final String query = "select book_date, ledger, sum(amount) from postings where book_date < '2026-12-03' group by all order by all";
+        for (final String above : List.of("ledger=1/book_date=2020-01-01/amount=7", "a?b [c]*'d%20", "a\\b")) {
+            final Path own = home.resolve(above).resolve("books");
+            final Run export = export(data, own);
+            assertEquals(0, export.exitCode(), export.err());
+            assertEquals("book_date,ledger,sum(amount)\r\n2026-12-01,156,60100\r\n2026-12-02,156,9575\r\n",
+                query("csv", query, "--parquet", own, "--check"));
+        }
+    }
+
+    @Test
+    void shouldReadOnlyTheFilesOfTheDateThatIsAskedFor() throws IOException {
+        final Path own = home.resolve("pruned");
+        assertEquals(0, export(data, own).exitCode());
+        final Path other = own.resolve("postings/ledger=156/book_date=2026-12-02/part-0.parquet");
+        Files.write(other, new byte[(int) Files.size(other)]);
+
+        assertEquals("total\r\n60100\r\n",
+            query("csv", "select sum(amount) total from postings where book_date = '2026-12-01'", "--parquet", own));
+    }
+
+    /** Berlin has the first of these hours twice, and lacks the second. Thailand has its own calendar, and Turkish its own capital i. */
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldGiveTheSameValuesInAnyTimeZoneAndLocale() throws IOException, InterruptedException {
+        final String query = "select timestamptz '2026-10-25 01:30:00Z' a, timestamp '2026-03-29 02:30:00' b, year(a) y, [a], [b],"
+            + " timestamptz '2026-03-29 02:30:00Z' c, a::varchar, 1234.5, * from postings order by timestamp";
+        final String expected = query("csv", query);
+        assertTrue(expected.contains("2026-10-25T01:30:00Z,2026-03-29T02:30,2026,"), expected);
+        final Path out = home.resolve("abroad.csv");
+        final ProcessBuilder abroad = ChildJvm.of(List.of("-Duser.language=tr", "-Duser.country=TR"), Main.class, "sql", "--data",
+            data.toString(), "--out", out.toString(), query);
+        abroad.environment().putAll(Map.of("TZ", "Europe/Berlin", "LC_ALL", "th_TH.UTF-8"));
+
+        assertEquals(0, abroad.start().waitFor());
+        assertEquals(expected, Files.readString(out));
     }
 
     private String query(final String format, final String query, final Object... options) throws IOException {

@@ -4,9 +4,11 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.TimeZone;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
@@ -25,15 +27,17 @@ public final class Duck implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Starts an empty database. */
+    /** Starts an empty database. It sets the time zone of the process to UTC, because the driver converts all times through that. */
     public Duck(final Path temporary) throws SQLException {
+        TimeZone.setDefault(TimeZone.getTimeZone(ZoneOffset.UTC));
         final Properties settings = new Properties();
         settings.setProperty("autoinstall_known_extensions", "false");
         settings.setProperty("autoload_known_extensions", "false");
         settings.setProperty("memory_limit", MEMORY);
         settings.setProperty("temp_directory", temporary.toAbsolutePath().toString());
         connection = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
-        run("set timezone = 'UTC'; set checkpoint_threshold = '1TB'"); // a checkpoint would compress rows that are soon dropped
+        run("set timezone = 'UTC'; set calendar = 'gregorian'"); // both would follow the machine
+        run("set checkpoint_threshold = '1TB'"); // a checkpoint would compress rows that are soon dropped
     }
 
     /** Text as a literal of SQL. */

@@ -183,13 +183,19 @@ public final class ParquetFolder {
             return table.columns().stream().map(column -> column.split(" ", 2)).map(column -> "null::" + column[1] + " as " + column[0])
                 .collect(Collectors.joining(", ", "select ", " where false"));
         }
-        final String partitions = switch (table.layout) {
-            case BY_LEDGER_AND_DATE -> "hive_types = {'ledger': bigint, 'book_date': date}";
-            case BY_DATE -> "hive_types = {'book_date': date}";
-            case WHOLE -> "hive_partitioning = false";
-        };
-        return table.columns().stream().map(column -> column.split(" ", 2)[0]).collect(Collectors.joining(", ", "select ", " from "))
-            + files.stream().map(Duck::pattern).collect(Collectors.joining(", ", "read_parquet([", "], " + partitions + ")"));
+        return table.columns().stream().map(column -> expression(table.layout, column.split(" ", 2)[0]))
+            .collect(Collectors.joining(", ", "select ", " from "))
+            + files.stream().map(Duck::pattern)
+                .collect(Collectors.joining(", ", "read_parquet([", "], hive_partitioning = false, filename = true)"));
+    }
+
+    /** Reads partitions from the end of a path. DuckDB's own reader would prefer any KEY=VALUE above the folder. */
+    private static String expression(final Table.Layout layout, final String column) {
+        if (column.equals("book_date")) {
+            return "try_cast(regexp_extract(filename, '=([^/]+)/[^/]+$', 1) as date) as book_date";
+        }
+        return column.equals("ledger") && layout == Table.Layout.BY_LEDGER_AND_DATE
+            ? "try_cast(regexp_extract(filename, '=([^/]+)/[^/]+/[^/]+$', 1) as bigint) as ledger" : column;
     }
 
     private Path existing(final String file) {
