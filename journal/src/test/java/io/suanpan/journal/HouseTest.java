@@ -12,6 +12,7 @@ class HouseTest extends HouseRules {
 
     @Test
     void shouldHaveTheChronicleWhoseFilesItReadsAndWrites() {
-        requireVersion(SingleChronicleQueue.class, "chronicle-queue-2026.4.jar", "StoreHeader, EndMark and PageToucher know its files");
+        requireVersion(SingleChronicleQueue.class, "chronicle-queue-2026.4.jar",
+            "StoreHeader, EndMark, QueueMetadata and PageToucher know its files");
     }
 }

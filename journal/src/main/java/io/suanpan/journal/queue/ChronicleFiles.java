@@ -1,7 +1,6 @@
 package io.suanpan.journal.queue;
 
 import io.suanpan.engine.file.DurableFiles;
-import io.suanpan.journal.file.DiskBlocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,19 +10,15 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 
 /**
- * Opens Chronicle queues with the settings of this project: rolled by size, silent, and without the metadata that an
+ * Opens Chronicle queues with the settings of this project: rolled by size, silent, and without the lock that an
  * earlier writer left. Only the owner of the directory lock may use it.
  */
 final class ChronicleFiles {
-    private static final String METADATA = SingleChronicleQueue.QUEUE_METADATA_FILE;
     /**
      * Name of the number up to which Chronicle's files have their end marks. Without it, Chronicle would open every
      * older file to look for its mark, wait ten seconds for a file without a header, and then rename it.
      */
     private static final String MARKED_TO = "normalisedEOFsTo";
-    /** Name of the oldest file's cycle. A new appender looks for a file in every minute from the newest one back to it. */
-    private static final String OLDEST = "listing.lowestCycle";
-    private static final int METADATA_BYTES = 128 * 1024;
 
     static {
         // Chronicle reads these once, when its classes load. Settings of the operator stay.
@@ -40,20 +35,16 @@ final class ChronicleFiles {
     static SingleChronicleQueue open(final QueueSettings settings, final CycleClock clock) {
         try {
             DurableFiles.createDirectories(settings.directory());
-            forgetMetadata(settings.directory());
-            DiskBlocks.reserve(settings.directory().resolve(METADATA), 0, METADATA_BYTES);
+            QueueMetadata.prepare(settings.directory());
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot open the queue in " + settings.directory(), e);
         }
-        final SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(settings.directory())
+        final SingleChronicleQueue queue = new WriterBuilder().path(settings.directory())
             .rollCycle(CycleClock.CYCLES)
             .timeProvider(clock)
             .blockSize(settings.blockBytes())
             .build();
         queue.tableStorePut(MARKED_TO, clock.cycle());
-        if (queue.lastCycle() >= 0) {
-            queue.tableStorePut(OLDEST, queue.lastCycle());
-        }
         return queue;
     }
 
@@ -70,11 +61,19 @@ final class ChronicleFiles {
     }
 
     /**
-     * Deletes data that Chronicle can create again from the cycle files. It may be torn or damaged. It may also contain
-     * a dead writer's lock that looks alive, because containers reuse process ids; Chronicle would then wait for it in
-     * vain.
+     * Builds a queue that sees only its newest file, because a new appender looks for a file in every minute back to the oldest. The
+     * metadata keeps the true oldest one, for tailers.
      */
-    private static void forgetMetadata(final Path directory) throws IOException {
-        Files.deleteIfExists(directory.resolve(METADATA));
+    private static final class WriterBuilder extends SingleChronicleQueueBuilder {
+        @Override
+        public SingleChronicleQueue build() {
+            preBuild();
+            return new SingleChronicleQueue(this) {
+                @Override
+                public int firstCycle() {
+                    return Math.max(super.firstCycle(), lastCycle());
+                }
+            };
+        }
     }
 }
