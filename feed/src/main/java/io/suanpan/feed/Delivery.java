@@ -22,6 +22,8 @@ final class Delivery implements AutoCloseable {
     private static final int MOST_WAITING = 4_096;
     private static final int MOST_UNCOMMITTED = 50_000;
     private static final long COMMIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** The cursor is stored this often even without events. That shows a waiting feed that this one works. */
+    private static final long RENEW_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long WAIT_MS = 100;
     /** After a request to stop, the receiver has this time to take what waits. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -39,6 +41,7 @@ final class Delivery implements AutoCloseable {
 
     private int uncommitted;
     private long committedNs = System.nanoTime();
+    private long storedNs = System.nanoTime();
     private volatile Throwable failure;
 
     /**
@@ -133,8 +136,9 @@ final class Delivery implements AutoCloseable {
     private void commit(final Slice slice) throws IOException, InterruptedException {
         final boolean isBarrier = slice.kind() == Slice.Kind.BARRIER;
         send();
-        if (uncommitted > 0 || isBarrier) {
+        if (uncommitted > 0 || isBarrier || System.nanoTime() - storedNs >= RENEW_NS) {
             sink.commit(slice.place());
+            storedNs = System.nanoTime();
         }
         if (uncommitted == 0 || isBarrier) {
             sink.force();

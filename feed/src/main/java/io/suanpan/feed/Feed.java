@@ -3,6 +3,8 @@ package io.suanpan.feed;
 import io.suanpan.backoffice.events.BookEvent;
 import io.suanpan.backoffice.events.SavedReplays;
 import io.suanpan.feed.format.Cursor;
+import io.suanpan.feed.sink.Mark;
+import io.suanpan.feed.sink.SharedSink;
 import io.suanpan.feed.sink.Sink;
 import io.suanpan.node.serve.ShutdownSignal;
 import java.io.IOException;
@@ -23,6 +25,8 @@ final class Feed {
     private static final long SIGN_NS = TimeUnit.SECONDS.toNanos(1);
     /** Least time between two snapshots. The node deletes whole files, so there is at most one for each. */
     private static final long SNAPSHOT_NS = TimeUnit.MINUTES.toNanos(1);
+    /** Number of looks at another feed within the patience. They are counted, so an outage of the receiver does not use it up. */
+    static final int LOOKS = 10;
 
     /**
      * Choices of the user.
@@ -31,8 +35,9 @@ final class Feed {
      * @param forgets     whether cursor and snapshots are ignored
      * @param isOnce      whether the run ends at the end of the journal
      * @param heartbeatNs time between two heartbeats; 0 = there are none
+     * @param patienceMs  time for which another feed may stand still before this one takes over
      */
-    record Settings(Start from, boolean forgets, boolean isOnce, boolean hasDeclines, long heartbeatNs) {}
+    record Settings(Start from, boolean forgets, boolean isOnce, boolean hasDeclines, long heartbeatNs, long patienceMs) {}
 
     private final Settings settings;
     private final Source source;
@@ -40,6 +45,10 @@ final class Feed {
     private final Progress progress;
     private final ShutdownSignal stop;
 
+    /** Cursor in the sink, during the start; null = none. */
+    private Cursor stored;
+    /** Place before the first event of this run. */
+    private Cursor place;
     private long snapshotSequence;
     private Path snapshotFile;
     private long snapshotNs = System.nanoTime();
@@ -57,9 +66,30 @@ final class Feed {
         this.stop = stop;
     }
 
-    /** Finds the place at which the sink continues, and stores it there. */
-    void start(final Sink sink) throws IOException, InterruptedException {
-        final Cursor stored = sink.open(settings.forgets());
+    /**
+     * Finds the place at which the sink continues, and stores it there. It fences out another feed only when these books have that place.
+     *
+     * @return false = it was stopped while it waited for another feed
+     */
+    boolean start(final Sink sink) throws IOException, InterruptedException {
+        load(sink.open(settings.forgets()));
+        if (sink instanceof SharedSink shared) {
+            if (shared.wasFenced() && !settings.forgets() && !settings.isOnce() && !awaitTurn(shared)) {
+                return false;
+            }
+            moveTo(shared.takeOver(settings.forgets()));
+        }
+        if (stored == null) {
+            progress.begin(Math.max(snapshotSequence, source.baseSequence()));
+            sink.commit(place);
+            sink.force();
+        }
+        LOG.info("The feed {} after {}", stored == null ? "begins" : "continues", place);
+        return true;
+    }
+
+    private void load(final Cursor cursor) throws IOException, InterruptedException {
+        stored = cursor;
         final Start start = stored == null ? settings.from() : Start.after(stored);
         source.load(start, settings.forgets() ? null : own);
         if (stored != null) { // a new feed that cannot start must leave no note
@@ -70,13 +100,50 @@ final class Feed {
             own.deleteAllBut(0);
         }
         snapshot(); // the node can delete the one of its own that was loaded
-        final Cursor place = source.seek(start);
-        if (stored == null) {
-            progress.begin(Math.max(snapshotSequence, source.baseSequence()));
-            sink.commit(place);
-            sink.force();
+        place = source.seek(start);
+    }
+
+    /** Follows the sink's cursor. Returns whether that has changed. */
+    private boolean moveTo(final Cursor cursor) throws IOException, InterruptedException {
+        if (Objects.equals(cursor, stored)) {
+            return false;
         }
-        LOG.info("The feed {} after {}", stored == null ? "begins" : "continues", place);
+        if (cursor != null && stored != null && cursor.sequence() > stored.sequence()) {
+            stored = cursor;
+            place = source.seek(Start.after(cursor));
+        } else {
+            load(cursor);
+        }
+        return true;
+    }
+
+    /**
+     * Keeps up with another feed for as long as it works: it moves the cursor, or renews it while this journal has nothing newer. A feed
+     * beside a dead node does neither.
+     *
+     * @return false = this feed was stopped
+     */
+    private boolean awaitTurn(final SharedSink sink) throws IOException, InterruptedException {
+        LOG.info("Another feed has taken over. This one waits until that has stood still for {} ms", settings.patienceMs());
+        Mark before = null;
+        int stillLooks = 0;
+        while (stillLooks < LOOKS) {
+            final Mark mark = sink.look();
+            if (mark != null && !mark.equals(before) && (moveTo(mark.cursor()) || !source.readBeyond(place))) {
+                stillLooks = 0;
+                progress.onDelivered(slice(Slice.Kind.BARRIER, List.of(), System.currentTimeMillis()));
+                if (isSnapshotDue(System.nanoTime()) && source.ledger().sequence() == place.wholeSequence()) {
+                    snapshot();
+                }
+            } else {
+                stillLooks++;
+            }
+            before = mark;
+            if (stillLooks < LOOKS && stop.await(settings.patienceMs() / LOOKS)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Delivers events until the feed is stopped, or has caught up once. Closes the sink. */
@@ -116,7 +183,7 @@ final class Feed {
                 delivery.add(slice(Slice.Kind.HEARTBEAT, List.of(), completeMs));
                 heartbeatNs = nowNs;
             }
-            if (own != null && nowNs - snapshotNs >= SNAPSHOT_NS && !Objects.equals(source.file(), snapshotFile)) {
+            if (isSnapshotDue(nowNs)) {
                 delivery.add(slice(Slice.Kind.BARRIER, List.of(), completeMs));
                 snapshot();
             }
@@ -126,6 +193,10 @@ final class Feed {
 
     private Slice slice(final Slice.Kind kind, final List<BookEvent> events, final long completeMs) {
         return new Slice(kind, events, source.place(), source.ledger().timestamp(), source.ledger().bookDate(), completeMs);
+    }
+
+    private boolean isSnapshotDue(final long nowNs) {
+        return own != null && nowNs - snapshotNs >= SNAPSHOT_NS && !Objects.equals(source.file(), snapshotFile);
     }
 
     /** Keeps the state, which must not be ahead of the stored cursor. */

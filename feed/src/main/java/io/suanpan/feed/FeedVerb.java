@@ -8,6 +8,8 @@ import io.suanpan.feed.sink.KafkaSettings;
 import io.suanpan.feed.sink.KafkaSink;
 import io.suanpan.feed.sink.Sink;
 import io.suanpan.feed.sink.StreamSink;
+import io.suanpan.feed.sink.WebhookClient;
+import io.suanpan.feed.sink.WebhookHeaders;
 import io.suanpan.feed.sink.WebhookSigner;
 import io.suanpan.feed.sink.WebhookSink;
 import io.suanpan.journal.JournalFiles;
@@ -39,6 +41,10 @@ import picocli.CommandLine.Option;
 public final class FeedVerb extends Verb {
     private static final int MOST_BATCH = 10_000;
     private static final int MOST_HEARTBEAT_S = 86_400;
+    /** Three times the pause between two cursors of a quiet feed. */
+    private static final int LEAST_PATIENCE_S = 30;
+    /** A waiting feed reports its progress ten times in this span, and must not look late. */
+    private static final int MOST_PATIENCE_S = 600;
 
     @Mixin
     private JournalChoice journal;
@@ -76,6 +82,14 @@ public final class FeedVerb extends Verb {
         description = "Time between two heartbeats (default: 10); 0 = none. --once sends none.")
     private int heartbeatS;
 
+    @Option(names = "--patience", order = RARE, paramLabel = "SECONDS", defaultValue = "30",
+        description = "A feed that was fenced out of Kafka takes over when the other one has stood still this long (default: 30).")
+    private int patienceS;
+
+    @Option(names = "--headers", order = RARE, paramLabel = "FILE",
+        description = "More headers for a webhook, such as Authorization: one NAME: VALUE in each line.")
+    private Path headers;
+
     @Option(names = "--batch", order = RARE, paramLabel = "N", description = "Send a webhook arrays of up to N events.")
     private Integer batch;
 
@@ -105,9 +119,11 @@ public final class FeedVerb extends Verb {
     @Override
     public Integer call() throws IOException, InterruptedException {
         require(heartbeatS >= 0 && heartbeatS <= MOST_HEARTBEAT_S, "--heartbeat: must be 0 to " + MOST_HEARTBEAT_S);
+        require(patienceS >= LEAST_PATIENCE_S && patienceS <= MOST_PATIENCE_S,
+            "--patience: must be " + LEAST_PATIENCE_S + " to " + MOST_PATIENCE_S);
         require(name == null || FeedNote.NAME.matcher(name).matches(), "--name: must have only letters, digits, '.', '_' and '-'");
         final Feed.Settings settings = new Feed.Settings(Start.parse(from), forgets, isOnce, hasDeclines,
-            isOnce ? 0 : TimeUnit.SECONDS.toNanos(heartbeatS));
+            isOnce ? 0 : TimeUnit.SECONDS.toNanos(heartbeatS), TimeUnit.SECONDS.toMillis(patienceS));
         final JournalFiles files = journal.files();
         final FeedNotes notes = new FeedNotes(files.directory());
         final Sink sink = sink(notes);
@@ -123,7 +139,10 @@ public final class FeedVerb extends Verb {
 
     private void run(final Feed feed, final Sink sink) throws IOException, InterruptedException {
         try {
-            feed.start(sink);
+            if (!feed.start(sink)) {
+                sink.close();
+                return;
+            }
         } catch (final IOException | InterruptedException | RuntimeException e) {
             sink.close();
             throw e;
@@ -147,11 +166,12 @@ public final class FeedVerb extends Verb {
         require(isKafka || isWebhook || to.equals("-"), "--to: must be " + KafkaSettings.FORM + ", https://HOST/PATH or -");
         require(isKafka || kafkaConfig == null, "--kafka-config: is only for --to kafka://");
         require(isWebhook || (batch == null && trust == null && !isInsecure), "--batch, --trust and --insecure: are only for webhooks");
+        require(isWebhook || headers == null, "--headers: is only for webhooks");
         try {
             if (isKafka) {
                 final KafkaSettings kafka = KafkaSettings.of(to, kafkaConfig);
                 name = name == null ? kafka.topic() : name;
-                return new KafkaSink(kafka);
+                return new KafkaSink(kafka, directory(notes));
             }
             name = name == null && isWebhook ? "webhook" : name;
             require(name != null || state == null, "--state: needs --name");
@@ -165,8 +185,9 @@ public final class FeedVerb extends Verb {
     private Sink webhook(final CursorFile cursor) throws IOException {
         require(batch == null || (batch >= 1 && batch <= MOST_BATCH), "--batch: must be 1 to " + MOST_BATCH);
         final URI url = WebhookSink.address(to, isInsecure);
-        return new WebhookSink(url, new WebhookSigner(secrets), trust == null ? null : Tls.trusting(trust), batch == null ? 0 : batch,
-            cursor);
+        final WebhookClient client = new WebhookClient(url, new WebhookSigner(secrets), new WebhookHeaders(headers),
+            trust == null ? null : Tls.trusting(trust));
+        return new WebhookSink(client, batch == null ? 0 : batch, cursor);
     }
 
     /** Directory of the feed's own files; null = it keeps none. */

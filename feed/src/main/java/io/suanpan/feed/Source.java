@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +67,9 @@ final class Source implements AutoCloseable {
         if (start.cursor() != null) {
             requireSameBooks(start.cursor());
         }
+        close();
+        replay = null; // the heap has room for one ledger
+        rest = List.of();
         final long first = firstSequence();
         isOwnBase = own != null && loadAny(own.list(), start, first, snapshot -> own.load(files, snapshot));
         final SnapshotCatalog ofNode = SnapshotRange.catalog(files.directory());
@@ -112,13 +116,13 @@ final class Source implements AutoCloseable {
         return false;
     }
 
-    /** Replays up to a start. Returns the place before the first event of the feed. */
+    /** Replays up to a start, or on to a later cursor. Returns the place before the first event of the feed. */
     Cursor seek(final Start start) throws InterruptedException {
         return start.cursor() != null ? seek(start.cursor()) : seek(start.bookDate());
     }
 
     private Cursor seek(final Cursor cursor) throws InterruptedException {
-        List<BookEvent> events = List.of();
+        List<BookEvent> events = rest;
         while (ledger().sequence() < cursor.sequence() || tail.isBehind()) {
             final List<BookEvent> next = read();
             if (next != null) {
@@ -154,6 +158,14 @@ final class Source implements AutoCloseable {
                 return rest.size() == events.size() ? before : place().at(events.get(events.size() - rest.size() - 1));
             }
         }
+    }
+
+    /** Reads at most one entry beyond the cursor that was sought, and keeps its events. Returns whether the journal goes on there. */
+    boolean readBeyond(final Cursor cursor) {
+        if (ledger().sequence() == cursor.wholeSequence()) {
+            rest = Objects.requireNonNullElse(read(), List.of());
+        }
+        return ledger().sequence() > cursor.wholeSequence();
     }
 
     /** Events of the next entry; null = the journal has none now. */
@@ -255,6 +267,7 @@ final class Source implements AutoCloseable {
     public void close() {
         if (tail != null) {
             tail.close();
+            tail = null;
         }
     }
 }

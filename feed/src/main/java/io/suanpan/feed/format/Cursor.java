@@ -36,6 +36,11 @@ public record Cursor(long identity, long epoch, long sequence, int index, long d
                 Long.parseLong(parts.group(3)), Integer.parseInt(parts.group(4)), Long.parseUnsignedLong(parts.group(5), HEX));
     }
 
+    /** Whether the id of an event is that of a heartbeat. */
+    public static boolean isOfHeartbeat(final String id) {
+        return id.indexOf('_') >= 0;
+    }
+
     /** Place after an event of the journal entry that ends here. */
     public Cursor at(final BookEvent event) {
         return new Cursor(identity, epoch, event.sequence(), event.index(), digest);

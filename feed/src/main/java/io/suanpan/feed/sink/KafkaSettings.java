@@ -3,8 +3,6 @@ package io.suanpan.feed.sink;
 import io.suanpan.node.feeds.FeedNote;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +26,6 @@ public record KafkaSettings(String servers, String topic, Map<String, Object> pr
 
     private static final String SERVER = "(?:[\\w.-]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}";
     private static final Pattern URL = Pattern.compile("kafka://(" + SERVER + "(?:," + SERVER + ")*)/(" + FeedNote.NAME + ")");
-    private static final int MOST_FILE_BYTES = 1 << 20;
     /** Properties on which "exactly once" rests, or that the address gives. */
     private static final Set<String> FIXED = Set.of("bootstrap.servers", "enable.idempotence", "key.serializer", "value.serializer",
         "key.deserializer", "value.deserializer", "isolation.level", "enable.auto.commit");
@@ -52,7 +49,7 @@ public record KafkaSettings(String servers, String topic, Map<String, Object> pr
     /** Refuses names that Kafka would ignore: a misspelt one could leave TLS off. */
     private static Map<String, Object> read(final Path file) throws IOException {
         final Properties properties = new Properties();
-        properties.load(new StringReader(text(file)));
+        properties.load(new StringReader(SettingsFile.text("--kafka-config", file)));
         final boolean hasPlugins = properties.stringPropertyNames().stream()
             .anyMatch(name -> name.matches(".*\\.class(es)?|metric\\.reporters|config\\.providers"));
         final Map<String, Object> all = new HashMap<>();
@@ -67,21 +64,6 @@ public record KafkaSettings(String servers, String topic, Map<String, Object> pr
             all.put(name, properties.getProperty(name));
         }
         return all;
-    }
-
-    private static String text(final Path file) throws IOException {
-        if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MOST_FILE_BYTES) {
-            throw new IllegalArgumentException("--kafka-config: " + file + " must be a readable file of at most 1 MiB");
-        }
-        try {
-            final String text = Files.readString(file);
-            if (text.indexOf(0) < 0) {
-                return text.startsWith("\uFEFF") ? text.substring(1) : text;
-            }
-        } catch (final CharacterCodingException e) {
-            // See the exception below.
-        }
-        throw new IllegalArgumentException(file + ": is not UTF-8. Save it with that encoding");
     }
 
     /** Topic with the cursor. */
@@ -103,6 +85,12 @@ public record KafkaSettings(String servers, String topic, Map<String, Object> pr
         final Map<String, Object> all = producer();
         all.putIfAbsent("transactional.id", "suanpan-feed-" + topic);
         return all;
+    }
+
+    /** Longest wait of a producer for Kafka. */
+    long blockMs() {
+        final String name = ProducerConfig.MAX_BLOCK_MS_CONFIG;
+        return Long.parseLong(properties.getOrDefault(name, PRODUCER.get(name)).toString().strip());
     }
 
     Map<String, Object> consumer() {

@@ -10,7 +10,7 @@ import java.io.IOException;
  */
 public interface Sink extends AutoCloseable {
     /**
-     * Takes the receiver over.
+     * Prepares the receiver, and reads its cursor.
      *
      * @param forgets whether a stored cursor is ignored
      * @return the stored cursor; null = there is none

@@ -6,50 +6,59 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Webhook: one request at a time, in order, and each again until it is answered with a status of 200 to 299. */
+/**
+ * Webhook: one request at a time, in order, and each event again until it is answered with a status of 200 to 299.
+ *
+ * <p>A receiver can refuse a large request in many ways: with any status, by closing the connection, or by taking too long. So arrays
+ * shrink while they fail, and grow again while they succeed.
+ */
 public final class WebhookSink implements Sink {
-    private static final long TIMEOUT_S = 30;
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookSink.class);
     private static final long FIRST_PAUSE_MS = 200;
     private static final long MOST_PAUSE_MS = 60_000;
-    private static final long MOST_ASKED_S = 3_600;
+    private static final int GROW_AFTER = 32;
     private static final int GONE = 410;
+    private static final int TOO_LARGE = 413;
+    private static final int TOO_MANY_REQUESTS = 429;
+    /** Statuses of a receiver that does not understand a body. */
+    private static final Set<Integer> NOT_UNDERSTOOD = Set.of(400, 422);
 
-    private final URI url;
-    private final WebhookSigner signer;
+    private final WebhookClient client;
     private final int batch;
     private final CursorFile cursor;
-    private final HttpClient client;
-    /** Events of the next request. */
-    private final List<byte[]> waiting = new ArrayList<>();
+    private final List<Event> waiting = new ArrayList<>();
 
-    private String firstId;
-    private String lastId;
+    /** Most events in the next request. */
+    private int limit;
+    /** Full requests that were taken since the limit has changed. */
+    private int successes;
+
+    private static final class Event {
+        private final String id;
+        private final byte[] json;
+
+        private Event(final String id, final byte[] json) {
+            this.id = id;
+            this.json = json;
+        }
+    }
 
     /**
      * Creates a sink.
      *
-     * @param trust certificates that the receiver may have; null = those that Java trusts
      * @param batch most events in a request, as an array; 0 = one event, without an array
      */
-    public WebhookSink(final URI url, final WebhookSigner signer, final SSLContext trust, final int batch, final CursorFile cursor) {
-        this.url = url;
-        this.signer = signer;
+    public WebhookSink(final WebhookClient client, final int batch, final CursorFile cursor) {
+        this.client = client;
         this.batch = batch;
         this.cursor = cursor;
-        final HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-        client = (trust == null ? builder : builder.sslContext(trust)).build();
+        limit = Math.max(1, batch);
     }
 
     /**
@@ -82,10 +91,8 @@ public final class WebhookSink implements Sink {
     @Override
     public void send(final Parcel parcel) throws IOException, InterruptedException {
         for (int i = 0; i < parcel.count(); i++) {
-            lastId = parcel.id(i);
-            firstId = waiting.isEmpty() ? lastId : firstId;
-            waiting.add(parcel.event(i));
-            if (waiting.size() >= batch) {
+            waiting.add(new Event(parcel.id(i), parcel.event(i)));
+            while (waiting.size() >= limit) {
                 deliver();
             }
         }
@@ -93,7 +100,7 @@ public final class WebhookSink implements Sink {
 
     @Override
     public void commit(final Cursor place) throws IOException, InterruptedException {
-        if (!waiting.isEmpty()) {
+        while (!waiting.isEmpty()) {
             deliver();
         }
         cursor.note(place);
@@ -104,59 +111,66 @@ public final class WebhookSink implements Sink {
         cursor.force();
     }
 
+    /** Returns when the receiver has taken one request, with the first of the waiting events. */
     private void deliver() throws IOException, InterruptedException {
-        final String id = batch == 0 ? lastId : firstId + '_' + lastId;
-        final byte[] body = body();
-        final Backoff backoff = new Backoff("The webhook at " + url.getHost(), FIRST_PAUSE_MS, MOST_PAUSE_MS);
-        while (!attempt(id, body, backoff)) {
+        final Backoff backoff = new Backoff("The webhook at " + client.host(), FIRST_PAUSE_MS, MOST_PAUSE_MS);
+        for (boolean isRetry = false; !attempt(backoff, isRetry); isRetry = true) {
             cursor.force();
         }
         backoff.onSuccess();
-        waiting.clear();
-        cursor.note(Cursor.parse(lastId));
     }
 
-    private byte[] body() {
-        if (batch == 0) {
-            return waiting.get(0);
-        }
-        final ByteArrayOutputStream array = new ByteArrayOutputStream();
-        for (final byte[] event : waiting) {
-            array.write(array.size() == 0 ? '[' : ',');
-            array.writeBytes(event);
-        }
-        array.write(']');
-        return array.toByteArray();
-    }
-
-    /** Sends a request once. After a failure it pauses, and returns false. */
-    private boolean attempt(final String id, final byte[] body, final Backoff backoff) throws IOException, InterruptedException {
-        final long nowS = Instant.now().getEpochSecond();
-        final CompletableFuture<HttpResponse<Void>> exchange = client.sendAsync(HttpRequest.newBuilder(url)
-            .header("Content-Type", "application/json").header("webhook-id", id).header("webhook-timestamp", Long.toString(nowS))
-            .header("webhook-signature", signer.sign(id, nowS, body)).POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(),
-            HttpResponse.BodyHandlers.discarding());
-        try {
-            final HttpResponse<Void> answer = exchange.get(TIMEOUT_S, TimeUnit.SECONDS);
-            if (answer.statusCode() / 100 == 2) {
-                return true;
+    /** Sends a request once. After a failure it prepares the next attempt, and returns false. */
+    private boolean attempt(final Backoff backoff, final boolean isRetry) throws IOException, InterruptedException {
+        final List<Event> events = waiting.subList(0, Math.min(limit, waiting.size()));
+        final int count = events.size();
+        final String lastId = events.get(count - 1).id;
+        final byte[] body = body(events);
+        final WebhookClient.Answer answer = client.post(batch == 0 ? lastId : events.get(0).id + '_' + lastId, body, isRetry);
+        final int status = answer.status();
+        if (answer.isSuccess() || (count == 1 && Cursor.isOfHeartbeat(lastId) && NOT_UNDERSTOOD.contains(status))) {
+            if (!answer.isSuccess()) {
+                LOG.warn("The webhook at {} has refused a heartbeat with {}. --heartbeat 0 sends none", client.host(), answer.text());
             }
-            if (answer.statusCode() == GONE) {
-                throw new IOException("the webhook at " + url.getHost() + " has answered 410: it wants no more events");
+            if (count == limit && limit < batch && ++successes == GROW_AFTER) {
+                resize(Math.min(batch, 2 * limit));
             }
-            backoff.await("status " + answer.statusCode(), askedPauseMs(answer));
-        } catch (final ExecutionException e) {
-            backoff.await(Backoff.text(e.getCause()), 0);
-        } catch (final TimeoutException e) {
-            exchange.cancel(true);
-            backoff.await("no answer within " + TIMEOUT_S + " s", 0);
+            events.clear();
+            cursor.note(Cursor.parse(lastId));
+            return true;
+        }
+        if (status == GONE) {
+            throw new IOException("the webhook at " + client.host() + " has answered 410: it wants no more events");
+        }
+        if (count > 1 && (status == TOO_LARGE || (isRetry && status != TOO_MANY_REQUESTS && status != WebhookClient.Answer.UNREACHED))) {
+            resize(count / 2);
+        }
+        final String failure = answer.text() + ", for " + (count > 1 ? count + " events" : "the event " + lastId) + " of " + body.length
+            + " bytes";
+        if (status == TOO_LARGE && count > 1 && answer.askedPauseMs() == 0) {
+            LOG.info("The webhook at {} gets smaller arrays after {}", client.host(), failure);
+        } else {
+            backoff.await(failure + (status == TOO_LARGE ? ". Raise the receiver's limit for bodies" : ""), answer.askedPauseMs());
         }
         return false;
     }
 
-    private static long askedPauseMs(final HttpResponse<Void> answer) {
-        return answer.headers().firstValue("Retry-After").filter(text -> text.matches("\\d{1,9}"))
-            .map(text -> TimeUnit.SECONDS.toMillis(Math.min(MOST_ASKED_S, Long.parseLong(text)))).orElse(0L);
+    private void resize(final int events) {
+        limit = events;
+        successes = 0;
+    }
+
+    private byte[] body(final List<Event> events) {
+        if (batch == 0) {
+            return events.get(0).json;
+        }
+        final ByteArrayOutputStream array = new ByteArrayOutputStream();
+        for (final Event event : events) {
+            array.write(array.size() == 0 ? '[' : ',');
+            array.writeBytes(event.json);
+        }
+        array.write(']');
+        return array.toByteArray();
     }
 
     @Override
