@@ -95,10 +95,7 @@ public final class KafkaSink implements SharedSink {
 
     @Override
     public Cursor open(final boolean forgets) throws IOException, InterruptedException {
-        final Mark mark = retry(topics -> {
-            topics.prepare();
-            return topics.lastMark(false);
-        });
+        final Mark mark = retry(topics -> topics.prepare() ? topics.lastMark(false) : null);
         return forgets || mark == null ? null : mark.cursor();
     }
 

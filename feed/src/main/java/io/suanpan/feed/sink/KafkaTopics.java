@@ -42,11 +42,11 @@ final class KafkaTopics implements AutoCloseable {
         admin = Admin.create(settings.admin());
     }
 
-    /** Creates the topics that are missing, and checks the others. */
-    void prepare() throws IOException, InterruptedException {
+    /** Creates the topics that are missing, and checks the others. Returns whether the cursor's topic was there. */
+    boolean prepare() throws IOException, InterruptedException {
         final TopicSetup setup = new TopicSetup(admin);
         setup.prepare(settings.topic(), false);
-        setup.prepare(settings.cursorTopic(), true);
+        return setup.prepare(settings.cursorTopic(), true);
     }
 
     /** Whether anything was ever written to the topic of events. */

@@ -56,17 +56,19 @@ final class TopicSetup {
         }
     }
 
-    /** Checks a topic, or creates it with one partition. */
-    void prepare(final String name, final boolean isCursor) throws IOException, InterruptedException {
+    /** Checks a topic, or creates it with one partition. Returns whether it was there. */
+    boolean prepare(final String name, final boolean isCursor) throws IOException, InterruptedException {
         try {
             final int found = await(admin.describeTopics(List.of(name)).allTopicNames()).get(name).partitions().get(0).replicas().size();
             warnIf(found < copies, name, "Raise its copies from " + found + " to " + copies + " with kafka-reassign-partitions.sh");
             checkSettings(name, isCursor);
+            return true;
         } catch (final UnknownTopicOrPartitionException e) {
             final Map<String, String> safe = new HashMap<>(Map.of(IN_SYNC, Integer.toString(confirmedCopies)));
             safe.putAll(isCursor ? Map.of(CLEANUP, COMPACT, "segment.bytes", Integer.toString(CURSOR_SEGMENT_BYTES))
                 : Map.of(CLEANUP, "delete"));
             create(new NewTopic(name, 1, (short) copies), safe);
+            return false;
         }
     }
 
