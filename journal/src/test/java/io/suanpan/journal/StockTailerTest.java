@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.journal.entry.EntryLayout;
+import io.suanpan.journal.retention.JournalRetention;
+import io.suanpan.journal.retention.RetentionRules;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -49,6 +51,15 @@ class StockTailerTest {
             read(late, 1_000);
         }
         readAll(1_100);
+    }
+
+    @Test
+    void shouldBeginAtTheOldestFileThatIsLeft() {
+        write(10);
+        final JournalRetention retention = new JournalRetention(data.resolve(JournalContext.QUEUE_DIRECTORY), new RetentionRules(1, 0, 0));
+        retention.delete(retention.plan(300, Long.MAX_VALUE));
+
+        readAll(700);
     }
 
     /** The places: the first length, the length of a cycle, a name, and each value that changes. */

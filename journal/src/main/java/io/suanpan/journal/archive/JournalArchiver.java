@@ -11,6 +11,7 @@ import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.queue.QueueMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -184,6 +185,7 @@ public final class JournalArchiver {
             throw new DamagedJournalException(original.beginPlace(), archived.archive() + " contains other entries than this file");
         }
         DurableFiles.delete(original.file());
+        QueueMetadata.onDeleted(settings.queueDirectory());
         settings.onStep().accept(ArchiveStep.REMOVED);
     }
 }

@@ -3,6 +3,7 @@ package io.suanpan.journal.retention;
 import io.suanpan.journal.archive.ArchiveCheck;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.queue.QueueMetadata;
 import io.suanpan.journal.queue.QueueRewrite;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -148,6 +149,7 @@ public final class JournalRetention {
     public void delete(final RetentionPlan plan) {
         for (final RetentionPlan.Judged file : plan.deleted()) {
             removal.accept(file.file());
+            QueueMetadata.onDeleted(directory);
         }
     }
 }

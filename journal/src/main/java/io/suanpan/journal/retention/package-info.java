@@ -1,6 +1,6 @@
 /**
  * Retention of journal files: the rules, and the deletion. Runs on any one thread, also on a running journal; uses
- * {@code file}.
+ * {@code file} and {@code queue}.
  */
 @Internal
 package io.suanpan.journal.retention;
