@@ -22,6 +22,8 @@ final class ModelFeeRules {
 
     private final UndoLog undo;
     private final TreeMap<Integer, Version> byRow = new TreeMap<>();
+    /** By the key of the name, and the number; the newest version also has the number 0. */
+    private final Map<List<Number>, Version> byNumber = new HashMap<>();
 
     /**
      * Version of a rule.
@@ -78,8 +80,7 @@ final class ModelFeeRules {
 
     /** A version of a rule, or with the number 0 the newest; null = there is none. */
     Version find(final String rule, final int number) {
-        return byRow.descendingMap().values().stream()
-            .filter(version -> version.isNamed(rule) && (number == 0 || version.number() == number)).findFirst().orElse(null);
+        return rule.isEmpty() ? null : byNumber.get(List.<Number>of(RuleNames.key(rule), number));
     }
 
     Result set(final Stamped stamped) {
@@ -89,6 +90,8 @@ final class ModelFeeRules {
             final int row = byRow.isEmpty() ? 1 : byRow.lastKey() + 1 + byRow.lastEntry().getValue().lines();
             version = new Version(row, command.rule(), version == null ? 1 : version.number() + 1, command.fees());
             undo.put(byRow, row, version);
+            undo.put(byNumber, List.of(RuleNames.key(command.rule()), version.number()), version);
+            undo.put(byNumber, List.of(RuleNames.key(command.rule()), 0), version);
         }
         return stamped.decline(ResultCode.OK, version.number(), null)
             .with(new ResultDetails(0, List.of(), false, "", version.number(), List.of(), false));

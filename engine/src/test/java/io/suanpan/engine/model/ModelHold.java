@@ -34,10 +34,6 @@ record ModelHold(ModelRecord record, long remaining, long captured, long inAll, 
         return expiryNs != 0 && expiryNs <= now;
     }
 
-    boolean isBefore(final ModelHold other) {
-        return expiryNs != other.expiryNs ? expiryNs < other.expiryNs : record.serial() < other.record.serial();
-    }
-
     /** Most that all captures of a hold can take together. */
     static BigInteger ceiling(final long inAll, final int overcaptureBps) {
         final BigInteger all = BigInteger.valueOf(inAll);

@@ -14,7 +14,6 @@ import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TrialBalanceRecord;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -77,14 +76,16 @@ final class ModelReads {
 
     private Page statement(final Command command, final ModelAccount account) {
         final ModelRing<ModelRecord> remembered = state.records().remembered();
-        final List<ModelRecord> asked = new ArrayList<>();
-        for (final ModelRecord record : remembered.values()) {
+        final List<ModelRecord> rows = new ArrayList<>();
+        for (final ModelRecord record : (command.flags() & PageFlags.REVERSED) == 0 ? remembered.values() : remembered.newestFirst()) {
+            if (rows.size() == limit(command)) {
+                break;
+            }
             if (record.hasAccounts() && isAsked(command, record.timestamp(), record.content().debitAccountId() == account.id(),
                 record.content().creditAccountId() == account.id())) {
-                asked.add(record);
+                rows.add(record);
             }
         }
-        final List<ModelRecord> rows = page(command, asked);
         final long oldest = remembered.hasForgotten() ? remembered.oldest().timestamp() : 0;
         return new Page(
             command.operation() == Operation.ACCOUNT_BALANCES ? List.of()
@@ -100,13 +101,6 @@ final class ModelReads {
         final boolean debits = debited && (command.flags() & PageFlags.DEBITS) != 0;
         final boolean credits = credited && (command.flags() & PageFlags.CREDITS) != 0;
         return late && early && (debits || credits);
-    }
-
-    private static List<ModelRecord> page(final Command command, final List<ModelRecord> rows) {
-        if ((command.flags() & PageFlags.REVERSED) != 0) {
-            Collections.reverse(rows);
-        }
-        return rows.stream().limit(limit(command)).toList();
     }
 
     private static int limit(final Command command) {

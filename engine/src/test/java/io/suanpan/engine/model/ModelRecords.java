@@ -8,8 +8,10 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.books.IdTime;
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Records and live holds: what the ledger knows of an id, and for how long.
@@ -30,6 +32,9 @@ final class ModelRecords {
     private final ModelRing<ModelRecord> remembered;
     private final Map<Id128, Long> newest = new HashMap<>();
     private final Map<Id128, ModelHold> live = new HashMap<>();
+    /** Ids of the live holds that expire. */
+    private final TreeMap<ModelHold, Id128> byExpiry = new TreeMap<>(
+        Comparator.comparingLong(ModelHold::expiryNs).thenComparingLong(hold -> hold.record().serial()));
     private BigInteger horizon = NO_HORIZON;
     private int mostHolds;
 
@@ -136,11 +141,15 @@ final class ModelRecords {
 
     void keep(final ModelHold hold) {
         undo.put(live, hold.record().id(), hold);
+        if (hold.expiryNs() != 0) {
+            undo.put(byExpiry, hold, hold.record().id());
+        }
     }
 
     void finish(final ModelHold hold, final HoldStatus status) {
         final ModelRecord record = hold.record();
         undo.remove(live, record.id());
+        undo.remove(byExpiry, hold);
         if (remembered.has(record.serial())) {
             replace(record.finished(status, hold.inAll()));
         } else {
@@ -150,12 +159,6 @@ final class ModelRecords {
 
     /** The first hold in order of expiry, then creation, that is due; null if there is none. */
     ModelHold firstDue(final long now) {
-        ModelHold first = null;
-        for (final ModelHold hold : live.values()) {
-            if (hold.isDue(now) && (first == null || hold.isBefore(first))) {
-                first = hold;
-            }
-        }
-        return first;
+        return byExpiry.isEmpty() || !byExpiry.firstKey().isDue(now) ? null : live.get(byExpiry.firstEntry().getValue());
     }
 }

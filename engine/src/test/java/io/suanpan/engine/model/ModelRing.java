@@ -69,6 +69,10 @@ final class ModelRing<T> {
         return values.values();
     }
 
+    Collection<T> newestFirst() {
+        return values.descendingMap().values();
+    }
+
     int size() {
         return values.size();
     }

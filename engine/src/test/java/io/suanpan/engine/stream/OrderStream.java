@@ -2,6 +2,7 @@ package io.suanpan.engine.stream;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
@@ -19,21 +20,26 @@ import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Endless stream of random batches about a few orders at a time, from a seed. Each order comes again and again: in another form, with
  * other legs, as another attempt, or exactly as before. Between these come reversals, refunds, captures, new fee rules, freezes and dry
- * runs. Some commands name orders from long ago.
+ * runs. Some commands name orders from long ago. Several clients can share a stream.
  */
 public final class OrderStream {
     /** Accounts 1 to this one exist. Account 1 has no guard. */
     public static final int ACCOUNTS = 7;
 
     private static final int LEDGER = 156;
+    private static final String SALES_RULE = "sales";
     private static final List<String> RULES = List.of("standard", "费率-2");
 
     private final RandomGenerator random;
@@ -42,6 +48,8 @@ public final class OrderStream {
     private final List<Id128> holds = new ArrayList<>(List.of(Id128.of(1)));
     private final List<Id128> others = new ArrayList<>(List.of(Id128.of(1)));
     private final List<Id128> tried = new ArrayList<>(List.of(Id128.of(1)));
+    /** Payments that were made; null = the stream also names legs of others. */
+    private Set<Id128> made;
     private boolean hasOrders;
     private int orders = 1;
     private long ownIds;
@@ -50,14 +58,46 @@ public final class OrderStream {
         random = new SplittableRandom(seed);
     }
 
+    /**
+     * Creates a stream for a ledger whose records leave the memory. It gives no later leg a record while the first leg has none. The
+     * rules up to version 3 look for such a leg of an earlier attempt only in memory, and the model finds it at any age.
+     */
+    public static OrderStream withoutLoneLegs(final long seed) {
+        final OrderStream stream = new OrderStream(seed);
+        stream.made = new HashSet<>();
+        return stream;
+    }
+
     /** Opens the accounts. */
     public static List<Command> opening() {
         return IntStream.rangeClosed(1, ACCOUNTS).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(LEDGER).code(1)
             .flags(id == 1 ? 0 : AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS).build()).toList();
     }
 
+    /** Declined transfers, so many that all earlier records leave a memory of up to 8,000 records and its reserve. */
+    public static List<CommandBatch> ageing() {
+        return LongStream.rangeClosed(1, 74).mapToObj(batch -> frames(LongStream.range(0, 1_000).mapToObj(id -> Command
+            .of(Operation.TRANSFER).id(new Id128(1, batch * 1_000 + id)).debitAccountId(98).creditAccountId(99).amount(1).ledger(LEDGER)
+            .code(1).build())
+            .toList())).toList();
+    }
+
+    /** Encodes a batch. */
+    public static CommandBatch frames(final List<Command> commands) {
+        final CommandBatch batch = CommandBatch.onHeap(commands.stream().mapToInt(Command::frames).sum());
+        commands.forEach(command -> command.encode(batch));
+        return batch.references(commands);
+    }
+
+    /** Operations that a run has not both done and repeated; a run with any such was too tame. */
+    public static List<Operation> untried(final Coverage coverage) {
+        return Stream.of(Operation.PAY, Operation.TRANSFER, Operation.HOLD, Operation.CAPTURE, Operation.REFUND, Operation.REVERSE)
+            .filter(operation -> coverage.count(operation, ResultCode.OK) == 0 || coverage.count(operation, ResultCode.EXISTS) == 0)
+            .toList();
+    }
+
     /** Draws the next batch, of commands that a version of the rules accepts. */
-    public List<Command> batch(final RulesVersion rules) {
+    public synchronized List<Command> batch(final RulesVersion rules) {
         hasOrders = rules.has(RuleChange.ORDERS);
         final List<Command> batch = new ArrayList<>();
         boolean isDry = false;
@@ -76,8 +116,20 @@ public final class OrderStream {
         return batch;
     }
 
+    /** Sets the rule of {@link #sales}. */
+    public static Command salesRule() {
+        return Command.of(Operation.SET_RULE).rule(SALES_RULE).fees(IntStream.range(0, 4)
+            .mapToObj(fee -> new Fee(ACCOUNTS - fee % 2, 2, fee, 1_500, 0, 0, Rounding.ofNumber(fee), 0, List.of())).toList()).build();
+    }
+
+    /** Draws new orders with four fees each, which fill a memory quickly. Later batches name them like any others. */
+    public synchronized List<Command> sales(final int count) {
+        return Stream.generate(() -> leg(Operation.PAY, 0).debitAccountId(1).creditAccountId(2 + random.nextInt(4)).rule(SALES_RULE)
+            .merchantReference("ORDER-" + ++orders).build()).limit(count).toList();
+    }
+
     /** Learns which payments were made, so that most later commands find their payment. */
-    public void onResults(final List<Result> results) {
+    public synchronized void onResults(final List<Result> results) {
         Id128 payment = Id128.ZERO;
         int leg = 1;
         for (final Result result : results) {
@@ -87,6 +139,9 @@ public final class OrderStream {
             if (leg == 1 && result.code() == ResultCode.OK && !result.details().dryRun()
                 && (Payment.isLeg(operation) || operation == Operation.PAY || operation == Operation.CAPTURE)) {
                 (operation == Operation.HOLD ? holds : payments).add(payment);
+                if (made != null) {
+                    made.add(payment);
+                }
             }
         }
     }
@@ -99,7 +154,7 @@ public final class OrderStream {
         if (kind < 40) {
             final Id128 payment = recent(payments);
             return List.of(Command.of(Operation.REVERSE).id(++ownIds).reference(payment).flags(TransferFlags.LINKED).build(),
-                Command.of(Operation.REVERSE).id(++ownIds).reference(LegIds.leg(payment, 2)).build());
+                Command.of(Operation.REVERSE).id(++ownIds).reference(legId(payment, 2)).build());
         }
         return List.of(kind < 50 ? keyed(Operation.REVERSE, target(chance(30) ? holds : payments)).build()
             : kind < 64 ? refund() : kind < 74 ? onHold()
@@ -128,7 +183,8 @@ public final class OrderStream {
             holds.add(id);
         }
         final List<Command> legs = new ArrayList<>();
-        for (int count = 1 + random.nextInt(4); count > 0; count--) {
+        final int mostLegs = hasOrders || made == null ? 4 : 1; // older rules burn only the declined leg
+        for (int count = 1 + random.nextInt(mostLegs); count > 0; count--) {
             legs.add(leg(isHeld == chance(90) ? Operation.HOLD : Operation.TRANSFER, legs.size()).reference(previous).build());
         }
         return new Payment(id, legs, isOwn ? "" : order).commands();
@@ -232,7 +288,11 @@ public final class OrderStream {
     }
 
     private Id128 target(final List<Id128> ids) {
-        return LegIds.leg(recent(ids), chance(90) ? 1 : 2);
+        return legId(recent(ids), chance(90) ? 1 : 2);
+    }
+
+    private Id128 legId(final Id128 payment, final int leg) {
+        return made == null || made.contains(payment) ? LegIds.leg(payment, leg) : payment;
     }
 
     private <T> T recent(final List<T> all) {
