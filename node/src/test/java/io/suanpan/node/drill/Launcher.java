@@ -1,0 +1,48 @@
+package io.suanpan.node.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The script {@code suanpan} of the repository, or the one that {@code -Dsuanpan.launcher} names. */
+final class Launcher {
+    private static final String SCRIPT = System.getProperty("suanpan.launcher", "../suanpan");
+    /** Parts of the ledger that the optimising compiler must reach: the hash of order numbers, the rules and the books. */
+    private static final List<String> HOT = List.of("command.ReferenceHasher", "ledger.rules.Attempts", "ledger.rules.OrderRules",
+        "ledger.books.Books");
+
+    private Launcher() {}
+
+    /** Prepares a verb, without the variables that change a node for other tests. */
+    static ProcessBuilder of(final String... arguments) {
+        final ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(SCRIPT), Stream.of(arguments)).toList());
+        builder.environment().keySet().removeIf(name -> name.startsWith("SUANPAN_"));
+        return builder.redirectInput(new File("/dev/null"));
+    }
+
+    /** Runs a program that must succeed, and returns its standard output. The test's timeout ends one that hangs. */
+    static String output(final ProcessBuilder program, final Path scratch) throws IOException, InterruptedException {
+        final Path out = Files.createTempFile(scratch, "out", "");
+        final Path err = Files.createTempFile(scratch, "err", "");
+        final Process process = program.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+        try {
+            assertEquals(0, process.waitFor(), program.command() + ": " + Files.readString(out) + Files.readString(err));
+            return Files.readString(out);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** Parts of the ledger that have no code of tier 4, the optimising compiler, in a JVM's list or log of compiled methods. */
+    static List<String> coldParts(final String methods) {
+        return HOT.stream()
+            .filter(part -> !Pattern.compile(" 4 +(0 )?" + Pattern.quote("io.suanpan.engine." + part) + "[.:]").matcher(methods).find())
+            .toList();
+    }
+}

@@ -1,0 +1,106 @@
+package io.suanpan.node.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Drill of a standalone node, and replays of its journal with other compilers, JDKs and processors. */
+@Tag(Campaign.LONG)
+class StandaloneDrillTest {
+    private static final Path QEMU = Path.of("/usr/bin/qemu-x86_64");
+
+    @TempDir
+    private static Path home;
+    private static Drill drill;
+    private static LaunchedNode node;
+
+    /** The JDK of the tests, and the one in the variable {@code NEWER_JDK}. */
+    enum Jdk {
+        OWN, NEWER;
+
+        Path home() {
+            final String named = this == OWN ? System.getProperty("java.home") : System.getenv("NEWER_JDK");
+            assumeTrue(named != null, "NEWER_JDK names no JDK");
+            return Path.of(named);
+        }
+    }
+
+    /** The first start after a kill replays the whole journal; the second begins at a snapshot. */
+    @BeforeAll
+    @Timeout(value = Drill.TIMEOUT_MINUTES, unit = TimeUnit.MINUTES)
+    static void sendOrdersAndKill() throws IOException, InterruptedException {
+        drill = new Drill(home, 1, Seeds.next(StandaloneDrillTest.class));
+        node = drill.nodes().get(0);
+        try {
+            drill.warmUp();
+            drill.round(drill::killAll);
+            drill.round(() -> drill.await("a snapshot", () -> node.ask("POST", "/v1/snapshots").isPresent()));
+            drill.round(drill::killAll);
+            drill.stop();
+        } finally {
+            drill.close();
+        }
+    }
+
+    @AfterAll
+    static void releaseAnswers() {
+        drill = null;
+    }
+
+    @Test
+    void shouldAnswerAsTheModelDoes() {
+        drill.judge();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OWN, 1", "NEWER, 1", "NEWER, 4"})
+    void shouldReplayWithCompilersUpToATier(final Jdk jdk, final int tier) throws IOException, InterruptedException {
+        replay(jdk.home(), "-XX:TieredStopAtLevel=" + tier);
+    }
+
+    /** Haswell has AVX2 and Nehalem has not. Neither has instructions for SHA, so the JVM has other code for the hash on each. */
+    @ParameterizedTest
+    @CsvSource({"OWN, Haswell", "NEWER, Nehalem"})
+    @Timeout(value = Drill.TIMEOUT_MINUTES, unit = TimeUnit.MINUTES)
+    void shouldReplayOnAnEmulatedProcessor(final Jdk jdk, final String processor) throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(QEMU) && System.getProperty("os.arch").equals("amd64"), "needs qemu-user, and a JDK for x86-64");
+        final Path emulated = home.resolve(processor);
+        final Path java = Files.writeString(Files.createDirectories(emulated.resolve("bin")).resolve("java"),
+            "#!/bin/sh\nexec " + QEMU + " -cpu " + processor + ",check=off '" + jdk.home().resolve("bin/java") + "' \"$@\"\n");
+        assertTrue(java.toFile().setExecutable(true));
+        Files.copy(jdk.home().resolve("release"), emulated.resolve("release"));
+        final Path compiled = emulated.resolve("compiled");
+
+        replay(emulated, "-Xmx512m -XX:+UseSerialGC -Xlog:jit+compilation=debug:file=" + compiled);
+
+        assertEquals(List.of(), Launcher.coldParts(Files.readString(compiled)), "not compiled");
+    }
+
+    private static void replay(final Path jdk, final String options) throws IOException, InterruptedException {
+        final ProcessBuilder verify = Launcher.of("journal", "verify", "--data", node.data().toString(), "--format", "json");
+        verify.environment().putAll(Map.of("SUANPAN_JAVA", jdk.toString(), "SUANPAN_JAVA_OPTS", options));
+
+        final Map<String, String> report = FlatJson.of(Launcher.output(verify, home));
+
+        assertEquals("true", report.get("valid"));
+        assertEquals(report.get("entries"), report.get("digests_compared"));
+    }
+}
