@@ -18,6 +18,9 @@ public final class Observations {
      * @param history  receives the observations
      */
     public static void add(final Result result, final long invoked, final long answered, final List<Observation> history) {
+        if (result.details().dryRun()) {
+            return;
+        }
         if (result.debit() != null) {
             history.add(of(result, result.debit(), invoked, answered, true));
             history.add(of(result, result.credit(), invoked, answered, true));

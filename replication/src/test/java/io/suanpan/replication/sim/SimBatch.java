@@ -1,5 +1,6 @@
 package io.suanpan.replication.sim;
 
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
@@ -10,16 +11,21 @@ import java.util.List;
 final class SimBatch implements ResultHandler {
     final int number;
     final long invoked;
+    final CommandBatch commands;
+    /** False for orders, whose ids also come in other batches, with other content. */
+    final boolean ownsItsIds;
     private final SimClient client;
     private List<Result> results;
     private Throwable unknown;
     private long answered;
     private int calls;
 
-    SimBatch(final SimClient client, final int number, final long invoked) {
+    SimBatch(final SimClient client, final int number, final long invoked, final CommandBatch commands, final boolean ownsItsIds) {
         this.client = client;
         this.number = number;
         this.invoked = invoked;
+        this.commands = commands;
+        this.ownsItsIds = ownsItsIds;
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.suanpan.replication.sim;
 
-import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.client.ClusterClientContext;
 import io.suanpan.replication.client.ClusterClientStatus;
@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.agrona.concurrent.UnsafeBuffer;
 
-/** Real client that the simulation steps, with the batches that it was given. */
+/** Real client that the simulation steps, with the batches that it was given: orders, plain transfers and reads. */
 final class SimClient {
-    static final int ACCOUNTS = 5;
+    static final int ACCOUNTS = OrderStream.ACCOUNTS;
     static final int LEDGER = 156;
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(4);
     private static final int MOST_UNDER_WAY = 12;
@@ -28,18 +27,20 @@ final class SimClient {
     private final ClusterClient client;
     private final CommandBatch batch = new CommandBatch(8);
     private final List<SimBatch> batches = new ArrayList<>();
-    private final List<UnsafeBuffer> submitted = new ArrayList<>();
+    private final OrderStream orders;
     private final List<String> disorder = new ArrayList<>();
     private final long idBase;
     private long nextId;
     private int lastAnswered = -1;
 
-    SimClient(final int number, final Random random, final SimCluster cluster, final LongSupplier clock, final LongSupplier step) {
+    SimClient(final int number, final Random random, final SimCluster cluster, final OrderStream orders, final LongSupplier clock,
+        final LongSupplier step) {
         this.random = random;
         this.step = step;
+        this.orders = orders;
         this.idBase = 1_000_000L * (number + 1);
         this.client = new ClusterClient(new ClusterClientContext()
-            .ringCommands(8_192).pageRows(8_192).messageCommands(1 + random.nextInt(6)).messagesInFlight(1 << random.nextInt(4))
+            .ringCommands(8_192).pageRows(8_192).messageCommands(1 << random.nextInt(6)).messagesInFlight(1 << random.nextInt(4))
             .deadlineNs(DEADLINE_NS).useInvoker(true).clock(clock::getAsLong), cluster);
     }
 
@@ -76,24 +77,27 @@ final class SimClient {
             disorder.add("batch " + answered.number + " was answered after " + lastAnswered);
         }
         lastAnswered = answered.number;
+        if (!answered.ownsItsIds) {
+            orders.onResults(answered.results());
+        }
     }
 
     /** Account 1 may be overdrawn, the others may not: some transfers are declined. */
     void openAccounts() {
-        batch.clear();
-        for (int id = 1; id <= ACCOUNTS; id++) {
-            batch.account(Operation.OPEN_ACCOUNT).accountId(id).ledger(LEDGER).code(1)
-                .flags(id == 1 ? 0 : AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS);
-        }
-        submit();
+        submit(OrderStream.frames(OrderStream.opening()), false);
     }
 
-    void submitSomething() {
+    void submitSomething(final RulesVersion rules) {
         if (batches.size() - 1 - lastAnswered >= MOST_UNDER_WAY) {
             return;
         }
-        if (!submitted.isEmpty() && random.nextInt(8) == 0) {
-            repeatAny();
+        if (!batches.isEmpty() && random.nextInt(8) == 0) {
+            final SimBatch former = batches.get(random.nextInt(batches.size()));
+            submit(former.commands, former.ownsItsIds);
+            return;
+        }
+        if (random.nextInt(3) > 0) {
+            submit(OrderStream.frames(orders.batch(rules)), false);
             return;
         }
         batch.clear();
@@ -109,17 +113,7 @@ final class SimClient {
                 }
             }
         }
-        submit();
-    }
-
-    /** Submits a batch again, however long ago it was first submitted. */
-    private void repeatAny() {
-        final UnsafeBuffer former = submitted.get(random.nextInt(submitted.size()));
-        batch.clear();
-        for (int offset = 0; offset < former.capacity(); offset += CommandFrame.BYTES) {
-            batch.add(former, offset);
-        }
-        submit();
+        submit(batch.copy(), true);
     }
 
     private void transfer(final int flags) {
@@ -129,14 +123,11 @@ final class SimClient {
             .amount(1 + random.nextInt(debit == 1 ? 100 : 30)).ledger(LEDGER).code(1).flags(flags);
     }
 
-    private void submit() {
-        final SimBatch sent = new SimBatch(this, batches.size(), step());
-        if (client.submit(batch, sent) != Submission.ACCEPTED) {
+    private void submit(final CommandBatch commands, final boolean ownsItsIds) {
+        final SimBatch sent = new SimBatch(this, batches.size(), step(), commands, ownsItsIds);
+        if (client.submit(commands, sent) != Submission.ACCEPTED) {
             throw new IllegalStateException("not accepted: " + client.status().fault());
         }
         batches.add(sent);
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[batch.count() * CommandFrame.BYTES]);
-        copy.putBytes(0, batch.buffer(), 0, copy.capacity());
-        submitted.add(copy);
     }
 }

@@ -1,15 +1,25 @@
 package io.suanpan.replication.sim;
 
+import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.stream.OrderStream;
+import io.suanpan.history.DiskHistory;
+import io.suanpan.history.HistoryContext;
 import io.suanpan.replication.client.ClusterSession;
 import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.IngressMessage;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -17,13 +27,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * lost. An entry that only the leader has may be lost or survive. Only the leader of a term answers what was appended
  * in it.
  */
-final class SimCluster implements ClusterSession.Opener {
+final class SimCluster implements ClusterSession.Opener, AutoCloseable {
     static final int MEMBERS = 3;
     private static final int NOBODY = -1;
 
     private final Random random;
     private final Faults faults;
-    private final boolean remembersAll;
+    private final LedgerContext context = new LedgerContext().accounts(16).transfers(4_096).holds(200).groups(2).velocities(8)
+        .pageRows(8_192);
+    private final RulesVersion firstRules;
     private final SimMember[] members = new SimMember[MEMBERS];
     private final List<LogEntry> log = new ArrayList<>();
     private final List<SimSession> sessions = new ArrayList<>();
@@ -33,13 +45,20 @@ final class SimCluster implements ClusterSession.Opener {
     private int down = NOBODY;
     private long term;
     private int elections;
+    private int startsFromSnapshots;
 
-    SimCluster(final Random random, final Faults faults, final boolean remembersAll) {
+    /** Creates members with little memory and their histories in a directory; null = they have no history. */
+    SimCluster(final Random random, final Faults faults, final RulesVersion firstRules, final Path histories) {
         this.random = random;
         this.faults = faults;
-        this.remembersAll = remembersAll;
+        this.firstRules = firstRules;
+        if (histories != null) {
+            MapHistory.configure(context, 2_048);
+        }
         for (int i = 0; i < MEMBERS; i++) {
-            members[i] = new SimMember(remembersAll);
+            final String name = "member-" + i;
+            members[i] = new SimMember(context, firstRules, () -> new DiskHistory(new HistoryContext().directory(histories.resolve(name))
+                .segmentRows(1_024).filterBytes(1 << 20).cacheBytes(1 << 20)), (frames, sequence, digest, bookDate) -> {});
         }
     }
 
@@ -54,8 +73,21 @@ final class SimCluster implements ClusterSession.Opener {
         return leader != NOBODY;
     }
 
-    boolean remembersAll() {
-        return remembersAll;
+    LedgerContext context() {
+        return context;
+    }
+
+    RulesVersion firstRules() {
+        return firstRules;
+    }
+
+    /** Newest rules that a member shows. */
+    RulesVersion rules() {
+        return Stream.of(members).map(member -> member.ledger().rules()).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    int startsFromSnapshots() {
+        return startsFromSnapshots;
     }
 
     int elections() {
@@ -97,19 +129,30 @@ final class SimCluster implements ClusterSession.Opener {
         }
     }
 
-    /** Appends so many declined payments of somebody else that all earlier records leave the memory. */
-    void age(final long nowNs) {
-        final CommandBatch batch = new CommandBatch(CommandBatch.MAX_COMMANDS);
-        for (long id = 1; id <= 9L * CommandBatch.MAX_COMMANDS; id++) {
-            batch.transfer(Operation.TRANSFER).idLo(id).idHi(term + 1).debitAccountId(98).creditAccountId(99).amount(1).ledger(1).code(1);
-            if (batch.count() == batch.capacity()) {
-                log.add(new LogEntry(message(batch), null, term, nowNs));
-                batch.clear();
-            }
+    /** Appends and commits batches of somebody else. */
+    void commit(final List<CommandBatch> batches, final long nowNs) {
+        elect();
+        batches.forEach(batch -> log.add(new LogEntry(message(batch), null, term, nowNs)));
+        committed = log.size();
+    }
+
+    /** The leader appends the switch to the newest rules. An election can lose it. */
+    void upgrade(final long nowNs) {
+        if (hasLeader() && rules() != RulesVersion.NEWEST) {
+            final Command upgrade = Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number()).build();
+            log.add(new LogEntry(message(OrderStream.frames(List.of(upgrade))), null, term, nowNs));
         }
     }
 
-    static byte[] message(final CommandBatch batch) {
+    /** Lets a member take a snapshot of committed entries. */
+    void snapshot() {
+        final int member = random.nextInt(MEMBERS);
+        if (member != down && members[member].applied() <= committed) {
+            members[member].snapshot();
+        }
+    }
+
+    private static byte[] message(final CommandBatch batch) {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[IngressMessage.bytes(batch.count())]);
         CommandFrame.control(batch.buffer(), (batch.count() - 1) * CommandFrame.BYTES, CommandFrame.END_OF_BATCH);
         IngressMessage.putCommandsHeader(message, 0, 1, batch.count());
@@ -134,14 +177,21 @@ final class SimCluster implements ClusterSession.Opener {
         final int end = members[member].applied() + random.nextInt(Math.max(1, to - members[member].applied() + 1));
         while (members[member].applied() < end) {
             final LogEntry entry = log.get(members[member].applied());
-            final boolean answers = member == leader && entry.term() == term && entry.session() != null;
-            members[member].apply(entry, answers ? answer(entry) : bytes -> {});
+            final List<byte[]> parts = members[member].apply(entry);
+            if (member == leader && entry.term() == term && entry.session() != null) {
+                answer(entry, parts);
+            }
         }
     }
 
-    private Consumer<byte[]> answer(final LogEntry entry) {
-        return bytes -> entry.session()
-            .answer(faults.staleReads() && entry.message().length != BooksQuestion.BYTES ? stale.answer(entry, bytes) : bytes);
+    /** Rows have no numbers on the wire, so a client relies on their order. All of them can be lost, repeated or overtaken. */
+    private void answer(final LogEntry entry, final List<byte[]> parts) {
+        final boolean isStale = faults.staleReads() && entry.message().length != BooksQuestion.BYTES;
+        final int last = parts.size() - 1;
+        if (last > 0) {
+            entry.session().answer(parts.subList(0, last));
+        }
+        entry.session().answer(List.of(isStale ? stale.answer(entry, parts.get(last)) : parts.get(last)));
     }
 
     /** Lets something arrive at a client. */
@@ -149,6 +199,10 @@ final class SimCluster implements ClusterSession.Opener {
         if (!sessions.isEmpty()) {
             sessions.get(random.nextInt(sessions.size())).deliver(faults);
         }
+    }
+
+    void deliverToAll() {
+        sessions.forEach(session -> session.deliver(faults));
     }
 
     void kill() {
@@ -180,10 +234,11 @@ final class SimCluster implements ClusterSession.Opener {
         }
     }
 
-    /** The member that was killed comes back, with nothing, and begins at the start of the log. */
+    /** The member that was killed comes back, with only its snapshot and its history. */
     void restart() {
         if (down != NOBODY && hasLeader()) {
-            members[down] = new SimMember(remembersAll);
+            members[down].restart();
+            startsFromSnapshots += members[down].applied() > 0 ? 1 : 0;
             down = NOBODY;
         }
     }
@@ -205,6 +260,11 @@ final class SimCluster implements ClusterSession.Opener {
                 apply(i, committed);
             }
         }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(members);
     }
 
     static IngressMessage message(final LogEntry entry) {

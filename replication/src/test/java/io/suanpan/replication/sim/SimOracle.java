@@ -1,13 +1,13 @@
 package io.suanpan.replication.sim;
 
-import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.model.AnswerCheck;
 import io.suanpan.replication.history.HistoryCheck;
 import io.suanpan.replication.history.Observation;
 import io.suanpan.replication.history.Observations;
@@ -16,29 +16,34 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Compares the answers that clients got with the log, which a member without faults reads again from its start. Every
  * acknowledged command is there exactly once. Every answer about a command, first or repeated, agrees with its single
- * application.
+ * application, and with the model.
  */
 final class SimOracle {
     private final SimCluster cluster;
     private final List<SimClient> clients;
-    private final SimMember reader;
+    private final AnswerCheck check;
     private final Map<Id128, Long> doneAt = new HashMap<>();
     private final List<String> wrong = new ArrayList<>();
 
     SimOracle(final SimCluster cluster, final List<SimClient> clients) {
         this.cluster = cluster;
         this.clients = clients;
-        this.reader = new SimMember(cluster.remembersAll());
+        this.check = new AnswerCheck(cluster.context());
     }
 
-    List<String> verdict() {
+    /** Judges a run, in which somebody else has sent some batches too. */
+    List<String> verdict(final List<CommandBatch> ofOthers) {
+        ofOthers.forEach(batch -> check.onSent(batch, List.of()));
+        clients.forEach(client -> client.batches().forEach(batch -> check.onSent(batch.commands, batch.results())));
+        final SimMember reader = new SimMember(cluster.context(), cluster.firstRules(), MapHistory::new, check);
         for (final LogEntry entry : cluster.log()) {
-            reader.apply(entry, this::onAnswer);
+            reader.apply(entry).forEach(this::onAnswer);
         }
         for (final SimMember member : cluster.members()) {
             require(member.ledger().sequence() == reader.ledger().sequence() && member.ledger().digest() == reader.ledger().digest(),
@@ -48,14 +53,14 @@ final class SimOracle {
             wrong.addAll(client.disorder());
             client.batches().forEach(this::batch);
         }
-        sums();
+        wrong.addAll(check.faults());
         wrong.addAll(HistoryCheck.violations(history()));
         return wrong;
     }
 
     private void onAnswer(final byte[] bytes) {
         for (final Result result : results(bytes)) {
-            if (SimBatch.isTransfer(result) && result.code() == ResultCode.OK) {
+            if (SimBatch.isTransfer(result) && result.code() == ResultCode.OK && !result.details().dryRun()) {
                 require(doneAt.put(result.id(), result.sequence()) == null, "done twice: " + result.id());
             }
         }
@@ -64,7 +69,7 @@ final class SimOracle {
     private void batch(final SimBatch batch) {
         require(batch.calls() == 1, "batch " + batch.number + " was answered " + batch.calls() + " times");
         for (final Result result : batch.results()) {
-            if (SimBatch.isTransfer(result)) {
+            if (batch.ownsItsIds && SimBatch.isTransfer(result)) {
                 transfer(result);
             }
         }
@@ -80,21 +85,6 @@ final class SimOracle {
         }
     }
 
-    private void sums() {
-        final CommandBatch batch = new CommandBatch(SimClient.ACCOUNTS);
-        for (int id = 1; id <= SimClient.ACCOUNTS; id++) {
-            batch.lookup(Operation.LOOKUP_ACCOUNT).idLo(id);
-        }
-        reader.apply(new LogEntry(SimCluster.message(batch), null, 0, 0), bytes -> {
-            long sum = 0;
-            for (final Result result : results(bytes)) {
-                final Balances balances = result.account() == null ? null : result.account().balances();
-                sum += balances == null ? 0 : balances.debitsPosted() - balances.creditsPosted();
-            }
-            require(sum == 0, "debits and credits differ by " + sum);
-        });
-    }
-
     /** Account states that the clients saw. */
     List<Observation> history() {
         final List<Observation> history = new ArrayList<>();
@@ -106,6 +96,7 @@ final class SimOracle {
         return history;
     }
 
+    /** Results of an answer, except those whose rows are in other parts of it. */
     private static List<Result> results(final byte[] answer) {
         final EgressMessage message = new EgressMessage().wrap(new UnsafeBuffer(answer), 0, answer.length);
         if (message.kind() != EgressMessage.RESULTS) {
@@ -114,7 +105,7 @@ final class SimOracle {
         final ResultBatch batch = new ResultBatch();
         batch.frames().wrap(
             new UnsafeBuffer(answer, message.framesOffset(), message.count() * ResultFrame.BYTES), message.count());
-        return batch.toList();
+        return IntStream.range(0, batch.count()).filter(i -> !batch.hasRows(i)).mapToObj(batch::result).toList();
     }
 
     private void require(final boolean holds, final String otherwise) {

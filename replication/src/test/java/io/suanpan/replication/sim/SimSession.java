@@ -71,9 +71,9 @@ final class SimSession implements ClusterSession {
         arrived.add(() -> events.onClosed(new IllegalStateException(why)));
     }
 
-    /** The present leader answers. */
-    void answer(final byte[] bytes) {
-        images.get(images.size() - 1).events.add(() -> events.onMessage(new UnsafeBuffer(bytes), 0, bytes.length));
+    /** The present leader sends parts of an answer, which stay together on any network. */
+    void answer(final List<byte[]> parts) {
+        images.get(images.size() - 1).events.add(() -> parts.forEach(bytes -> events.onMessage(new UnsafeBuffer(bytes), 0, bytes.length)));
     }
 
     /** Loses the leader and some of its answers. */

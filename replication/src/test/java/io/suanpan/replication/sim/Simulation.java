@@ -1,6 +1,10 @@
 package io.suanpan.replication.sim;
 
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.replication.history.Observation;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -10,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 final class Simulation {
     private static final int CLIENTS = 2;
     private static final int STEPS = 1_500;
+    private static final int STEPS_BETWEEN_CALMS = 300;
+    private static final int CALM_STEPS = 400;
     private static final int MOST_HEALING_STEPS = 20_000;
     private static final long SETTLED_STEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -17,44 +23,61 @@ final class Simulation {
     private final SimCluster cluster;
     private final List<SimClient> clients = new ArrayList<>();
     private long nowNs = TimeUnit.DAYS.toNanos(20_000);
-    private final boolean ages;
+    private final List<CommandBatch> ageing;
     private long step;
 
     Simulation(final long seed, final Faults faults) {
-        this(seed, faults, false);
+        this(seed, faults, null);
     }
 
-    /** Creates a run. With {@code ages}, all records leave the memory in the middle of it, and members have a history. */
-    Simulation(final long seed, final Faults faults, final boolean ages) {
-        this.ages = ages;
+    /**
+     * Creates a run. One with an odd seed begins with version 2 of the rules, and switches. With a directory, members have their histories
+     * there, and all records leave the memory in the middle of the run.
+     */
+    Simulation(final long seed, final Faults faults, final Path histories) {
+        ageing = histories == null ? List.of() : OrderStream.ageing();
         random = new Random(seed * 0x9E37_79B9_7F4A_7C15L);
-        cluster = new SimCluster(random, faults, ages);
+        cluster = new SimCluster(random, faults, seed % 2 == 0 ? RulesVersion.NEWEST : RulesVersion.V2, histories);
+        final OrderStream orders = histories == null ? new OrderStream(seed) : OrderStream.withoutLoneLegs(seed);
         for (int i = 0; i < CLIENTS; i++) {
-            clients.add(new SimClient(i, random, cluster, () -> nowNs, () -> step));
+            clients.add(new SimClient(i, random, cluster, orders, () -> nowNs, () -> step));
         }
     }
 
     /** Runs the simulation. Returns the faults; empty if there are none. */
     List<String> run() {
+        try (cluster) {
+            play();
+            return new SimOracle(cluster, clients).verdict(ageing);
+        }
+    }
+
+    private void play() {
         clients.get(0).openAccounts();
         for (int i = 0; i < STEPS; i++) {
             step++;
             nowNs += random.nextInt((int) TimeUnit.MILLISECONDS.toNanos(2));
             act(random.nextInt(1_000));
-            if (ages && i == STEPS / 2) {
-                cluster.elect();
-                cluster.age(nowNs);
+            if (!ageing.isEmpty() && i == STEPS / 2) {
+                cluster.commit(ageing, nowNs);
+            }
+            if (i > STEPS / 4 && random.nextInt(STEPS / 10) == 0) {
+                cluster.upgrade(nowNs);
+            }
+            if (i % STEPS_BETWEEN_CALMS == STEPS_BETWEEN_CALMS / 3) {
+                calm();
             }
         }
         heal();
         clients.forEach(SimClient::close);
         cluster.settle();
-        return new SimOracle(cluster, clients).verdict();
     }
 
     private void act(final int dice) {
-        if (dice < 200) {
-            client().submitSomething();
+        if (dice < 6) {
+            cluster.snapshot();
+        } else if (dice < 200) {
+            client().submitSomething(cluster.rules());
         } else if (dice < 500) {
             client().work();
         } else if (dice < 620) {
@@ -84,19 +107,33 @@ final class Simulation {
         return clients.get(random.nextInt(clients.size()));
     }
 
+    /** Sends batches without new faults. Few are answered between faults, and a refund needs an order that was paid. */
+    private void calm() {
+        for (int i = 0; i < CALM_STEPS; i++) {
+            if (i % 4 == 0) {
+                client().submitSomething(cluster.rules());
+            }
+            advance(SETTLED_STEP_NS / 10);
+        }
+    }
+
     /** Stops sending commands and injecting faults. Batches in progress are answered, or reach their deadline. */
     private void heal() {
         for (int i = 0; i < MOST_HEALING_STEPS && !clients.stream().allMatch(SimClient::isIdle); i++) {
-            step++;
-            nowNs += SETTLED_STEP_NS;
-            cluster.elect();
-            cluster.connect();
-            cluster.append(nowNs);
-            cluster.commit();
-            cluster.apply();
-            cluster.deliver();
-            clients.forEach(SimClient::work);
+            advance(SETTLED_STEP_NS);
         }
+    }
+
+    private void advance(final long ns) {
+        step++;
+        nowNs += ns;
+        cluster.elect();
+        cluster.connect();
+        cluster.append(nowNs);
+        cluster.commit();
+        cluster.apply();
+        cluster.deliverToAll();
+        clients.forEach(SimClient::work);
     }
 
     List<SimClient> clients() {

@@ -1,47 +1,51 @@
 package io.suanpan.replication.sim;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Coverage;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Simulations with many seeds; {@code -Dsuanpan.seed=N} begins with the given one. */
 @Tag(Campaign.SCALED)
 class SimulationTest {
-    private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(Campaign.size(1, 5));
+    private static final int SEEDS = Campaign.size(10, 30);
     private static final int MOST_SEEDS_TO_A_DEFECT = 300;
 
-    private long acknowledged;
-    private long repeated;
-    private long declined;
+    private final Coverage coverage = new Coverage();
+
+    private long switches;
+    private long startsFromSnapshots;
     private long unknown;
     private long elections;
     private long resent;
 
     @Test
     void shouldKeepItsWordOnAeron() {
-        run(Faults.AERON, BUDGET_NS);
+        run(Faults.AERON);
     }
 
     @Test
     void shouldKeepItsWordOnANetworkThatKeepsNone() {
-        run(Faults.HOSTILE, BUDGET_NS);
+        run(Faults.HOSTILE);
     }
 
-    /** All payments leave the memory of the members, and are then submitted again. */
+    /** Members have the real history. All orders leave their memory, and are then repeated, refunded and reversed. */
     @Test
-    void shouldKeepItsWordAboutOldPayments() {
+    void shouldKeepItsWordAboutOldPayments(@TempDir final Path histories) {
         final long first = Seeds.next(SimulationTest.class);
-        for (long seed = first; seed < first + Campaign.size(1, 3); seed++) {
-            final Simulation simulation = new Simulation(seed, Faults.AERON, true);
-            assertEquals(List.of(), simulation.run(), "-Dsuanpan.seed=" + seed + ", old payments");
+        for (long seed = first; seed < first + Campaign.size(1, 2); seed++) {
+            run(seed, Faults.AERON, histories.resolve(Long.toString(seed)));
         }
     }
 
@@ -67,40 +71,33 @@ class SimulationTest {
         assertNoticed(new Faults(false, false, true), "went back");
     }
 
-    private void run(final Faults faults, final long budgetNs) {
+    private void run(final Faults faults) {
         final long first = Seeds.next(SimulationTest.class);
-        final long start = System.nanoTime();
-        long seed = first;
-        do {
-            final Simulation simulation = new Simulation(seed, faults);
-            final List<String> wrong = simulation.run();
-            assertEquals(List.of(), wrong, "-Dsuanpan.seed=" + seed + " " + faults);
-            count(simulation);
-            seed++;
-        } while (System.nanoTime() - start < budgetNs);
-        final double minutes = (double) (System.nanoTime() - start) / TimeUnit.MINUTES.toNanos(1);
-        System.out.printf("%s: %d seeds, %.0f a minute; %d acknowledged, %d of them by a repetition, %d declined, %d unknown, "
-            + "%d elections, %d sent again%n",
-            faults, seed - first, (seed - first) / minutes, acknowledged, repeated, declined, unknown, elections, resent);
-        assertTrue(acknowledged > 0 && repeated > 0 && declined > 0 && elections > 0 && resent > 0, "nothing was tried");
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            run(seed, faults, null);
+        }
+        System.out.printf("%s: %d batches unknown, %d commands sent again, %d elections, %d starts from snapshots, %d switches%n%s",
+            faults, unknown, resent, elections, startsFromSnapshots, switches, coverage);
+        assertEquals(List.of(), OrderStream.untried(coverage));
+        assertTrue(coverage.count(Operation.TRANSFER, ResultCode.EXCEEDS_CREDITS) > 0 && elections > 0 && resent > 0
+            && startsFromSnapshots > 0 && switches > 0, "nothing was tried");
     }
 
-    private void count(final Simulation simulation) {
-        elections += simulation.cluster().elections();
+    private void run(final long seed, final Faults faults, final Path histories) {
+        final Simulation simulation = new Simulation(seed, faults, histories);
+        final String name = "-Dsuanpan.seed=" + seed + " " + faults;
+        assertEquals(List.of(), assertDoesNotThrow(simulation::run, name), name);
+        final SimCluster cluster = simulation.cluster();
+        elections += cluster.elections();
+        startsFromSnapshots += cluster.startsFromSnapshots();
+        switches += cluster.rules() == cluster.firstRules() ? 0 : 1;
         for (final SimClient client : simulation.clients()) {
             resent += client.status().resent();
             for (final SimBatch batch : client.batches()) {
                 unknown += batch.unknown() == null ? 0 : 1;
-                batch.results().forEach(this::count);
+                coverage.add(batch.results());
             }
         }
-    }
-
-    private void count(final Result result) {
-        final boolean exists = result.code() == ResultCode.EXISTS;
-        acknowledged += exists || result.code() == ResultCode.OK ? 1 : 0;
-        repeated += exists ? 1 : 0;
-        declined += exists || result.code() == ResultCode.OK ? 0 : 1;
     }
 
     private static void assertNoticed(final Faults defect, final String how) {
