@@ -1,5 +1,6 @@
 package io.suanpan.replication.chaos;
 
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ring.ResultHandler;
@@ -9,6 +10,9 @@ import java.util.function.Consumer;
 /** Batch with its result. The client's thread writes it; other threads read it after all answers have arrived. */
 final class ChaosBatch implements ResultHandler {
     final long invokedNs = System.nanoTime();
+    final CommandBatch commands;
+    /** False for orders, whose ids also come in other batches, with other content. */
+    final boolean ownsItsIds;
     private final Consumer<ChaosBatch> onResults;
     private List<Result> results = List.of();
     private Throwable unknown;
@@ -16,7 +20,9 @@ final class ChaosBatch implements ResultHandler {
     private volatile int calls;
 
     /** Creates a batch; the consumer is called when there are results. */
-    ChaosBatch(final Consumer<ChaosBatch> onResults) {
+    ChaosBatch(final CommandBatch commands, final boolean ownsItsIds, final Consumer<ChaosBatch> onResults) {
+        this.commands = commands;
+        this.ownsItsIds = ownsItsIds;
         this.onResults = onResults;
     }
 

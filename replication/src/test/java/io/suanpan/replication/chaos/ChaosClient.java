@@ -3,8 +3,11 @@ package io.suanpan.replication.chaos;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.client.AeronSessions;
 import io.suanpan.replication.client.ClusterClient;
@@ -12,7 +15,9 @@ import io.suanpan.replication.client.ClusterClientContext;
 import io.suanpan.replication.client.ClusterClientStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +38,10 @@ final class ChaosClient implements AutoCloseable {
     private final Thread thread;
     private final CommandBatch batch = new CommandBatch(ACCOUNTS);
     private final List<ChaosBatch> batches = new ArrayList<>();
+    private final Queue<CommandBatch> ageing = new ConcurrentLinkedQueue<>();
     private final AtomicLong answered = new AtomicLong();
+    /** Null = the client sends no orders. */
+    private OrderStream orders;
     private long nextId;
     private volatile boolean isToStop;
     private volatile long newestInvokedNs = System.nanoTime();
@@ -60,12 +68,28 @@ final class ChaosClient implements AutoCloseable {
         thread.start();
     }
 
+    /** Starts a client that takes half of its batches from a stream of orders. */
+    void start(final OrderStream stream) {
+        orders = stream;
+        start();
+    }
+
+    /** Lets all earlier records leave the members' memory, and waits for that. */
+    void age() {
+        ageing.addAll(OrderStream.ageing());
+        Await.until("records leave the memory", ageing::isEmpty);
+    }
+
     private void run() {
         while (!isToStop && answered.get() == 0) {
             openAccounts();
         }
         long dueNs = System.nanoTime();
         while (!isToStop) {
+            if (!ageing.isEmpty() && submitAndWait(ageing.peek())) {
+                ageing.remove();
+                dueNs = System.nanoTime();
+            }
             submitSomething();
             dueNs += PERIOD_NS;
             while (System.nanoTime() - dueNs < 0) {
@@ -81,13 +105,24 @@ final class ChaosClient implements AutoCloseable {
             batch.account(Operation.OPEN_ACCOUNT).accountId(id).ledger(LEDGER).code(1)
                 .flags(id == 1 ? 0 : AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS);
         }
-        final ChaosBatch opening = submit();
-        while (opening.calls() == 0) {
+        submitAndWait(batch.copy());
+    }
+
+    /** Returns whether the batch got results. */
+    private boolean submitAndWait(final CommandBatch commands) {
+        final ChaosBatch sent = new ChaosBatch(commands, true, this::onResults);
+        final boolean isAccepted = submit(sent);
+        while (isAccepted && sent.calls() == 0) {
             LockSupport.parkNanos(PERIOD_NS);
         }
+        return !sent.results().isEmpty();
     }
 
     private void submitSomething() {
+        if (orders != null && random.nextBoolean()) {
+            submit(new ChaosBatch(OrderStream.frames(orders.batch(RulesVersion.NEWEST)), false, this::onResults));
+            return;
+        }
         batch.clear();
         switch (random.nextInt(4)) {
             case 0 -> batch.lookup(Operation.LOOKUP_ACCOUNT).idLo(1 + random.nextInt(ACCOUNTS));
@@ -101,7 +136,7 @@ final class ChaosClient implements AutoCloseable {
                 }
             }
         }
-        submit();
+        submit(new ChaosBatch(batch.copy(), true, this::onResults));
     }
 
     private void transfer(final int flags) {
@@ -112,15 +147,14 @@ final class ChaosClient implements AutoCloseable {
     }
 
     /** If there is no room, the load goes on without this batch: nothing was claimed. */
-    private ChaosBatch submit() {
-        final ChaosBatch sent = new ChaosBatch(this::onResults);
-        if (client.submit(batch, sent) == Submission.ACCEPTED) {
-            batches.add(sent);
-        }
-        return sent;
+    private boolean submit(final ChaosBatch sent) {
+        return client.submit(sent.commands, sent) == Submission.ACCEPTED && batches.add(sent);
     }
 
     private void onResults(final ChaosBatch done) {
+        if (!done.ownsItsIds) {
+            orders.onResults(done.results());
+        }
         newestInvokedNs = done.invokedNs;
         answered.incrementAndGet();
     }

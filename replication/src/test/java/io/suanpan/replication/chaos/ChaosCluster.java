@@ -1,5 +1,6 @@
 package io.suanpan.replication.chaos;
 
+import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.history.Observation;
@@ -15,6 +16,7 @@ import org.agrona.IoUtil;
 final class ChaosCluster implements AutoCloseable {
     private final Path directory;
     private final ClusterNetwork network;
+    private final LedgerContext ledger;
     private final MemberChild[] members = new MemberChild[MemberMain.MEMBERS];
 
     ChaosCluster(final Path directory) {
@@ -23,9 +25,19 @@ final class ChaosCluster implements AutoCloseable {
 
     /** Starts all members; closes the network at the end. */
     ChaosCluster(final Path directory, final ClusterNetwork network) {
+        this(directory, network, MemberMain.ledger());
+    }
+
+    private ChaosCluster(final Path directory, final ClusterNetwork network, final LedgerContext ledger) {
+        this.ledger = ledger;
         this.directory = directory;
         this.network = network;
         startMissing();
+    }
+
+    /** Starts members with a history and a forced log. */
+    static ChaosCluster onDisk(final Path directory) {
+        return new ChaosCluster(directory, new DressedLoopback().set(MemberMain.ON_DISK, "true"), MemberMain.ledgerWithHistory());
     }
 
     static Path memberDirectory(final Path directory, final int id) {
@@ -142,7 +154,7 @@ final class ChaosCluster implements AutoCloseable {
             }
         }
         final ChaosOracle oracle = new ChaosOracle(
-            directory, MemberMain.ledger(), clients.stream().flatMap(client -> client.batches().stream()).toList());
+            directory, ledger, clients.stream().flatMap(client -> client.batches().stream()).toList());
         oracle.observed(seen);
         oracle.judge(ends);
         return oracle;

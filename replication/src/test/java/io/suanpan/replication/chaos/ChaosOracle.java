@@ -4,6 +4,8 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.model.AnswerCheck;
+import io.suanpan.journal.JournalReader;
 import io.suanpan.replication.history.HistoryCheck;
 import io.suanpan.replication.history.Observation;
 import io.suanpan.replication.history.Observations;
@@ -56,6 +58,16 @@ final class ChaosOracle {
         wrong.addAll(HistoryCheck.violations(history));
     }
 
+    /** Lets the model judge every answer, in the order of the first member's journal. */
+    AnswerCheck askModel() {
+        final AnswerCheck check = new AnswerCheck(settings);
+        batches.forEach(batch -> check.onSent(batch.commands, batch.results()));
+        try (JournalReader journal = JournalReader.open(ChaosCluster.memberDirectory(directory, 0), 1, Long.MAX_VALUE)) {
+            journal.replay(check, (entries, sequence, bytes, totalBytes) -> {});
+        }
+        return check;
+    }
+
     /** Adds reads of members' own states to the history. Call it before the check. */
     void observed(final List<Observation> seen) {
         reads += seen.size();
@@ -76,7 +88,7 @@ final class ChaosOracle {
         require(books.comesBy(end), "member " + id + " ended at " + end + ", which its journal does not come by");
         require(books.areEqual(first), "the journals of members 0 and " + id + " differ");
         require(books.sum() == 0, "member " + id + ": debits and credits differ by " + books.sum());
-        batches.forEach(batch -> batch.results().forEach(told -> transfer(id, told, books)));
+        batches.stream().filter(batch -> batch.ownsItsIds).forEach(batch -> batch.results().forEach(told -> transfer(id, told, books)));
     }
 
     private void transfer(final int id, final Result told, final MemberBooks books) {

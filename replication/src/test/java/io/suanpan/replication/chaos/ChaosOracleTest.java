@@ -8,6 +8,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.stream.OrderStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,14 +79,18 @@ class ChaosOracleTest {
 
     /** The leader answers, and those have it that are named. */
     private void ask(final List<Command> commands, final List<WrittenMember> having) {
-        final ChaosBatch batch = submit();
+        final ChaosBatch batch = submit(commands);
         logPosition += 64;
         having.forEach(member -> member.apply(commands, logPosition));
         batch.onResults(leader.apply(commands, logPosition));
     }
 
     private ChaosBatch submit() {
-        final ChaosBatch batch = new ChaosBatch(done -> {});
+        return submit(List.of(read()));
+    }
+
+    private ChaosBatch submit(final List<Command> commands) {
+        final ChaosBatch batch = new ChaosBatch(OrderStream.frames(commands), true, done -> {});
         batches.add(batch);
         return batch;
     }
@@ -101,6 +106,10 @@ class ChaosOracleTest {
         return oracle.wrong();
     }
 
+    private List<String> verdictOfModel() {
+        return new ChaosOracle(directory, settings, batches).askModel().faults();
+    }
+
     private static void assertFound(final String what, final List<String> wrong) {
         assertTrue(wrong.stream().anyMatch(each -> each.contains(what)), wrong::toString);
     }
@@ -108,6 +117,23 @@ class ChaosOracleTest {
     @Test
     void shouldFindNothingWhereNothingIsWrong() {
         assertEquals(List.of(), verdict());
+        assertEquals(List.of(), verdictOfModel());
+    }
+
+    @Test
+    void shouldFindAnAnswerWithOtherBalancesThanTheModelHas() {
+        logPosition += 64;
+        members.forEach(member -> member.apply(List.of(transfer(77, 1)), logPosition));
+        submit(List.of(transfer(77, 1))).onResults(leader.apply(List.of(transfer(77, 2)), logPosition));
+
+        assertFound("the model says", verdictOfModel());
+    }
+
+    @Test
+    void shouldFindACommandThatNobodyHasSent() {
+        members.forEach(member -> member.apply(List.of(transfer(77, 1)), logPosition + 64));
+
+        assertFound("no client has sent", verdictOfModel());
     }
 
     @Test
@@ -116,6 +142,7 @@ class ChaosOracleTest {
         final List<String> wrong = verdict();
         assertEquals(MemberMain.MEMBERS, wrong.size(), wrong::toString);
         assertFound("of 77, in the journal of member 2: null", wrong);
+        assertFound("nowhere in the journal", verdictOfModel());
     }
 
     @Test

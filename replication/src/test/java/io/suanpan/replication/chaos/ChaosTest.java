@@ -3,7 +3,9 @@ package io.suanpan.replication.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.model.AnswerCheck;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Faults in a cluster of real processes that are really killed: no acknowledged command is lost, none is applied twice,
- * and all members are equal.
+ * and all members are equal. Members have a history and a forced log, and the model judges every answer.
  *
  * <p>All faults are dealt out to two schedules, N times with {@code -Dsuanpan.times=N}.
  */
@@ -55,24 +57,31 @@ class ChaosTest {
     private static void run(final long seed, final List<Fault> faults, final Path directory) {
         System.out.println("seed " + seed + ", " + faults);
         final SplittableRandom random = new SplittableRandom(seed);
-        try (ChaosCluster cluster = new ChaosCluster(directory);
+        try (ChaosCluster cluster = ChaosCluster.onDisk(directory);
             ChaosClient one = new ChaosClient(1, random.split(), cluster);
             ChaosClient other = new ChaosClient(2, random.split(), cluster);
             ChaosReader reader = new ChaosReader(random.split(), cluster, List.of(one, other))) {
             final List<ChaosClient> clients = List.of(one, other);
             final Witness witness = new Witness(clients);
-            clients.forEach(ChaosClient::start);
+            final OrderStream orders = OrderStream.withoutLoneLegs(seed);
+            clients.forEach(client -> client.start(orders));
             reader.start();
             for (final Fault fault : faults) {
                 witness.awaitLoad();
                 fault.strike(cluster, witness);
                 witness.awaitLoad();
                 witness.onHealed();
+                if (fault == faults.get(0)) {
+                    one.age();
+                }
                 cluster.awaitAll(one.status().lastSequence());
             }
             final ChaosOracle oracle = cluster.judge(clients, reader.stop());
             assertEquals(List.of(), oracle.wrong(), () -> "seed " + seed + ", " + faults);
             assertTrue(oracle.hasSeenLoad(), oracle::toString);
+            final AnswerCheck model = oracle.askModel();
+            assertEquals(List.of(), model.faults(), () -> "seed " + seed + ", " + faults);
+            assertEquals(List.of(), OrderStream.untried(model.coverage()));
             System.out.println("seed " + seed + " passed; silences: " + witness.silences() + "; " + oracle);
         }
     }

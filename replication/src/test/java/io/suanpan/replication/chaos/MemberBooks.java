@@ -1,6 +1,8 @@
 package io.suanpan.replication.chaos;
 
-import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.AccountRecord;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
@@ -12,6 +14,7 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.EntryView;
 import java.nio.file.Path;
@@ -19,6 +22,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Books of one member: its journal, read separately and applied to a separate ledger. */
@@ -28,15 +33,17 @@ final class MemberBooks {
     private final List<String> entries = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     private final Map<Id128, Long> doneAt = new HashMap<>();
-    private final Map<Long, Balances> last = new HashMap<>();
     private final Map<Long, Long> digests = new HashMap<>();
-    private final ResultBatch results = new ResultBatch();
+    private final ResultBatch results;
     private long logPosition;
+    /** A message can need more old records than one entry has room for. */
+    private boolean mayContinue;
     private long lastTimestamp;
     private int clientsEntries;
 
     private MemberBooks(final LedgerContext settings) {
         ledger = new Ledger(settings);
+        results = new ResultBatch(ledger.rows());
     }
 
     static MemberBooks read(final Path directory, final LedgerContext settings) {
@@ -59,7 +66,7 @@ final class MemberBooks {
         if (entry.digest() != ledger.digest() || entry.digestSequence() != ledger.sequence()) {
             faults.add("the entry of sequence " + entry.firstSequence() + " names another digest than its journal gives");
         }
-        if (entry.logPosition() <= logPosition) {
+        if (entry.logPosition() < logPosition || (entry.logPosition() == logPosition && !mayContinue)) {
             faults.add("the entry of sequence " + entry.firstSequence() + " stands behind a later place of the log");
         }
         if (entry.timestamp() <= lastTimestamp) {
@@ -67,6 +74,7 @@ final class MemberBooks {
         }
         lastTimestamp = entry.lastTimestamp();
         logPosition = entry.logPosition();
+        mayContinue = entry.count() > CommandBatch.MAX_COMMANDS / 2;
         entries.add(entry.firstSequence() + "+" + entry.count() + "@" + entry.logPosition() + ':' + entry.headerCrc() + ':'
             + entry.payloadCrc());
         apply(entry.frames());
@@ -84,14 +92,12 @@ final class MemberBooks {
             if (result.operation() != Operation.CHECKPOINT) {
                 clientsEntries = entries.size();
             }
-            if (result.operation() == Operation.TRANSFER && result.code() == ResultCode.OK) {
-                if (doneAt.put(result.id(), result.sequence()) != null) {
-                    faults.add("done twice: " + result.id());
-                }
-                last.put(result.debit().accountId(), result.debit());
-                last.put(result.credit().accountId(), result.credit());
+            if (result.operation().layout() == Operation.Layout.TRANSFER && result.code() == ResultCode.OK && !result.details().dryRun()
+                && doneAt.put(result.id(), result.sequence()) != null) {
+                faults.add("done twice: " + result.id());
             }
         }
+        ledger.rows().freeAll();
     }
 
     /** Faults of this member's journal by itself. */
@@ -125,6 +131,12 @@ final class MemberBooks {
 
     /** Debits less credits, over all accounts. */
     long sum() {
-        return last.values().stream().mapToLong(balances -> balances.debitsPosted() - balances.creditsPosted()).sum();
+        final CommandBatch reads = OrderStream
+            .frames(IntStream.rangeClosed(1, ChaosClient.ACCOUNTS).mapToObj(id -> Command.of(Operation.LOOKUP_ACCOUNT).id(id).build())
+                .toList());
+        ledger.read(new FrameWindow(CommandFrame.BYTES).wrap(reads.buffer(), reads.count()),
+            results.frames().wrap(new UnsafeBuffer(new byte[reads.count() * ResultFrame.BYTES]), reads.count()), ledger.rows());
+        return results.toList().stream().map(Result::account).filter(Objects::nonNull).map(AccountRecord::balances)
+            .mapToLong(balances -> balances.debitsPosted() - balances.creditsPosted()).sum();
     }
 }

@@ -2,10 +2,14 @@ package io.suanpan.replication.chaos;
 
 import io.aeron.cluster.service.Cluster;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.history.DiskHistory;
+import io.suanpan.history.HistoryContext;
 import io.suanpan.journal.JournalContext;
+import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
@@ -36,6 +40,8 @@ final class MemberMain {
     /** Variables of a member's environment: names of timeouts, and the log's version. */
     static final String TIMEOUTS = "SUANPAN_TIMEOUTS";
     static final String LOG_VERSION = "SUANPAN_LOG_VERSION";
+    /** Variable that gives a member a history and a forced log. */
+    static final String ON_DISK = "SUANPAN_ON_DISK";
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberMain.class);
     private static final long TELLING_NS = TimeUnit.MILLISECONDS.toNanos(25);
@@ -52,6 +58,13 @@ final class MemberMain {
 
     static LedgerContext ledger() {
         return new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS);
+    }
+
+    /** Ledger of a member with {@link #ON_DISK}: it has few records in memory. */
+    static LedgerContext ledgerWithHistory() {
+        final LedgerContext ledger = ledger().holds(10_000);
+        MapHistory.configure(ledger, 4_096);
+        return ledger;
     }
 
     /** Arguments: number of the member, all members, directory of this one, and of its media driver. */
@@ -79,13 +92,19 @@ final class MemberMain {
     }
 
     private static ClusterMemberContext context(final String[] arguments) {
-        return new ClusterMemberContext().memberId(Integer.parseInt(arguments[0])).members(MemberAddress.parse(arguments[1], 1))
+        final ClusterMemberContext context = new ClusterMemberContext().memberId(Integer.parseInt(arguments[0]))
+            .members(MemberAddress.parse(arguments[1], 1))
             .directory(Path.of(arguments[2])).timeouts("patient".equals(System.getenv(TIMEOUTS)) ? Timeouts.PATIENT : Timeouts.DEFAULT)
             .logVersion(logVersion()).onTermination(() -> isTerminated = true)
             .network(SlowArchive.network().aeronDirectory(arguments[3]))
             .service(new LedgerServiceContext().ledger(ledger()).snapshots(SNAPSHOTS)
                 .checkpointIntervalNs(TimeUnit.MILLISECONDS.toNanos(500)))
             .journal(new JournalContext().durability(Durability.PROCESS).blockBytes(8 << 20).rollBytes(64 << 20).touchBytes(1 << 20));
+        if (System.getenv(ON_DISK) != null) {
+            context.durability(ClusterDurability.CLUSTER_DISK).service().ledger(ledgerWithHistory()).history(() -> new DiskHistory(
+                new HistoryContext().directory(Path.of(arguments[2], "history")).segmentRows(1_024).filterBytes(16 << 20)));
+        }
+        return context;
     }
 
     private static int logVersion() {
