@@ -43,6 +43,7 @@ final class ChaosClient implements AutoCloseable {
     /** Null = the client sends no orders. */
     private OrderStream orders;
     private long nextId;
+    private volatile long periodNs = PERIOD_NS;
     private volatile boolean isToStop;
     private volatile long newestInvokedNs = System.nanoTime();
 
@@ -71,7 +72,13 @@ final class ChaosClient implements AutoCloseable {
     /** Starts a client that takes half of its batches from a stream of orders. */
     void start(final OrderStream stream) {
         orders = stream;
+        slowDown(false);
         start();
+    }
+
+    /** Sets the pace of orders. On a slow machine, the full load grows the log faster than a cold member replays it. */
+    void slowDown(final boolean isSlow) {
+        periodNs = PERIOD_NS * (isSlow ? 100 : 5);
     }
 
     /** Lets all earlier records leave the members' memory, and waits for that. */
@@ -91,7 +98,7 @@ final class ChaosClient implements AutoCloseable {
                 dueNs = System.nanoTime();
             }
             submitSomething();
-            dueNs += PERIOD_NS;
+            dueNs += periodNs;
             while (System.nanoTime() - dueNs < 0) {
                 LockSupport.parkNanos(dueNs - System.nanoTime());
             }

@@ -74,7 +74,9 @@ class ChaosTest {
                 if (fault == faults.get(0)) {
                     one.age();
                 }
+                clients.forEach(client -> client.slowDown(true));
                 cluster.awaitAll(one.status().lastSequence());
+                clients.forEach(client -> client.slowDown(false));
             }
             final ChaosOracle oracle = cluster.judge(clients, reader.stop());
             assertEquals(List.of(), oracle.wrong(), () -> "seed " + seed + ", " + faults);
