@@ -60,6 +60,8 @@ public enum RuleChange {
     PACKED_LEGS(4, null),
     /** Commands with ids heed the order of their reference. */
     NUMBERS_ARE_ORDERS(4, "reverse can answer ok while its order number stays paid or payable, and a captured number can be paid again"),
+    /** A payment answers {@code exists} if a capture has made it under its id. */
+    PAYMENT_REPEATS_CAPTURE(4, null),
     /** A payment and its declined leg have one next attempt together. Only a declined leg stands for its payment. */
     DECLINE_HAS_ONE_SUCCESSOR(4, "a declined payment can be followed twice, once by its own id and once by that of its leg"),
     /** A fee out of arriving money is no debit, a refund rounds fees up where a cent is lacking, and {@code set_rule} checks more. */

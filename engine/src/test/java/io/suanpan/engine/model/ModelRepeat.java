@@ -51,15 +51,24 @@ final class ModelRepeat {
         return repeat.code() != opening.code() ? EXISTS_WITH_DIFFERENT_CODE : EXISTS;
     }
 
-    static ResultCode compare(final Command repeat, final ModelRecord first, final ModelFeeRules rules) {
+    static ResultCode compare(final Command repeat, final ModelRecord first, final ModelState state) {
         if (first.has(ModelRecord.TOMBSTONE)) {
             return ALREADY_REVERSED;
         }
-        final Operation operation = first.kind() == Operation.TRANSFER && first.rule() != 0 ? Operation.PAY : first.kind();
-        if (repeat.operation() != operation || repeat.flags() != (first.content().flags() & ~TransferFlags.MORE_LEGS)) {
+        final boolean standsForPayment = state.rules() >= 4 && first.kind() == Operation.CAPTURE && first.role() == 0
+            && repeat.operation() != Operation.CAPTURE && first.hasFlag(TransferFlags.HAS_REFERENCE)
+            && (first.id().hi() >> 12 & 15) == 8 && first.id().lo() >>> 62 == 2;
+        final Operation operation = !standsForPayment && first.kind() != Operation.TRANSFER ? first.kind()
+            : first.rule() == 0 ? Operation.TRANSFER : Operation.PAY;
+        int flags = first.content().flags() & ~TransferFlags.MORE_LEGS;
+        if (standsForPayment) {
+            flags &= ~TransferFlags.WHOLE;
+            flags |= operation == Operation.TRANSFER && first.hasFlag(TransferFlags.MORE_LEGS) ? TransferFlags.LINKED : 0;
+        }
+        if (repeat.operation() != operation || repeat.flags() != flags) {
             return EXISTS_WITH_DIFFERENT_FLAGS;
         }
-        if (first.rule() == 0 ? !repeat.rule().isEmpty() : !rules.at(first.rule()).isNamed(repeat.rule())) {
+        if (first.rule() == 0 ? !repeat.rule().isEmpty() : !state.feeRules().at(first.rule()).isNamed(repeat.rule())) {
             return ResultCode.EXISTS_WITH_DIFFERENT_RULE;
         }
         return switch (repeat.operation()) {
@@ -98,7 +107,7 @@ final class ModelRepeat {
         if (!sameAmount(repeat, first)) {
             return EXISTS_WITH_DIFFERENT_AMOUNT;
         }
-        final ResultCode userData = compareUserData(repeat, first, inherits);
+        final ResultCode userData = compareUserData(repeat, first, inherits || first.kind() == Operation.CAPTURE);
         if (userData != null) {
             return userData;
         }

@@ -97,7 +97,7 @@ final class ModelRules {
         if (record.has(ModelRecord.BURNT)) {
             return stamped.alreadyFailed(record.declined());
         }
-        final ResultCode code = ModelRepeat.compare(command, record, state.feeRules());
+        final ResultCode code = ModelRepeat.compare(command, record, state);
         return code == ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT
             ? stamped.decline(code, command.amount(), new Figures(record.content().amount(), 0))
             : answer(stamped, code,

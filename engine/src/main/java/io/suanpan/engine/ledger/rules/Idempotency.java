@@ -5,7 +5,9 @@ import static io.suanpan.engine.command.CommandFrame.ALL;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
+import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
@@ -13,6 +15,7 @@ import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.books.Roles;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -25,6 +28,7 @@ public final class Idempotency {
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int PAY = Operation.PAY.number();
     private static final int HOLD = Operation.HOLD.number();
+    private static final int CAPTURE = Operation.CAPTURE.number();
     private static final int REVERSE = Operation.REVERSE.number();
 
     private final Books books;
@@ -67,8 +71,11 @@ public final class Idempotency {
         }
         final int operation = CommandFrame.operation(buffer, offset);
         final int rule = RecordRows.rule(records.words, at);
-        final int first = rule != FeeRules.NONE && records.kind(at) == TRANSFER ? PAY : records.kind(at);
-        if (first != operation || ((records.flags(at) ^ CommandFrame.flags(buffer, offset)) & ~NOT_COMPARED) != 0) {
+        final boolean isCaptured = Operations.isPayment(operation) && isCapturedPayment(at);
+        final int kind = isCaptured ? TRANSFER : records.kind(at);
+        final int first = rule != FeeRules.NONE && kind == TRANSFER ? PAY : kind;
+        final int flags = isCaptured ? flagsAsPayment(records.flags(at), rule) : records.flags(at);
+        if (first != operation || ((flags ^ CommandFrame.flags(buffer, offset)) & ~NOT_COMPARED) != 0) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         if (CommandFrame.ruleKey(buffer, offset) != (rule == FeeRules.NONE ? 0 : books.feeRules.key(rule))) {
@@ -80,6 +87,20 @@ public final class Idempotency {
         return Operations.isPayment(operation) ? compareFresh(buffer, offset, at)
             : Operations.isOnHold(operation) ? compareOnHold(buffer, offset, at)
             : compareOnOriginal(buffer, offset, at);
+    }
+
+    /** Whether a record is a capture that has taken the id of a payment, or of one of its legs. */
+    private boolean isCapturedPayment(final int at) {
+        final RecordTable records = books.records;
+        return records.kind(at) == CAPTURE && records.role(at) == Roles.NONE && (records.flags(at) & TransferFlags.HAS_REFERENCE) != 0
+            && ReferenceIds.mayBeDerived(records.words[at + RecordTable.ID_HI], records.words[at + RecordTable.ID_LO])
+            && books.rules().has(RuleChange.PAYMENT_REPEATS_CAPTURE);
+    }
+
+    /** The legs of a whole capture stand for those of an {@code entry}, which are linked. */
+    private static int flagsAsPayment(final int flags, final int rule) {
+        return (flags & ~TransferFlags.WHOLE)
+            | (rule == FeeRules.NONE && (flags & TransferFlags.MORE_LEGS) != 0 ? TransferFlags.LINKED : 0);
     }
 
     private ResultCode compareFresh(final UnsafeBuffer buffer, final int offset, final int at) {
@@ -96,7 +117,8 @@ public final class Idempotency {
         if ((records.flags(at) & BALANCING) != 0 ? amount < first : amount != first) {
             return differentAmount(buffer, offset, at);
         }
-        final ResultCode userData = compareUserData(buffer, offset, at);
+        final ResultCode userData = records.kind(at) == CAPTURE ? compareInheritedUserData(buffer, offset, at)
+            : compareUserData(buffer, offset, at);
         if (userData != ResultCode.EXISTS) {
             return userData;
         }
