@@ -3,6 +3,7 @@ package io.suanpan.client;
 import io.suanpan.client.wire.Layout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,8 @@ final class Bridges {
     private static final long PEERS = 1_000;
 
     final UUID setId;
+    /** Payments whose calls in this process wait for their commit, by their token. */
+    final Map<UUID, Crossing.Held> committing = new ConcurrentHashMap<>();
     private final List<SuanpanClient> clients;
     /** Own lock account of each cluster and currency whose accounts are known to exist. */
     private final Set<Long> opened = ConcurrentHashMap.newKeySet();

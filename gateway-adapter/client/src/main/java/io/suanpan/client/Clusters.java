@@ -136,7 +136,45 @@ public final class Clusters {
      * @throws IllegalArgumentException if the order is malformed
      */
     public Outcome execute(final Order order) {
-        return new OrderCall(bridges, coordinator, order).run(patienceNs);
+        order.check();
+        return new OrderCall(bridges, coordinator, order, route(order.payer.owner, size())).run(patienceNs);
+    }
+
+    /**
+     * Gives back all that is left of a payment, with all fees, and declines its number for ever, also if it has not arrived. It waits for a
+     * payment that is under way. A number that no global transaction has tried needs version 4 of the rules.
+     *
+     * @param cluster number of the payer's cluster
+     * @return as {@link #execute}. After a decline nothing is cancelled
+     * @throws IllegalStateException inside a global transaction
+     */
+    public Outcome cancel(final String number, final int cluster) {
+        if (coordinator.current() != null) {
+            throw new IllegalStateException("cancel " + number + " runs in a global transaction, whose rollback would not undo it; "
+                + "call it outside");
+        }
+        return new OrderCall(bridges, coordinator, Order.cancellation(number), cluster).run(patienceNs);
+    }
+
+    /**
+     * Reads the state of a payment that a global transaction has tried. {@link OrderRecord#read} has that of any other.
+     *
+     * @param cluster number of the payer's cluster
+     * @throws UnansweredException if the cluster does not answer
+     */
+    public Optional<CrossingRecord> readCrossing(final String number, final int cluster) {
+        return CrossingRecord.read(bridges.client(cluster), cluster, Order.checked("number", number));
+    }
+
+    /**
+     * Finds the id of a refund that {@link #execute} has made of a payment.
+     *
+     * @param cluster number of the payer's cluster
+     * @throws UnansweredException if the cluster does not answer, or the refund is under way
+     */
+    public Optional<UUID> findRefund(final String number, final String paymentNumber, final int cluster) {
+        return CrossingRecord.refund(bridges.client(cluster), cluster, Order.checked("number", number),
+            Order.checked("paymentNumber", paymentNumber));
     }
 
     /**

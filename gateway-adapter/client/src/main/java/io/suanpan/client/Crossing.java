@@ -2,6 +2,7 @@ package io.suanpan.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
@@ -95,6 +96,12 @@ final class Crossing {
     void confirm(final Bridges bridges) {
         final List<Integer> clusters = new ArrayList<>(peers);
         clusters.add(home);
+        final Held known = bridges.committing.get(token);
+        if (known != null && known.isFresh() && clusters.stream().allMatch(cluster -> succeeds(bridges.client(cluster),
+            commands(cluster, known.holds.get(cluster).size(), postingId(token, cluster, 1))))) {
+            known.isPosted = true;
+            return;
+        }
         final List<Transfer> holds = new ArrayList<>();
         boolean isMissing = false;
         for (final int cluster : clusters) {
@@ -120,7 +127,7 @@ final class Crossing {
             throw new IllegalStateException("order " + number + " is committed, but somebody has released its hold in cluster " + home);
         }
         for (int i = 0; i < clusters.size(); i++) {
-            post(bridges.client(clusters.get(i)), clusters.get(i), holds.get(i));
+            post(bridges.client(clusters.get(i)), clusters.get(i), Records.legs(holds.get(i)).size());
         }
     }
 
@@ -166,18 +173,18 @@ final class Crossing {
     }
 
     /** A declined posting burns its id. So after a decline only dry runs are sent, until an operator has removed the cause. */
-    private void post(final SuanpanClient client, final int cluster, final Transfer hold) {
-        if (turn == null && succeeds(client, commands(cluster, hold, postingId(token, cluster, 1)))) {
+    private void post(final SuanpanClient client, final int cluster, final int holds) {
+        if (turn == null && succeeds(client, commands(cluster, holds, postingId(token, cluster, 1)))) {
             return;
         }
         final Records.Found posting = posting(client, token, cluster);
         if (posting.record.result() == Reason.OK) {
             return;
         }
-        final List<Command> dry = commands(cluster, hold, posting.id);
+        final List<Command> dry = commands(cluster, holds, posting.id);
         dry.forEach(Command::dryRun);
         final Outcome judged = Records.answered(client.execute(Chain.of(dry)));
-        if (!(judged.status() == Outcome.Status.SUCCEEDED && succeeds(client, commands(cluster, hold, posting.id)))
+        if (!(judged.status() == Outcome.Status.SUCCEEDED && succeeds(client, commands(cluster, holds, posting.id)))
             && posting(client, token, cluster).record.result() != Reason.OK) {
             throw new IllegalStateException("order " + number + " is committed, but cluster " + cluster + " declines it: " + judged.text()
                 + "; remove the cause, and the coordinator will finish it");
@@ -188,12 +195,12 @@ final class Crossing {
         return Records.answered(client.execute(Chain.of(chain))).status() == Outcome.Status.SUCCEEDED;
     }
 
-    private List<Command> commands(final int cluster, final Transfer hold, final UUID id) {
+    private List<Command> commands(final int cluster, final int holds, final UUID id) {
         final List<Command> chain = new ArrayList<>();
         if (turn == null) {
             final Command capture = Command.capture(holdId(cluster)).id(id).reference(number);
             final boolean hasRule = rule != null && (cluster != home || peers.isEmpty());
-            chain.add(hasRule ? capture.rule(rule) : Records.legs(hold).size() > 1 ? capture.whole() : capture);
+            chain.add(hasRule ? capture.rule(rule) : holds > 1 ? capture.whole() : capture);
             return chain;
         }
         chain.add(Command.reverse(holdId(cluster)).id(UUID.randomUUID()).reference(number));
@@ -203,5 +210,24 @@ final class Crossing {
             chain.add(Command.capture(claim).id(UUID.randomUUID()));
         }
         return chain;
+    }
+
+    /** Holds that this process has just made, by cluster. Their confirm need not read them, and their call need not read its outcome. */
+    static final class Held {
+        /** Later an operator may have released the claim, and no other cluster must post then. */
+        private static final long FRESH_NS = 2_000_000_000L;
+
+        volatile boolean isPosted;
+
+        private final Map<Integer, List<Command>> holds;
+        private final long madeNs = System.nanoTime();
+
+        Held(final Map<Integer, List<Command>> holds) {
+            this.holds = holds;
+        }
+
+        private boolean isFresh() {
+            return System.nanoTime() - madeNs < FRESH_NS;
+        }
     }
 }

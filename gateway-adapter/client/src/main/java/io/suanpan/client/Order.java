@@ -28,6 +28,8 @@ public final class Order {
     int code;
     String rule;
     long amount;
+    /** Whether this refund ends its payment for ever. It has that number, and nothing else. */
+    boolean isCancellation;
 
     private Order(final String number, final String paymentNumber) {
         this.number = checked("number", number);
@@ -46,6 +48,12 @@ public final class Order {
     /** Begins a refund with a number of its own. It needs the payer of the payment. */
     public static Order refund(final String number, final String paymentNumber) {
         return new Order(number, checked("paymentNumber", paymentNumber));
+    }
+
+    static Order cancellation(final String number) {
+        final Order order = new Order(number, number);
+        order.isCancellation = true;
+        return order;
     }
 
     static String checked(final String name, final String text) {
@@ -110,6 +118,9 @@ public final class Order {
 
     /** Hash of the content, by which a repeat is told from another order with the same number. Stored in ledgers: never change it. */
     long fingerprint() {
+        if (isCancellation) {
+            return 0;
+        }
         final StringJoiner text = new StringJoiner("\n").add(payer.toString());
         text.add(isRefund() ? paymentNumber + "\t" + amount : ledger + "\t" + code + "\t" + (rule == null ? "" : rule));
         payees.forEach(payee -> text.add(payee.toString()));

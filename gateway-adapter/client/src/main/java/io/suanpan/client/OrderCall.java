@@ -16,6 +16,10 @@ import java.util.concurrent.locks.LockSupport;
  * no next attempt after a claim that was released. The attempts after a rollback therefore have ids that follow from that claim.
  */
 final class OrderCall {
+    /** Operation in the ids of the attempts to cancel a crossing. Ledgers store them. */
+    static final String CANCELLATION = "crossing cancellation";
+
+    private static final int RULES_WITH_ORDERS = 4;
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Result of a step after which the ledger must be asked again. */
@@ -32,14 +36,15 @@ final class OrderCall {
     /** Token of the last try; null = there was none. */
     private UUID token;
     private Outcome tried;
+    /** Last try, if all holds of its payment were made in a transaction of this call; otherwise null. */
+    private Crossing.Held ready;
     private String obstacle;
 
-    OrderCall(final Bridges bridges, final Coordinator coordinator, final Order order) {
-        order.check();
+    OrderCall(final Bridges bridges, final Coordinator coordinator, final Order order, final int home) {
         this.bridges = bridges;
         this.coordinator = coordinator;
         this.order = order;
-        this.home = Clusters.route(order.payer.owner, bridges.size());
+        this.home = home;
         this.client = bridges.client(home);
         this.outer = coordinator.current();
     }
@@ -50,7 +55,15 @@ final class OrderCall {
 
     /** Finds the attempt of a number that is made, is under way, or comes next. */
     static Records.Found attempt(final SuanpanClient client, final String operation, final String number) {
-        final Records.Found first = Records.first(client, attempt -> DerivedIds.of(operation, number, attempt), Records::isBurnt);
+        return afterRollbacks(client, afterDeclines(client, operation, number));
+    }
+
+    /** Finds the first attempt that was not declined. Only this one counts for the ledger's own order. */
+    static Records.Found afterDeclines(final SuanpanClient client, final String operation, final String number) {
+        return Records.first(client, attempt -> DerivedIds.of(operation, number, attempt), Records::isBurnt);
+    }
+
+    static Records.Found afterRollbacks(final SuanpanClient client, final Records.Found first) {
         if (!isRolledBack(first.record)) {
             return first;
         }
@@ -68,9 +81,11 @@ final class OrderCall {
                     return Outcome.missing(true, obstacle);
                 }
                 LockSupport.parkNanos(pauseNs);
-                outcome = step();
+                outcome = order.isCancellation ? cancel() : step();
             }
-            return outcome;
+            // A caller would ship the order after a repeat.
+            return outcome.reason() == Reason.EXISTS && !order.isRefund() && isCancelled()
+                ? Outcome.declined(Reason.ALREADY_REVERSED, 0, 0) : outcome;
         } catch (final UnansweredException e) {
             return Outcome.missing(true, e.getMessage());
         }
@@ -91,7 +106,7 @@ final class OrderCall {
     private Outcome step() {
         final Records.Found attempt = attempt(client, order.isRefund() ? "refund" : "entry", order.number);
         final Transfer record = attempt.record;
-        if (record.result() == Reason.ALREADY_REVERSED) {
+        if (Records.isBlocked(record)) {
             return Outcome.declined(Reason.ALREADY_REVERSED, 0, 0);
         }
         if (record.result() == Reason.OK) {
@@ -101,6 +116,35 @@ final class OrderCall {
             return refund(attempt.id);
         }
         return isDirectPayment() ? pay(attempt.id, attempt.previous) : payGlobally(attempt);
+    }
+
+    private boolean isCancelled() {
+        return CrossingRecord.read(client, home, order.number).map(CrossingRecord::state).orElseGet(() -> {
+            final OrderRecord known = client.rulesVersion() < RULES_WITH_ORDERS ? null : client.execute(OrderRecord.read(order.number));
+            return known == null ? null : known.state();
+        }) == OrderState.CANCELLED;
+    }
+
+    /** The ledger cancels a number that has never had a claim. Otherwise this blocks its next attempt, or refunds its payment. */
+    private Outcome cancel() {
+        final Records.Found first = afterDeclines(client, "entry", order.number);
+        if (!Crossing.isHold(first.record)) {
+            if (turn(first).record.isOpen()) {
+                return again("a refund of " + order.number + " is under way; suanpan holds lists it");
+            }
+            final Outcome outcome = client.execute(OrderCommand.cancel(order.number));
+            return outcome.reason() == Reason.ORDER_NEEDS_IDS && Crossing.isHold(afterDeclines(client, "entry", order.number).record)
+                ? again("another call has order " + order.number) : outcome;
+        }
+        final Records.Found payment = afterRollbacks(client, first);
+        if (payment.record.result() == Reason.NOT_FOUND) {
+            return unlessOvertaken(client.execute(Records.block(payment.id)), payment.id);
+        }
+        if (Records.isBlocked(payment.record)) {
+            return Outcome.succeeded(Reason.EXISTS, payment.id);
+        }
+        final Records.Found attempt = attempt(client, CANCELLATION, order.number);
+        return attempt.record.result() == Reason.OK ? known(attempt) : refund(attempt.id);
     }
 
     /** Answers for a number that has a record. */
@@ -113,7 +157,7 @@ final class OrderCall {
             }
             return again("order " + order.number + " is under way in a global transaction; suanpan holds lists it");
         }
-        if (record.kind().equals("transfer") && !order.isRefund() && isLocal()) {
+        if (Records.isPosting(record) && !order.isRefund() && isLocal()) {
             return client.execute(direct(attempt.id, attempt.previous)); // the id exists, so the ledger only compares
         }
         if (record.userData64() != order.fingerprint()) {
@@ -171,16 +215,24 @@ final class OrderCall {
         return globally(attempt, holds, null, null);
     }
 
+    /** Finds the turn of a payment's refunds that is taken, or comes next. */
+    private Records.Found turn(final Records.Found payment) {
+        return Records.first(client, number -> DerivedIds.of("crossing turn", payment.id.toString(), number),
+            record -> record.result() != Reason.NOT_FOUND && !record.isOpen());
+    }
+
     private Outcome refund(final UUID id) {
         final Records.Found payment = attempt(client, "entry", order.paymentNumber);
         if (Crossing.isHold(payment.record) && payment.record.isOpen()) {
             return again("the payment " + order.paymentNumber + " is under way in a global transaction");
         }
-        if (payment.record.result() != Reason.OK || !(Crossing.isHold(payment.record) || payment.record.kind().equals("transfer"))) {
+        if (!Crossing.isHold(payment.record) && !Records.isPosting(payment.record)) {
+            if (order.isCancellation) {
+                return again("order " + order.number + " was just rolled back");
+            }
             return Outcome.declined(Reason.ORIGINAL_NOT_FOUND, 0, 0);
         }
-        final Records.Found turn = Records.first(client, number -> DerivedIds.of("crossing turn", payment.id.toString(), number),
-            record -> record.result() != Reason.NOT_FOUND && !record.isOpen());
+        final Records.Found turn = turn(payment);
         if (turn.record.isOpen()) {
             return again("another refund of " + order.paymentNumber + " is under way; suanpan holds lists it");
         }
@@ -197,6 +249,9 @@ final class OrderCall {
         chain.add(Bridges.lock(ledger, home).id(turn.id).userData128(UUID.randomUUID()));
         chain.add(Command.release(turn.id).id(UUID.randomUUID()));
         Refund.commands(plan.lines, home, id, order.number).forEach(refund -> chain.add(refund.userData64(order.fingerprint())));
+        if (plan.lines.isEmpty()) { // a cancellation that has nothing to give back
+            chain.add(Records.block(id));
+        }
         final Outcome outcome = client.execute(Chain.of(chain));
         return outcome.status() == Outcome.Status.SUCCEEDED ? Outcome.succeeded(Reason.OK, id) : unlessOvertaken(outcome, id, turn.id);
     }
@@ -206,6 +261,7 @@ final class OrderCall {
         final UUID turn) {
         tried = null;
         token = null;
+        ready = null;
         final Runnable work = () -> {
             final UUID own = Crossing.token(coordinator.current());
             final Crossing crossing = new Crossing(order.number, home, attempt.id, own);
@@ -221,6 +277,10 @@ final class OrderCall {
             if (tried.status() != Outcome.Status.SUCCEEDED && outer == null) {
                 throw new UnansweredException(tried.text()); // rolls back
             }
+            if (outer == null && plan == null) {
+                ready = new Crossing.Held(holds);
+                bridges.committing.put(own, ready);
+            }
         };
         try {
             if (outer != null) {
@@ -235,6 +295,13 @@ final class OrderCall {
             if (tried == null) {
                 return Outcome.missing(token != null, (token == null ? "the coordinator has failed: " : "") + e.getMessage());
             }
+        } finally {
+            if (ready != null) {
+                bridges.committing.remove(token);
+            }
+        }
+        if (ready != null && ready.isPosted) {
+            return tried;
         }
         // The coordinator's answer does not tell a commit from a rollback after a timeout. The claim does.
         return tried.status() == Outcome.Status.SUCCEEDED ? again("the coordinator has not finished order " + order.number) : tried;

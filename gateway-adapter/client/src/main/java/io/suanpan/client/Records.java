@@ -55,6 +55,24 @@ final class Records {
         return record.result() == Reason.DECLINED;
     }
 
+    /** Command that takes an id and moves no money. A reversal of that id would release a claim that has just arrived. */
+    static Command block(final UUID id) {
+        return Command.reverse(DerivedIds.of("crossing block", id.toString(), 1)).id(id);
+    }
+
+    static boolean isBlocked(final Transfer record) {
+        return record.result() == Reason.ALREADY_REVERSED || record.reversed().equals("tombstone");
+    }
+
+    static boolean isPosting(final Transfer record) {
+        return record.result() == Reason.OK && (record.kind().equals("transfer") || record.kind().equals("capture"));
+    }
+
+    /** Legs of a payment without the fees of its rule. */
+    static List<Transfer> sales(final Transfer payment) {
+        return payment.legs().rule() == null ? legs(payment) : legs(payment).subList(0, 1);
+    }
+
     /** All legs of a record, also if it has only one. */
     static List<Transfer> legs(final Transfer record) {
         return whole(record.legs()).isEmpty() ? Collections.singletonList(record) : record.legs();

@@ -1,6 +1,7 @@
 package io.suanpan.client;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -30,6 +31,10 @@ final class Refund {
         this.bridges = bridges;
         this.home = home;
         read(payment);
+        if (order.isCancellation) {
+            shares.forEach(this::undo);
+            return;
+        }
         shares.removeIf(share -> share.paid.debitAccountId() != order.payer.accountId);
         if (shares.isEmpty()) {
             decline = Outcome.declined(Reason.ORIGINAL_NOT_FOUND, 0, 0);
@@ -61,17 +66,17 @@ final class Refund {
         final UUID token = payment.userData128();
         final Transfer posted = Crossing.isHold(payment) ? posting(token, home) : payment;
         final Map<Integer, Iterator<Transfer>> received = new HashMap<>();
-        final Map<Integer, Boolean> rules = new HashMap<>();
-        rules.put(home, posted.legs().rule() != null);
-        for (final Transfer leg : rules.get(home) ? Records.legs(posted).subList(0, 1) : Records.legs(posted)) {
+        final Map<Integer, Transfer> postings = new HashMap<>();
+        postings.put(home, posted);
+        for (final Transfer leg : Records.sales(posted)) {
             final int peer = Bridges.peer(leg.creditAccountId());
             if (peer != 0 && !received.containsKey(peer)) {
                 final Transfer there = posting(token, peer);
                 received.put(peer, Records.legs(there).iterator());
-                rules.put(peer, there.legs().rule() != null);
+                postings.put(peer, there);
             }
             final int cluster = peer == 0 ? home : peer;
-            shares.add(new Share(leg, cluster, peer == 0 ? leg : received.get(peer).next(), rules.get(cluster)));
+            shares.add(new Share(leg, cluster, peer == 0 ? leg : received.get(peer).next(), postings.get(cluster).legs()));
         }
     }
 
@@ -100,38 +105,66 @@ final class Refund {
             decline = Outcome.declined(Reason.EXCEEDS_ORIGINAL_AMOUNT, amount, share.left());
             return;
         }
-        if (share.cluster != home) {
-            reserve(new Line(home, share.paid.id(), amount, false), share.paid);
-        }
-        reserve(new Line(share.cluster, share.received.id(), amount, hasFees), share.received);
-    }
-
-    /** A payee returns the fees only when it has got them back. So each account reserves what it loses in all, by a dry run. */
-    private void reserve(final Line line, final Transfer original) {
-        lines.add(line);
         final Map<Long, Long> losses = new LinkedHashMap<>();
-        losses.put(original.creditAccountId(), line.amount);
-        if (line.hasFees) {
+        losses.put(share.received.creditAccountId(), amount);
+        final Line line = new Line(share.cluster, share.received.id(), amount, hasFees);
+        if (hasFees) {
             final Outcome dry = Records.answered(bridges.client(line.cluster).execute(line.command().id(UUID.randomUUID()).dryRun()));
             if (dry.status() == Outcome.Status.DECLINED) {
                 decline = dry;
                 return;
             }
-            Records.whole(dry.legs()).stream().skip(1).forEach(fee -> {
-                losses.merge(fee.debitAccountId(), fee.amount(), Long::sum);
-                losses.merge(fee.creditAccountId(), -fee.amount(), Long::sum);
-            });
+            Records.whole(dry.legs()).stream().skip(1).forEach(fee -> move(losses, fee, fee.amount()));
         }
+        reserve(share, line, losses);
+    }
+
+    /** Gives back all that is left of a share and of each fee, the last fee first. A proportional refund would leave the kept fees. */
+    private void undo(final Share share) {
+        final Map<Long, Long> losses = new LinkedHashMap<>();
+        losses.put(share.received.creditAccountId(), share.left());
+        for (int i = share.fees.size() - 1; i >= 0; i--) {
+            final Transfer fee = share.fees.get(i);
+            if (fee.refunded() < fee.amount()) {
+                lines.add(new Line(share.cluster, fee.id(), fee.amount() - fee.refunded(), false));
+                move(losses, fee, fee.refunded() - fee.amount());
+            }
+        }
+        if (share.left() > 0 || losses.size() > 1) {
+            reserve(share, new Line(share.cluster, share.received.id(), share.left(), false), losses);
+        }
+    }
+
+    private static void move(final Map<Long, Long> losses, final Transfer between, final long amount) {
+        losses.merge(between.debitAccountId(), amount, Long::sum);
+        losses.merge(between.creditAccountId(), -amount, Long::sum);
+    }
+
+    /** A payee returns the fees only when it has got them back. So each account reserves what it loses in all. */
+    private void reserve(final Share share, final Line line, final Map<Long, Long> losses) {
+        final Transfer original = share.received;
+        if (share.cluster != home) {
+            lines.add(new Line(home, share.paid.id(), line.amount, false));
+            hold(home, share.paid, share.paid.creditAccountId(), share.paid.debitAccountId(), line.amount);
+        }
+        lines.add(line);
         losses.remove(original.debitAccountId());
-        long open = line.amount; // rounding can let an account gain, so that the losses are more
+        long open = line.amount; // the holds on a bridge have exactly this sum; further losses are the gain of an account
         for (final Map.Entry<Long, Long> loss : losses.entrySet()) {
             final long held = Math.max(0, Math.min(open, loss.getValue()));
             open -= held;
             if (held > 0 || loss.getKey() == original.creditAccountId()) {
-                holds.computeIfAbsent(line.cluster, cluster -> new ArrayList<>()).add(Command.hold().debitAccountId(loss.getKey())
-                    .creditAccountId(original.debitAccountId()).amount(held).ledger(original.ledger()).code(original.code()));
+                hold(line.cluster, original, loss.getKey(), original.debitAccountId(), held);
+            }
+            if (loss.getValue() > held && loss.getKey() != original.creditAccountId()) {
+                hold(line.cluster, original, loss.getKey(), original.creditAccountId(), loss.getValue() - held);
             }
         }
+    }
+
+    private void hold(final int cluster, final Transfer original, final long from, final long to, final long amount) {
+        holds.computeIfAbsent(cluster, key -> new ArrayList<>())
+            .add(Command.hold().debitAccountId(from).creditAccountId(to).amount(amount).ledger(original.ledger()).code(original.code()));
     }
 
     /** Refund of one leg. */
@@ -160,12 +193,14 @@ final class Refund {
         final int cluster;
         final Transfer received;
         final boolean hasRule;
+        final List<Transfer> fees;
 
-        Share(final Transfer paid, final int cluster, final Transfer received, final boolean hasRule) {
+        Share(final Transfer paid, final int cluster, final Transfer received, final Legs all) {
             this.paid = paid;
             this.cluster = cluster;
             this.received = received;
-            this.hasRule = hasRule;
+            this.hasRule = all.rule() != null;
+            this.fees = hasRule && !all.isEmpty() ? all.subList(1, all.size()) : Collections.emptyList();
         }
 
         long left() {

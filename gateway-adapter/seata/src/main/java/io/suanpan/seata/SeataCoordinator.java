@@ -24,6 +24,7 @@ import org.apache.seata.tm.api.GlobalTransactionContext;
  */
 public final class SeataCoordinator implements Coordinator {
     private static final int DEFAULT_TIMEOUT_MS = 60_000;
+    private static final int SECOND_PHASES = 64;
     private static final Pattern ADDRESSES = Pattern.compile("[^\\s;,]+:\\d{1,5}(;[^\\s;,]+:\\d{1,5})*");
     /** Seata joins the names of resources with commas, and stores 256 characters. */
     private static final Pattern RESOURCE = Pattern.compile("[ -~&&[^,]]{1,256}");
@@ -63,6 +64,9 @@ public final class SeataCoordinator implements Coordinator {
         System.setProperty("registry.type", "file");
         System.setProperty("service.vgroupMapping." + group, "default");
         System.setProperty("service.default.grouplist", address);
+        // A second phase waits for ledgers, so Seata's two threads for each core would limit the rate.
+        System.getProperties().putIfAbsent("transport.threadFactory.workerThreadSize",
+            Integer.toString(Math.max(SECOND_PHASES, 2 * Runtime.getRuntime().availableProcessors())));
         try {
             TMClient.init(applicationId, group);
             RMClient.init(applicationId, group);

@@ -1,7 +1,9 @@
 package io.suanpan.spring;
 
 import io.suanpan.client.Coordinator;
+import io.suanpan.client.CrossingRecord;
 import io.suanpan.client.Order;
+import io.suanpan.client.OrderState;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
@@ -10,6 +12,7 @@ import io.suanpan.spring.Movement.Kind;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,7 +52,8 @@ final class ClusterWallets extends LedgerWallets {
         for (int cluster = 1; cluster <= set.clusters.size(); cluster++) {
             Optional<UUID> paid = set.wallets(cluster).resolvePayment(number);
             if (paid.isPresent() && new Accounts(set.client(cluster)).read(Transfer.read(paid.get())).kind().equals("hold")) {
-                paid = crossing(number, cluster); // the hold of a crossing has the payment's id, whatever becomes of it
+                // The hold of a crossing has the payment's id, whatever becomes of it.
+                paid = payment(number, cluster).filter(order -> order.state() != OrderState.CANCELLED).map(WalletOrder::id);
             }
             if (paid.isPresent()) {
                 return paid;
@@ -61,19 +65,27 @@ final class ClusterWallets extends LedgerWallets {
     @Override
     public Optional<WalletOrder> findPayment(final String number) {
         // A cancellation is in every cluster, but the payer's can have declined it.
-        return all().map(part -> part.findPayment(number)).filter(Optional::isPresent).map(Optional::get)
+        return all().map(cluster -> payment(number, cluster)).filter(Optional::isPresent).map(Optional::get)
             .max(Comparator.comparingLong(WalletOrder::paid));
     }
 
     @Override
     public Optional<UUID> findRefund(final String number, final String paymentNumber) {
-        return all().map(part -> part.findRefund(number, paymentNumber)).filter(Optional::isPresent).map(Optional::get).findFirst();
+        return all().map(cluster -> crossing(paymentNumber, cluster).isPresent()
+            ? ask(() -> set.clusters.findRefund(number, paymentNumber, cluster)) : set.wallets(cluster).findRefund(number, paymentNumber))
+            .filter(Optional::isPresent).map(Optional::get).findFirst();
     }
 
     @Override
     public void cancelPayment(final String number) {
-        findPayment(number); // refuses a crossing
-        all().forEach(part -> part.cancelPayment(number));
+        requireNoTransaction(number);
+        all().forEach(cluster -> {
+            if (crossing(number, cluster).isPresent()) {
+                WalletOrders.requireCancelled(number, set.clusters.cancel(number, cluster));
+            } else {
+                set.wallets(cluster).cancelPayment(number);
+            }
+        });
     }
 
     @Override
@@ -84,13 +96,14 @@ final class ClusterWallets extends LedgerWallets {
     @Override
     Receipt move(final Movement movement) {
         final int home = set.number(movement.wallet);
-        final boolean crosses = movement.kind == Kind.REFUND ? crossing(movement.paymentNumber, home).isPresent()
+        final boolean crosses = movement.kind == Kind.REFUND
+            ? ask(() -> set.clusters.findCrossing(movement.paymentNumber, home)).isPresent()
             : movement.shares.stream().anyMatch(share -> set.number(placed(movement, share)) != home);
         return crosses ? counters.count(() -> cross(movement)) : set.wallets(home).move(movement);
     }
 
-    private Stream<LedgerWallets> all() {
-        return IntStream.rangeClosed(1, set.clusters.size()).mapToObj(set::wallets);
+    private Stream<Integer> all() {
+        return IntStream.rangeClosed(1, set.clusters.size()).boxed();
     }
 
     private IntStream places(final Wallet wallet) {
@@ -102,9 +115,25 @@ final class ClusterWallets extends LedgerWallets {
         return share.wallet.kind() == Wallet.FEES || share.wallet.kind() == Wallet.OUTSIDE ? movement.wallet : share.wallet;
     }
 
-    private Optional<UUID> crossing(final String number, final int cluster) {
+    private Optional<WalletOrder> payment(final String number, final int cluster) {
+        final CrossingRecord found = crossing(number, cluster).orElse(null);
+        if (found == null) {
+            return set.wallets(cluster).findPayment(number);
+        }
+        if (found.state() == OrderState.AUTHORIZED) {
+            throw new OutcomeUnknownException("a global transaction is working on pay " + number, null);
+        }
+        return found.state() == OrderState.DECLINED ? Optional.empty()
+            : Optional.of(new WalletOrder(found.id(), found.state(), found.paid(), found.refunded()));
+    }
+
+    private Optional<CrossingRecord> crossing(final String number, final int cluster) {
+        return ask(() -> set.clusters.readCrossing(number, cluster));
+    }
+
+    private static <T> T ask(final Supplier<T> read) {
         try {
-            return set.clusters.findCrossing(number, cluster);
+            return read.get();
         } catch (final UnansweredException e) {
             throw new OutcomeUnknownException(e.getMessage(), e);
         }

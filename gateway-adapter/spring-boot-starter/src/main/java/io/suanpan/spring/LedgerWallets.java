@@ -160,11 +160,7 @@ class LedgerWallets implements WalletOperations {
 
     @Override
     public void cancelPayment(final String number) {
-        Movement.checked("number", number);
-        if (isInTransaction() || isInBranch() || GlobalTransactions.xid() != null) {
-            throw new IllegalStateException("cancel " + number + " runs in a transaction, whose rollback would not undo it; "
-                + "call it outside");
-        }
+        requireNoTransaction(Movement.checked("number", number));
         requireDecided(number);
         if (outbox == null) {
             postings.orders.cancel(number);
@@ -199,6 +195,13 @@ class LedgerWallets implements WalletOperations {
             throw WalletPostings.declined(movement, Reason.ALREADY_REVERSED);
         }
         return receipt;
+    }
+
+    void requireNoTransaction(final String cancelled) {
+        if (isInTransaction() || isInBranch() || GlobalTransactions.xid() != null) {
+            throw new IllegalStateException("cancel " + cancelled + " runs in a transaction, whose rollback would not undo it; "
+                + "call it outside");
+        }
     }
 
     private void requireDecided(final String number) {

@@ -39,6 +39,15 @@ final class WalletOrders {
         return !record.status().isEmpty();
     }
 
+    static void requireCancelled(final String number, final Outcome outcome) {
+        if (outcome.status() == Outcome.Status.DECLINED) {
+            throw new WalletDeclinedException("cancel " + number, outcome.reason());
+        }
+        if (outcome.status() != Outcome.Status.SUCCEEDED) {
+            throw new OutcomeUnknownException(outcome.text(), null);
+        }
+    }
+
     Optional<WalletOrder> payment(final String number) {
         final Attempts attempts = new Attempts(accounts, number);
         final Attempt attempt = attempts.find(Kind.PAY, false);
@@ -47,9 +56,12 @@ final class WalletOrders {
         }
         final Transfer first = attempts.record(attempt.id);
         final OrderRecord order = attempt.id.equals(attempt.lock) ? null : accounts.order(number);
-        if (isCrossing(first) || (isHold(first) && order == null)) {
-            throw new IllegalStateException("pay " + number + " crosses clusters, or has holds of another program, so the ledger has no "
-                + "state for it; use resolvePayment and refundAll");
+        if (isCrossing(first)) {
+            throw new OutcomeUnknownException("pay " + number + " has just begun to cross clusters", null);
+        }
+        if (isHold(first) && order == null) {
+            throw new IllegalStateException("pay " + number + " has holds of another program, so the ledger has no state for it; "
+                + "use resolvePayment and refundAll");
         }
         if (order != null && order.state() != OrderState.DECLINED) {
             return Optional.of(new WalletOrder(attempt.id, order.state(), order.captured(), order.refunded()));
@@ -79,15 +91,11 @@ final class WalletOrders {
         final Attempt attempt = new Attempts(accounts, number).find(Kind.PAY, false);
         final Outcome outcome = attempt.id.equals(attempt.lock) ? null : accounts.read(OrderCommand.cancel(number));
         if (outcome == null || outcome.reason() == Reason.ORDER_NEEDS_IDS) {
+            payment(number); // throws if a crossing has just taken the number
             throw new IllegalStateException("number: " + number + " is no order of a payment, for example because a top-up has it too; "
                 + "nothing is cancelled. Use resolvePayment and refundAll");
         }
-        if (outcome.status() == Outcome.Status.DECLINED) {
-            throw new WalletDeclinedException("cancel " + number, outcome.reason());
-        }
-        if (outcome.status() != Outcome.Status.SUCCEEDED) {
-            throw new OutcomeUnknownException(outcome.text(), null);
-        }
+        requireCancelled(number, outcome);
         return payments(accounts.order(number)).stream().map(id -> accounts.read(Transfer.read(id)))
             .flatMap(first -> first.legs().isEmpty() ? Stream.of(first) : first.legs().stream()).collect(Collectors.toList());
     }

@@ -13,6 +13,7 @@ import io.suanpan.client.Clusters;
 import io.suanpan.client.Command;
 import io.suanpan.client.Coordinator;
 import io.suanpan.client.Fee;
+import io.suanpan.client.OrderState;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.ring.Await;
@@ -107,7 +108,7 @@ class ClusterWalletsTest {
                 () -> database.executeWithoutResult(status -> OutboxTest.rollBack(nested, () -> wallets.pay("E", bob, share(shop, 1)))));
             two.client().execute(Command.setRule("top", Fee.to(fees.accountId(), 2).fixed(1).onTop()));
             assertRefused("fee on top", () -> wallets.payByRule("F", bob, shop, Amount.minor(5), "top"));
-            assertRefused("crosses clusters", () -> wallets.cancelPayment("A"));
+
             wallets.pay("G", bob, share(erin, 3));
             wallets.cancelPayment("G");
             assertEquals("CANCELLED, paid 3, refunded 3", wallets.findPayment("G").orElseThrow().toString());
@@ -124,6 +125,36 @@ class ClusterWalletsTest {
             assertEquals(0, wallets.balance(fees).balance());
             assertTrue(BridgeReport.read(clients).mirrors());
             assertEquals("UP", new HealthCheck(spring.getBean(Ledgers.class)).status);
+        }
+    }
+
+    @Test
+    void shouldFindAndCancelACrossing() {
+        try (AnnotationConfigApplicationContext spring = start(null, list(one, two))) {
+            final WalletOperations wallets = spring.getBean(WalletOperations.class);
+            final Wallet payer = wallets.open("alice", Wallet.USER, "CNY");
+            final Wallet erin = wallets.open("erin", Wallet.MERCHANT, "CNY");
+            wallets.credit("T", payer, Amount.minor(100));
+            coordinator.run("rolls back", () -> {
+                wallets.pay("B", payer, share(erin, 5));
+                assertThrows(OutcomeUnknownException.class, () -> wallets.findPayment("B"));
+                coordinator.rollBack(coordinator.current());
+            });
+            assertEquals(Optional.empty(), wallets.findPayment("B"));
+            wallets.pay("A", payer, share(erin, 5));
+            assertEquals(Optional.of(wallets.refund("R", "A", payer, share(erin, 2)).id()), wallets.findRefund("R", "A"));
+            wallets.debit("payout", erin, Amount.minor(1));
+            assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.cancelPayment("A"));
+            assertEquals("PARTLY_REFUNDED, paid 5, refunded 2", wallets.findPayment("A").orElseThrow().toString());
+            wallets.credit("back", erin, Amount.minor(1));
+            for (final String number : List.of("A", "B", "A", "B")) {
+                wallets.cancelPayment(number);
+                assertEquals(OrderState.CANCELLED, wallets.findPayment(number).orElseThrow().state());
+                assertEquals(Optional.empty(), wallets.resolvePayment(number));
+                assertDeclined(Reason.ALREADY_REVERSED, () -> wallets.pay(number, payer, share(erin, 5)));
+            }
+            two.assertAvailable(payer.accountId(), 100);
+            one.assertBalance(erin.accountId(), 0);
         }
     }
 

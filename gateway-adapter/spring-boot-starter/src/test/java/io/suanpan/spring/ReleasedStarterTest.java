@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.suanpan.client.BridgeReport;
+import io.suanpan.client.Clusters;
+import io.suanpan.client.Command;
+import io.suanpan.client.Coordinator;
+import io.suanpan.client.Fee;
+import io.suanpan.client.Order;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.stream.Campaign;
@@ -20,10 +26,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import javax.tools.ToolProvider;
@@ -110,6 +118,35 @@ class ReleasedStarterTest {
         runBeside("5dd34a37");
     }
 
+    @Test
+    @SuppressWarnings("unchecked")
+    void shouldCrossAndCancelBesideTheReleasedClient() throws Exception {
+        try (TestLedger one = TestLedger.open(); TestLedger two = TestLedger.open();
+            URLClassLoader loader = compile(released("5dd34a37"), "client", "client")) {
+            final List<SuanpanClient> clients = List.of(one.client(), two.client());
+            Clusters.create(clients);
+            for (final SuanpanClient client : clients) {
+                List.of(1, 2).forEach(id -> client.execute(Command.openAccount(id).ledger(156).code(1)));
+                client.execute(Command.setRule("kept", Fee.to(2, 2).fixed(3).kept()));
+            }
+            final List<String> addresses = List.of(one.address(), two.address());
+            final List<Consumer<String>> both = new ArrayList<>();
+            try (Crosser now = new Crosser(addresses, both); AutoCloseable old = (AutoCloseable) BeanUtils
+                .instantiateClass(loader.loadClass(Crosser.class.getName()).getDeclaredConstructors()[0], addresses, both)) {
+                final UnaryOperator<String> before = (UnaryOperator<String>) old;
+                assertEquals(List.of("ok", "exists", "ok", "exists"),
+                    List.of(before.apply("A"), now.apply("A"), now.apply("B"), before.apply("B")));
+                now.xid = "rolls back";
+                now.apply("C");
+                now.rollBack(now.xid);
+                List.of("A", "B", "C").forEach(number -> assertEquals(Reason.OK, now.clusters.cancel(number, 1).reason()));
+                assertEquals(List.of("exists", "exists_with_different_flags"), List.of(before.apply("A"), before.apply("C")));
+            }
+            List.of(one, two).forEach(ledger -> List.of(1, 2).forEach(id -> ledger.assertBalance(id, 0)));
+            assertTrue(BridgeReport.read(clients).mirrors());
+        }
+    }
+
     /** Each build delivers a row of the other, and sees one that the other has delivered. */
     private void runBeside(final String commit) throws Exception {
         try (TestLedger ledger = TestLedger.open();
@@ -172,8 +209,12 @@ class ReleasedStarterTest {
 
     /** Returns a loader that takes the starter from the release, and links {@link Application} with it. */
     private URLClassLoader compile(final Path released) throws IOException {
+        return compile(released, "spring-boot-starter", "spring");
+    }
+
+    private URLClassLoader compile(final Path released, final String module, final String part) throws IOException {
         final Path classes = Files.createDirectory(home.resolve("classes"));
-        try (Stream<Path> sources = Files.walk(released.resolve("gateway-adapter/spring-boot-starter/src/main/java/io/suanpan/spring"))) {
+        try (Stream<Path> sources = Files.walk(released.resolve("gateway-adapter/" + module + "/src/main/java/io/suanpan/" + part))) {
             assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null,
                 Stream.concat(Stream.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", classes.toString()),
                     sources.map(Path::toString).filter(name -> name.endsWith(".java") && !name.endsWith("AutoConfiguration.java")))
@@ -184,7 +225,8 @@ class ReleasedStarterTest {
             @Override
             public Class<?> loadClass(final String name) throws ClassNotFoundException {
                 final Class<?> loaded = findLoadedClass(name);
-                return loaded != null ? loaded : name.startsWith("io.suanpan.spring.") ? findClass(name) : super.loadClass(name);
+                final boolean isReleased = name.startsWith("io.suanpan.spring.") || name.startsWith("io.suanpan." + part + ".");
+                return loaded != null ? loaded : isReleased ? findClass(name) : super.loadClass(name);
             }
         };
     }
@@ -227,6 +269,65 @@ class ReleasedStarterTest {
                     }
                 });
             }
+        }
+    }
+
+    /** One of two applications that pay between clusters, with its coordinator. The other one confirms its branches. */
+    static final class Crosser implements Coordinator, UnaryOperator<String>, AutoCloseable {
+        final Clusters clusters;
+        String xid;
+
+        private final List<SuanpanClient> clients;
+        private final List<Consumer<String>> both;
+        private final int other;
+        private Participant participant;
+        private String branch;
+
+        Crosser(final List<String> addresses, final List<Consumer<String>> both) {
+            this.both = both;
+            other = 1 - both.size();
+            clients = addresses.stream().map(address -> SuanpanClient.connect(address).within(Duration.ofMinutes(1))).toList();
+            clusters = Clusters.of(this, clients).within(Duration.ofMinutes(1));
+        }
+
+        @Override
+        public String apply(final String number) {
+            return clusters.execute(Order.payment(number).ledger(156).code(1).payer("bob", 1).payee("shop", 1, 10).rule("kept")).text();
+        }
+
+        @Override
+        public String current() {
+            return xid;
+        }
+
+        @Override
+        public void run(final String name, final Runnable work) {
+            xid = name;
+            work.run();
+            xid = null;
+            both.get(other).accept(branch);
+        }
+
+        @Override
+        public void enlist(final String resource, final String text) {
+            branch = text;
+        }
+
+        @Override
+        public void rollBack(final String transaction) {
+            xid = null;
+            participant.cancel(branch);
+        }
+
+        @Override
+        public void serve(final String resource, final Participant own) {
+            participant = own;
+            both.add(own::confirm);
+        }
+
+        @Override
+        public void close() {
+            clients.forEach(SuanpanClient::close);
         }
     }
 }

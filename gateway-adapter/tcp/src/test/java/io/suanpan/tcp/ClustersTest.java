@@ -21,12 +21,15 @@ import io.suanpan.client.Order;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.UnansweredException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -261,6 +264,84 @@ class ClustersTest {
         assertAtRest(orders * 1_000, orders * 800);
         one.client.execute(Bank.pay(WALLET, BRIDGE_TO_2, 1).reference("by hand"));
         assertFalse(BridgeReport.read(clients).mirrors());
+    }
+
+    @Test
+    void shouldReadACrossingAndItsRefunds() {
+        assertEquals(Optional.empty(), clusters.readCrossing("A", 1));
+        final List<String> undecided = coordinator.tryOnly(() -> reason(crossing("A", 900)));
+        assertEquals("AUTHORIZED, paid 0, refunded 0", state("A"));
+        assertEquals(Outcome.Status.UNKNOWN, clusters.within(Duration.ZERO).cancel("A", 1).status());
+        undecided.forEach(coordinator.participant::cancel);
+        assertEquals("DECLINED, paid 0, refunded 0", state("A"));
+        reason(crossing("A", 900).payee("bob", FEES, 100));
+        reason(crossing("B", 1));
+        final List<String> refund = coordinator.tryOnly(() -> reason(refund("R", "A").payee("shop", MERCHANT, 50)));
+        assertEquals("PAID, paid 1000, refunded 0", state("A"));
+        assertThrows(UnansweredException.class, () -> clusters.findRefund("R", "A", 1));
+        refund.forEach(coordinator.participant::confirm);
+        assertEquals(Optional.of(clusters.execute(refund("S", "A").payee("bob", FEES, 5)).id()), clusters.findRefund("S", "A", 1));
+        assertTrue(clusters.findRefund("R", "A", 1).isPresent());
+        assertEquals(Optional.empty(), clusters.findRefund("R", "B", 1));
+        assertEquals("PARTLY_REFUNDED, paid 1000, refunded 55", state("A"));
+    }
+
+    @Test
+    void shouldCancelForEverInEachStateWithAllFees() {
+        two.client.execute(Command.setRule("kept", Fee.to(FEES, 2).fixed(10).kept(), Fee.to(WALLET, 2).shareOf(1).fixed(3)));
+        final List<String> numbers = List.of("new", "rolled back", "local", "local later", "paid", "part", "only fees", "nothing");
+        final Function<String, Order> order = number -> number.startsWith("local") ? local(number, 1_000).rule("standard")
+            : crossing(number, 1_000).rule("nothing".equals(number) ? "standard" : "kept");
+        coordinator.tryOnly(() -> List.of("rolled back", "local later").forEach(number -> reason(order.apply(number))))
+            .forEach(coordinator.participant::cancel);
+        numbers.stream().skip(2).forEach(number -> assertEquals(Reason.OK, reason(order.apply(number))));
+        List.of(refund("1", "part").amount(995), refund("2", "only fees"), refund("3", "nothing"))
+            .forEach(refund -> assertEquals(Reason.OK, reason(refund)));
+        two.client.execute(Command.freeze(FEES, Command.Side.DEBIT));
+        assertEquals(Reason.DEBIT_ACCOUNT_FROZEN, clusters.cancel("only fees", 1).reason());
+        two.client.execute(Command.unfreeze(FEES, Command.Side.DEBIT));
+        assertRefused("call it outside", () -> coordinator.tryOnly(() -> clusters.cancel("paid", 1)));
+
+        final List<String> undecided = coordinator.tryOnly(() -> reason(refund("4", "local").amount(1)));
+        assertEquals(Outcome.Status.UNKNOWN, clusters.within(Duration.ZERO).cancel("local", 1).status());
+        undecided.forEach(coordinator.participant::confirm);
+
+        for (final String number : List.of("only fees", "part", "paid", "nothing", "local", "local later", "rolled back", "new")) {
+            assertEquals(Reason.OK, clusters.cancel(number, 1).reason(), number);
+            assertEquals(Reason.EXISTS, clusters.cancel(number, 1).reason(), number);
+            assertEquals(Reason.ALREADY_REVERSED, reason(order.apply(number)), number);
+        }
+        assertEquals("CANCELLED, paid 1000, refunded 1000", state("part"));
+        assertEquals(List.of(FUNDS, 0L, 0L), balances(one));
+        assertEquals(List.of(FUNDS, 0L, 0L), balances(two));
+        assertAtRest(4_000, 4_000);
+    }
+
+    @Test
+    void shouldLeaveNoMoneyMovedWhileCancellationsRace() {
+        for (int i = 0; i < 40; i++) {
+            final String number = "A" + i;
+            if (i % 2 == 0) {
+                coordinator.tryOnly(() -> reason(crossing(number, 1))).forEach(coordinator.participant::cancel);
+            }
+            if (i % 3 == 0) {
+                reason(crossing(number, 1_000));
+            }
+            inThreads(thread -> {
+                if (thread < 2) {
+                    reason(thread == 0 ? crossing(number, 1_000) : refund("R" + number, number).amount(400));
+                } else {
+                    final Outcome outcome = clusters.cancel(number, 1);
+                    assertEquals(Outcome.Status.SUCCEEDED, outcome.status(), outcome::toString);
+                }
+            }).join();
+            assertEquals(List.of(FUNDS, 0L, 0L), balances(one));
+            assertEquals(List.of(FUNDS, 0L, 0L), balances(two));
+        }
+    }
+
+    private String state(final String number) {
+        return clusters.readCrossing(number, 1).orElseThrow().toString();
     }
 
     private static CompletableFuture<Void> inThreads(final IntConsumer work) {
