@@ -165,7 +165,7 @@ final class WalletPostings {
                 return;
             }
             final List<Command> commands = commands(movement, attempt);
-            final List<Command> chain = reversals(movement, reservation);
+            final List<Command> chain = hold == null ? reversals(movement, reservation) : new ArrayList<>(Collections.singleton(end(hold)));
             chain.addAll(attempt.prefix());
             chain.addAll(commands);
             if (!commands.isEmpty() && send(chain).status() == Outcome.Status.SUCCEEDED) {
@@ -393,6 +393,11 @@ final class WalletPostings {
             .ledger(movement.wallet.currency().getNumericCode()).reference(movement.number);
     }
 
+    /** Frees all holds of a reservation. Support would take a reversal for a failure, but only that works after the first has ended. */
+    private static Command end(final Transfer hold) {
+        return (hold.isOpen() ? Command.release(hold.id()).whole() : Command.reverse(hold.id())).id(UUID.randomUUID());
+    }
+
     /** A refund with fees has one share, and needs rules under which one reversal ends all holds. */
     private static List<Command> reversals(final Movement movement, final UUID reservation) {
         final List<Command> reversals = new ArrayList<>();
@@ -449,7 +454,7 @@ final class WalletPostings {
             throw declined(movement, Reason.ORIGINAL_NOT_FOUND);
         }
         if (hold.isOpen() || hold.legs().stream().anyMatch(Transfer::isOpen)) {
-            chain.add(0, Command.reverse(hold.id()).id(UUID.randomUUID()));
+            chain.add(0, end(hold));
         }
         chain.addAll(0, attempt.prefix());
         return chain;

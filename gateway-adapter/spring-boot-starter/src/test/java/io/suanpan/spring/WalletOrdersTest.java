@@ -10,7 +10,11 @@ import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.OrderState;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Payment;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Request;
+import io.suanpan.client.Statement;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.Node;
@@ -72,6 +76,28 @@ class WalletOrdersTest extends WalletFixture {
             assertEquals("CANCELLED, paid 10, refunded 10", state(number));
         }
         assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldAnswerTheCommandsOfReleasedProgramsAsRepeats() {
+        commit(() -> pay("A", 10));
+        commit(() -> wallets.pay("B", user, share(shop, 9), share(fees, 1)));
+        commit(() -> wallets.payByRule("C", user, shop, Amount.minor(10), "tenth"));
+        assertEquals(Reason.EXISTS, other(leg(Command.transfer(), shop, 10).reference("A")));
+        assertEquals(Reason.EXISTS_WITH_DIFFERENT_AMOUNT, other(leg(Command.transfer(), shop, 11).reference("A")));
+        assertEquals(Reason.EXISTS, other(Payment.of(leg(Command.transfer(), shop, 9), leg(Command.transfer(), fees, 1)).reference("B")));
+        assertEquals(Reason.EXISTS_WITH_DIFFERENT_FLAGS, other(Payment.of(leg(Command.transfer(), shop, 9)).reference("B")));
+        assertEquals(Reason.EXISTS, other(leg(Command.pay("tenth"), shop, 10).reference("C")));
+        assertEquals(Reason.EXISTS_WITH_DIFFERENT_RULE, other(leg(Command.pay("other"), shop, 10).reference("C")));
+        assertMoney(70, 28);
+    }
+
+    @Test
+    void shouldShowNoReversalForAGoodPaymentOrRefund() {
+        commit(() -> pay("A", 10));
+        commit(() -> wallets.refund("R", "A", user, share(shop, 4)));
+        assertEquals(List.of("hold", "capture", "hold", "release", "refund"),
+            ledger.client().execute(Statement.of(shop.accountId())).rows().stream().map(Transfer::kind).toList());
     }
 
     @Test
@@ -240,7 +266,11 @@ class WalletOrdersTest extends WalletFixture {
         return OrderCommand.pay(number, user.accountId(), shop.accountId(), amount);
     }
 
-    private Reason other(final OrderCommand call) {
+    private Command leg(final Command command, final Wallet payee, final long amount) {
+        return command.debitAccountId(user.accountId()).creditAccountId(payee.accountId()).amount(amount).ledger(156).code(1);
+    }
+
+    private Reason other(final Request<Outcome> call) {
         return ledger.client().execute(call).reason();
     }
 }
