@@ -59,12 +59,12 @@ final class ChangeQueue {
     }
 
     /** The text is ASCII, so it survives every character set. */
-    private static String encode(final Wallet wallet) {
+    static String encode(final Wallet wallet) {
         return wallet.kind() + " " + wallet.currency() + " "
             + Base64.getEncoder().encodeToString(wallet.owner().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Wallet decode(final String text) {
+    static Wallet decode(final String text) {
         final String[] parts = text.split(" ", -1);
         return new Wallet(new String(Base64.getDecoder().decode(parts[2]), StandardCharsets.UTF_8), Integer.parseInt(parts[0]),
             Currency.getInstance(parts[1]));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -44,9 +45,20 @@ final class Comparison {
         for (final WalletTable table : sides.tables) {
             table.scan(page -> {
                 report.wallets += page.size();
+                sides.numbers.remember(page);
                 suspects.addAll(suspects(table, page));
             });
         }
+        sides.numbers.scanWallets(known -> {
+            known.removeIf(wallet -> sides.tables.stream().noneMatch(table -> table.isFor(wallet)));
+            inPages(known, (table, page) -> {
+                final List<Wallet> deleted = new ArrayList<>(page);
+                deleted.removeAll(table.readWithQueue(page, seq -> {}).keySet());
+                if (!deleted.isEmpty()) {
+                    suspects.addAll(suspects(table, deleted));
+                }
+            });
+        });
         judge(suspects, moment -> report.differences.addAll(moment.differences()));
         report.stuck.addAll(sides.modes.inTurn(this::stuck));
         report.warnings.addAll(sides.numbers.warnings());
@@ -61,6 +73,9 @@ final class Comparison {
                 throw new IllegalStateException("the mode has changed to " + moment.mode.text() + "; read a new report");
             }
             for (final Difference difference : moment.differences()) {
+                if (!difference.hasRow) { // no cure takes money away because of a mistaken DELETE
+                    continue;
+                }
                 LOG.warn("The {} takes over the amounts of the other side. {}", expected == WalletMode.SHADOW ? "ledger" : "table",
                     difference);
                 cured.add(difference);
@@ -113,16 +128,21 @@ final class Comparison {
     }
 
     private void judge(final Collection<Wallet> wallets, final Consumer<Moment> inTurn) {
+        inPages(wallets, (table, page) -> {
+            sides.requireLedger();
+            sides.catchUp();
+            GoLive.withPause(() -> sides.modes.inTurn(() -> {
+                inTurn.accept(new Moment(table, page));
+                return page;
+            }));
+        });
+    }
+
+    private void inPages(final Collection<Wallet> wallets, final BiConsumer<WalletTable, List<Wallet>> pages) {
         wallets.stream().distinct().collect(Collectors.groupingBy(sides::table, LinkedHashMap::new, Collectors.toList()))
             .forEach((table, all) -> {
                 for (int from = 0; from < all.size(); from += WalletTable.PAGE) {
-                    final List<Wallet> page = all.subList(from, Math.min(all.size(), from + WalletTable.PAGE));
-                    sides.requireLedger();
-                    sides.catchUp();
-                    GoLive.withPause(() -> sides.modes.inTurn(() -> {
-                        inTurn.accept(new Moment(table, page));
-                        return page;
-                    }));
+                    pages.accept(table, all.subList(from, Math.min(all.size(), from + WalletTable.PAGE)));
                 }
             });
     }
@@ -171,7 +191,7 @@ final class Comparison {
     private final class Moment {
         final WalletMode mode = sides.modes.mode();
         final Map<Wallet, Funds> rows;
-        final Map<Wallet, Funds> booked = new HashMap<>();
+        final Map<Wallet, Funds> booked = new LinkedHashMap<>();
         /** Changes by the stuck calls. */
         final Map<Wallet, Funds> unbooked = new HashMap<>();
         /** Money that the stuck calls take. */
@@ -201,7 +221,7 @@ final class Comparison {
         }
 
         List<Difference> differences() {
-            return rows.keySet().stream().map(wallet -> new Difference(wallet, rows.get(wallet), expected(wallet)))
+            return booked.keySet().stream().map(wallet -> new Difference(wallet, rows.get(wallet), expected(wallet)))
                 .filter(difference -> !difference.table.minus(difference.ledger).isNone()).collect(Collectors.toList());
         }
 

@@ -233,6 +233,9 @@ public final class GoLive implements AutoCloseable {
             if (!report.stuck().isEmpty()) {
                 throw new IllegalStateException("remove the causes of the stuck calls first; " + report);
             }
+            if (report.differences().stream().anyMatch(difference -> !difference.hasRow)) {
+                throw new IllegalStateException("insert the deleted rows first; " + report);
+            }
             comparison.cure(report.differences().stream().map(Difference::wallet).collect(Collectors.toList()), WalletMode.LEDGER);
         }
         sides.catchUp(); // each round leaves less for the next one

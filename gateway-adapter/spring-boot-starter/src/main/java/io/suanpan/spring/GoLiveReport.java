@@ -56,11 +56,13 @@ public final class GoLiveReport {
     public static final class Difference {
         final Funds table;
         final Funds ledger;
+        final boolean hasRow;
         private final Wallet wallet;
 
         Difference(final Wallet wallet, final Funds table, final Funds ledger) {
             this.wallet = wallet;
-            this.table = table;
+            this.hasRow = table != null;
+            this.table = hasRow ? table : Funds.NONE;
             this.ledger = ledger;
         }
 
@@ -69,7 +71,7 @@ public final class GoLiveReport {
             return wallet;
         }
 
-        /** Balance in the application's table. */
+        /** Balance in the application's table; 0 if the row was deleted. */
         public long tableBalance() {
             return table.balance;
         }
@@ -91,7 +93,7 @@ public final class GoLiveReport {
 
         @Override
         public String toString() {
-            return wallet + ": the table has " + table + "; the ledger has " + ledger;
+            return wallet + ": the table has " + (hasRow ? table : "no row (insert it again, then cure)") + "; the ledger has " + ledger;
         }
     }
 }

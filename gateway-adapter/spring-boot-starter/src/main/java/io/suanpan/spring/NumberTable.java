@@ -6,11 +6,18 @@ import io.suanpan.spring.tables.Tables;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
@@ -20,6 +27,8 @@ import org.springframework.jdbc.core.RowMapper;
  * and judge a refund, whichever side has made the first call. Methods use the transaction of the calling thread. Thread-safe.
  */
 final class NumberTable {
+    /** Start of the id of a wallet that was seen with a row. No call has this letter, and warnings sort after it. */
+    private static final String WALLET = "r";
     private static final String SELECT = "SELECT receipt, movement, refunded FROM suanpan_numbers WHERE id = ?";
     private static final RowMapper<Call> CALL = (row, index) -> row.getString(1) == null ? null
         : new Call(row.getString(1), row.getString(2), row.getString(3));
@@ -56,6 +65,35 @@ final class NumberTable {
     List<String> warnings() {
         return jdbc.query("SELECT movement FROM suanpan_numbers WHERE id > 'w' ORDER BY id DESC LIMIT 100",
             (row, index) -> Movement.convert(row.getString(1), false));
+    }
+
+    /** Notes that wallets belong to this application, so that a report misses their rows. The ledger can have those of others too. */
+    void remember(final List<Wallet> wallets) {
+        modes.inTurn(() -> {
+            final Map<String, Wallet> unknown = new TreeMap<>();
+            wallets.forEach(wallet -> unknown.put(WALLET + wallet.accountId(), wallet));
+            jdbc.queryForList("SELECT id FROM suanpan_numbers WHERE id IN (" + String.join(", ", Collections.nCopies(unknown.size(), "?"))
+                + ")", String.class, unknown.keySet().toArray()).forEach(unknown::remove);
+            return unknown.isEmpty() ? 0 : jdbc.update(
+                "INSERT INTO suanpan_numbers (id, movement) VALUES " + String.join(", ", Collections.nCopies(unknown.size(), "(?, ?)")),
+                unknown.entrySet().stream().flatMap(row -> Stream.of(row.getKey(), ChangeQueue.encode(row.getValue()))).toArray());
+        });
+    }
+
+    /** Lists the wallets that were remembered or have had a call, page by page. A wallet can be on several pages. */
+    void scanWallets(final Consumer<Set<Wallet>> pages) {
+        for (String after = ""; after != null;) {
+            final Set<Wallet> page = new HashSet<>();
+            final List<String> ids = jdbc
+                .query("SELECT id, movement FROM suanpan_numbers WHERE id > ? AND id < 'w' AND movement IS NOT NULL "
+                    + "ORDER BY id LIMIT " + WalletTable.PAGE, (row, index) -> {
+                        page.addAll(row.getString(1).startsWith(WALLET) ? Collections.singleton(ChangeQueue.decode(row.getString(2)))
+                            : Funds.changes(Movement.decode(row.getString(2))).keySet());
+                        return row.getString(1);
+                    }, after);
+            pages.accept(page);
+            after = ids.size() < WalletTable.PAGE ? null : ids.get(ids.size() - 1);
+        }
     }
 
     /** Returns the id of the call that a movement repeats; null = it is new. */

@@ -33,6 +33,7 @@ final class ShadowImport {
             do {
                 opened = openQueued(used);
             } while (opened > BookingQueue.PAGE);
+            table.scan(sides.numbers::remember);
             table.importer(client).keepUsed(true).run();
         }
         sides.bookings.forEach(booking -> used.addAll(Funds.changes(booking.movement).keySet()));

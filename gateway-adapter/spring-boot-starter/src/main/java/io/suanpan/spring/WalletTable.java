@@ -48,10 +48,13 @@ final class WalletTable {
     }
 
     static WalletTable of(final List<WalletTable> tables, final Wallet wallet) {
-        return tables.stream().filter(table -> table.rows.getKind() == wallet.kind() && table.currency.equals(wallet.currency()))
-            .findFirst()
+        return tables.stream().filter(table -> table.isFor(wallet)).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("suanpan.rows: has no table for the wallet " + wallet
                 + "; each kind and currency needs one until suanpan.mode is done"));
+    }
+
+    boolean isFor(final Wallet wallet) {
+        return rows.getKind() == wallet.kind() && currency.equals(wallet.currency());
     }
 
     /** Kind and currency of the wallets. */

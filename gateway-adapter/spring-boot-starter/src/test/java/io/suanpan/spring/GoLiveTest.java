@@ -135,6 +135,29 @@ class GoLiveTest extends GoLiveFixture {
     }
 
     @Test
+    void shouldListDeletedRowsWithMoneyAndKeepThatMoney() {
+        final Instance app = start("shadow");
+        app.goLive().importBalances();
+        final WalletOperations other = new LedgerWallets(ledger.client(), null, new Counters());
+        other.credit("of another application", other.open("9", Wallet.USER, "CNY"), Amount.minor(9));
+        jdbc.update("INSERT INTO wallet (id, balance, frozen) VALUES (4, 0, 0)");
+        app.wallets().credit("T", wallet(4), Amount.minor(5));
+        jdbc.update("DELETE FROM wallet WHERE id IN (1, 2, 4)");
+        assertEquals(List.of(), app.goLive().cureAll());
+        assertEquals(List.of(5L, 100L),
+            app.goLive().report().differences().stream().map(GoLiveReport.Difference::ledgerBalance).sorted().toList());
+        assertTrue(refusal("ledger").contains("4 (2004, CNY): the table has no row"));
+
+        jdbc.update("INSERT INTO wallet (id, balance, frozen) VALUES (1, 100, 20), (4, 5, 0)");
+        start("ledger");
+        jdbc.update("DELETE FROM wallet WHERE id = 1");
+        assertTrue(refusal("shadow").contains("insert the deleted rows first"));
+        jdbc.update("INSERT INTO wallet (id, balance, frozen) VALUES (1, 0, 0)");
+        app.goLive().cureAll();
+        assertBothSides(1, 100, 20);
+    }
+
+    @Test
     void shouldListADifferenceThatACallUnderWayHides() {
         final Instance app = start("shadow");
         app.goLive().importBalances();
