@@ -52,7 +52,7 @@ class GoLiveBacklogTest extends GoLiveFixture {
         };
         start("ledger");
         assertTrue(hasLost.get());
-        assertBothSides(1, jdbc.queryForObject("SELECT COUNT(*) FROM suanpan_numbers", Long.class), 0);
+        assertBothSides(1, jdbc.queryForObject("SELECT COUNT(receipt) FROM suanpan_numbers", Long.class), 0);
     }
 
     private void credit() {

@@ -245,7 +245,7 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
     @Test
     void shouldPayOnceWithSendersOutsideGlobalTransactions() {
         run("A", () -> pay("later", 10));
-        assertEquals(Reason.EXISTS_WITH_DIFFERENT_FLAGS, send("later", 1, 10).reason());
+        assertEquals(Reason.EXISTS, send("later", 1, 10).reason());
         tryOnly("B", () -> pay("between", 10));
         assertEquals(Reason.OK, send("between", 1, 10).reason());
         commit("B");
@@ -254,7 +254,7 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
         assertEquals(Reason.OK, send("undone", 1, 10).reason());
         assertEquals(Reason.EXCEEDS_CREDITS, send("declined", 1, 1_000).reason());
         run("D", () -> pay("declined", 10));
-        assertEquals(Outcome.Status.DECLINED, send("declined", 2, 10).status());
+        assertEquals(Reason.EXISTS, send("declined", 2, 10).reason());
         assertMoney(60, 40);
     }
 
