@@ -98,7 +98,7 @@ final class Disputes {
             .filter(number -> !won.contains(number)).toList();
         final String number = ReferenceFrames.isValid(item.lackingNo()) ? item.lackingNo() : item.id().toString();
         if (item.kind() == Kind.CHARGEBACK) {
-            return standing.isEmpty() && item.owed() != 0 && order.eventsOmitted() == 0
+            return standing.isEmpty() && item.owed() != 0
                 ? OrderCommand.dispute(item.orderNo(), number).amount(-item.owed()) : null;
         }
         return standing.contains(number) || standing.size() == 1

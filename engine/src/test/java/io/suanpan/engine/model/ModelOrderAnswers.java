@@ -59,7 +59,8 @@ final class ModelOrderAnswers {
     }
 
     private static List<OrderEvent> timeline(final ModelOrder order, final int omitted) {
-        final List<OrderEvent> events = new ArrayList<>(order.events().stream().skip(omitted).map(ModelNote::event).toList());
+        final List<OrderEvent> events = new ArrayList<>(order.events().stream().map(ModelNote::event).toList());
+        events.stream().filter(event -> !event.kind().text().startsWith("dispute")).limit(omitted).toList().forEach(events::remove);
         if (order.hasExpired()) {
             final int timeoutS = order.first().kind() == Operation.HOLD ? order.first().content().timeoutS() : 0;
             final long expiryNs = ModelHold.dueNs(order.first().timestamp() + order.holds().size() - 1, timeoutS);

@@ -146,17 +146,25 @@ final class OrderAnswers {
                 + NS_A_SECOND * Integer.toUnsignedLong(order.timeoutS);
             expiry.amount = Math.max(0, order.opening.amount - order.captured());
         }
-        for (int i = Math.max(0, order.stepCount - MOST_EVENTS); i <= order.stepCount; i++) {
+        int surplus = order.stepCount - MOST_EVENTS;
+        for (int i = 0; i <= order.stepCount; i++) {
             if (isExpiryLeft && (i == order.stepCount || order.steps[i].timestamp >= expiry.timestamp)) {
                 addEvent(expiry, rows);
                 isExpiryLeft = false;
             }
-            if (i < order.stepCount) {
+            if (surplus > 0 && !isOfDispute(order.steps[i].kind)) {
+                surplus--;
+            } else if (i < order.stepCount) {
                 addEvent(order.steps[i], rows);
             }
         }
         answer.events(order.stepCount + (order.hasExpired ? 1 : 0)).legs((short) rowCount).legPosition((int) rows.next());
         rows.take(rowCount);
+    }
+
+    /** These are few, and only their numbers let a caller close a dispute. So a timeline has them all. */
+    private static boolean isOfDispute(final OrderEvent.Kind kind) {
+        return kind == OrderEvent.Kind.DISPUTE || kind == OrderEvent.Kind.DISPUTE_WON || kind == OrderEvent.Kind.DISPUTE_LOST;
     }
 
     private void addParties(final int number, final Side side, final RowMemory rows) {
