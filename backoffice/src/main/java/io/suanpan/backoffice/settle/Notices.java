@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Reason;
@@ -18,20 +19,21 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.agrona.collections.LongHashSet;
 
 /**
  * Copy of a plan in the ledger, from which every node's console tells paydays. No payout depends on it. A notice is a transfer of 0 from
- * the control account to the bank's. Its versions count from 0, and the last one that was done is valid. One thread.
+ * the control account to one that has nothing but notices. Its versions count from 0, and the last one that was done is valid. A book date
+ * adds at most one, and the id has room for more versions than there are dates. One thread.
  *
  * <pre>{@code
- * hi = 0x5E771F (24 bits) | block (24) | 8 (4) | kind (2) | version (9) | bit 62 of the subject
+ * hi = 0x5E771F (24 bits) | version (24) | 8 (4) | kind (2) | block modulo 512 (9) | bit 62 of the subject
  * lo = binary 10 | bits 0 to 61 of the subject
  * }</pre>
  */
 public final class Notices {
-    private static final int VERSIONS = 512;
+    private static final long PREFIX = 0x5E771F;
+    private static final int BLOCKS = 512;
 
     private final Books books;
     private final Plan plan;
@@ -48,7 +50,8 @@ public final class Notices {
 
     private record Notice(Kind kind, long subject, long block, UUID data128, long data64, int data32) {
         UUID id(final int version) {
-            return new UUID(0x5E771FL << 40 | block << 16 | 8L << 12 | (long) kind.ordinal() << 10 | (long) version << 1 | subject >>> 62,
+            return new UUID(
+                PREFIX << 40 | (long) version << 16 | 8L << 12 | (long) kind.ordinal() << 10 | (block % BLOCKS) << 1 | subject >>> 62,
                 Long.MIN_VALUE | (subject & -1L >>> 2));
         }
     }
@@ -59,15 +62,20 @@ public final class Notices {
     }
 
     /**
-     * Writes what has changed. Returns false if the plan's accounts take no notice now; its settlement tells why.
+     * Writes what has changed. Returns false if the control account takes no notice now; its settlement tells why.
      *
      * @param place of the plan among the night's, from 1
      * @param cache file with hashes of the terms that the ledger has. It only saves reads
      */
     public boolean publish(final int place, final int plans, final LocalDate today, final Path cache) throws IOException {
-        if (books.accounts(plan.bankAccount(), plan.controlAccount()).stream()
-            .anyMatch(account -> account == null || Stream.of(Flag.CLOSED, Flag.DEBIT_FROZEN, Flag.CREDIT_FROZEN).anyMatch(account::has))) {
+        final List<Account> accounts = books.accounts(plan.controlAccount(), board());
+        final Account control = accounts.get(0);
+        if (control == null || control.has(Flag.CLOSED) || control.has(Flag.DEBIT_FROZEN)) {
             return false;
+        }
+        if (accounts.get(1) == null) {
+            books.require("opening account " + board() + " for the console's notices",
+                List.of(Command.openAccount(board()).ledger(plan.ledger()).code(control.code())));
         }
         final List<Notice> notices = new ArrayList<>(List.of(new Notice(Kind.PLAN, place, 0, new UUID(0, 0), 0, plans)));
         final long reach = Long.SIZE + 2L * plan.terms().stream().mapToInt(terms -> terms.cycle().number()).max().orElseThrow();
@@ -77,6 +85,11 @@ public final class Notices {
         write(notices);
         publishTerms(cache);
         return true;
+    }
+
+    /** Account that receives the notices of all plans in a currency. */
+    private long board() {
+        return PREFIX << Integer.SIZE | Integer.toUnsignedLong(plan.ledger());
     }
 
     private Notice calendar(final long block) {
@@ -127,7 +140,7 @@ public final class Notices {
     private void write(final List<Notice> notices) {
         final Set<Notice> valid = new HashSet<>();
         List<Notice> left = notices;
-        for (int version = 0; !left.isEmpty() && version < VERSIONS; version++) {
+        for (int version = 0; !left.isEmpty(); version++) {
             left = write(left, version, valid);
         }
     }
@@ -144,7 +157,7 @@ public final class Notices {
                 taken.add(notice);
             } else if (!wasValid) {
                 commands.add(Command.transfer().id(notice.id(version)).debitAccountId(plan.controlAccount())
-                    .creditAccountId(plan.bankAccount()).amount(0).ledger(plan.ledger()).code(plan.codes().payout())
+                    .creditAccountId(board()).amount(0).ledger(plan.ledger()).code(plan.codes().payout())
                     .userData128(notice.data128).userData64(notice.data64).userData32(notice.data32));
             }
             if (record.result() == Reason.OK && record.debitAccountId() == plan.controlAccount()
@@ -153,7 +166,7 @@ public final class Notices {
                 valid.add(notice);
             }
         }
-        books.require("a notice for the console", commands);
+        books.require("a notice for the console, to account " + board() + ",", commands);
         return taken;
     }
 }

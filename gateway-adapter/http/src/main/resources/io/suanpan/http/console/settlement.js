@@ -29,13 +29,21 @@ function record(prefix, day, tail, subject) {
   return readInBounds(`/v1/transfers/${high << 64n | 1n << 63n | BigInt.asUintN(62, BigInt(subject))}`);
 }
 
-/** @type {(readVersion: (version: number) => Promise<Row | null>, most: number) => Promise<Row | undefined>} */
+/**
+ * Last version that was done. Versions have no gaps, so it takes growing steps to their end.
+ * @type {(readVersion: (version: number) => Promise<Row | null>, most: number) => Promise<Row | undefined>}
+ */
 async function newest(readVersion, most) {
-  let valid;
-  for (let version = 0, found; version < most && (found = await readVersion(version)); version++) {
-    if (found.result === 'ok') valid = found;
+  let last;
+  let count = 0;
+  for (let end = most; count < end;) {
+    const version = Math.min(Math.max(0, 2 * count - 1), (count + end) >> 1);
+    const found = await readVersion(version);
+    if (found) [last, count] = [found, version + 1];
+    else end = version;
   }
-  return valid;
+  while (last && last.result !== 'ok') last = --count ? await readVersion(count - 1) : null;
+  return last ?? undefined;
 }
 
 /** @type {(name: keyof typeof STEPS, day: number, account: string, attempts?: number) => Promise<Row | undefined>} */
@@ -43,7 +51,7 @@ const step = (name, day, account, attempts = 128) =>
   newest(attempt => record(0x5E771En, day, STEPS[name] << 7 | attempt, account), attempts);
 /** @type {(kind: keyof typeof NOTICES, subject: string | number, block?: number) => Promise<Row | undefined>} */
 const notice = (kind, subject, block = 0) =>
-  newest(version => record(0x5E771Fn, block, NOTICES[kind] << 9 | version, subject), 512);
+  newest(version => record(0x5E771Fn, version, NOTICES[kind] << 9 | block % 512, subject), 1 << 24);
 
 /**
  * Recent finished settlements of a plan, oldest first.
