@@ -156,7 +156,7 @@ public final class Runs {
         holds(run, run.begunNs(), run.settledNs(), reader);
     }
 
-    /** Passes on the holds that a process with another plan has made after the run was settled. No bank file has them. */
+    /** Passes on the holds that a slower process has made after the run was settled. No bank file has them. */
     void strays(final Run run, final Consumer<StatementRow> reader) {
         holds(run, run.settledNs(), 0, reader);
     }

@@ -69,8 +69,9 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
         requireReady(runs, date, newestFile);
-        for (final Run earlier : runs.all()) { // a process with the old plan may have been killed before it could do that
-            if (earlier.wasReplanned() && earlier.bookDate().plusDays(STRAY_DAYS).isAfter(runs.last().bookDate())) {
+        for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that
+            if (earlier.equals(runs.before(date))
+                || (earlier.wasReplanned() && earlier.bookDate().plusDays(STRAY_DAYS).isAfter(runs.last().bookDate()))) {
                 releaseStrays(runs, earlier);
             }
         }

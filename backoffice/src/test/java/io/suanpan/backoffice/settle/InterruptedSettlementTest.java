@@ -22,6 +22,8 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Something happens before a request of a run. Each test tries this for many requests. */
 @Tag(Campaign.LONG)
@@ -109,10 +111,13 @@ class InterruptedSettlementTest extends OnLedger {
         }, () -> assertPaidOnce(books.free(books.account(1)) == 0 ? PAYOUTS : Map.of(2, 1_900L, 3, 100L)));
     }
 
-    @Test
-    void shouldPayWhatAKilledProcessOfAnOvertakenPlanHasReserved() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldPayWhatAKilledSlowerProcessHasReserved(final boolean isReplanned) throws IOException {
         prepare();
-        Runs.read(books.client, books.control).begin(books.plan(), date, 0);
+        if (isReplanned) {
+            Runs.read(books.client, books.control).begin(books.plan(), date, 0);
+        }
         books.list(books.rows().subList(1, 3));
         books.settlement().takingChangedPlan().run(date);
         books.list(books.rows());
