@@ -194,6 +194,11 @@ public final class InputFile implements Closeable {
         return name;
     }
 
+    /** Whether the text comes from an archive or a workbook, which cannot lose its end unnoticed. */
+    public boolean hasChecksum() {
+        return bytes == null || bytes.isPacked();
+    }
+
     boolean isInArchive() {
         return bytes != null && bytes.isEntry();
     }

@@ -92,6 +92,10 @@ final class Unpacked extends InputStream {
         return zip != null;
     }
 
+    boolean isPacked() {
+        return isEntry() || in instanceof Gzip;
+    }
+
     String name() {
         return name;
     }

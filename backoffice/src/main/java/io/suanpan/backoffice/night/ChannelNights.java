@@ -143,12 +143,34 @@ final class ChannelNights {
             if (bill != null && !(format.covers(Kind.PAYMENT) && format.covers(Kind.REFUND))) {
                 throw new BadInputException(bill + ": has only payments or only refunds. Download the bill of type ALL");
             }
+            if (format.isOpenEnded() && !endsWithLine(bill) && endsWithLine(billBefore(date))) {
+                throw new BadInputException(bill + ": looks cut off: it has no totals, and ends within a line, unlike the bill before it. "
+                    + "Download it again. If it is whole, add a line break at its end");
+            }
             channel.rules().book(books, channel, date, summary.sums());
             writeSums(date, summary);
             open.complete();
             report.add(NightReport.Outcome.DONE,
                 String.format(Locale.ROOT, "%s %s: reconciled. Rows in the bill: %,d, equal: %,d, arrived for earlier dates: %,d",
-                    date, channel.name(), summary.bill().rows(), summary.equal(), carryOver.arrived()));
+                    date, channel.name(), summary.bill().rows(), summary.equal(), carryOver.arrived())
+                    + (format.isOpenEnded() ? ". The bill has no totals: compare its sum with the channel's" : "")
+                    + (format.hasForeignFees() ? ". Its fees in other currencies are left out: book them yourself" : ""));
+        }
+    }
+
+    /** Newest earlier bill that is still there; null = none is. */
+    private Path billBefore(final LocalDate date) {
+        return Stream.iterate(date.minusDays(1), day -> !day.isBefore(channel.firstDate()), day -> day.minusDays(1)).map(channel.bill()::of)
+            .filter(Files::isRegularFile).findFirst().orElse(null);
+    }
+
+    private static boolean endsWithLine(final Path bill) throws IOException {
+        if (bill == null) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(bill)) {
+            in.skipNBytes(Files.size(bill) - 1);
+            return in.read() == '\n';
         }
     }
 

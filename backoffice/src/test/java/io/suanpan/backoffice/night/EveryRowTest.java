@@ -4,20 +4,30 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.settle.Books;
+import io.suanpan.backoffice.settle.Notices;
+import io.suanpan.backoffice.settle.Plan;
 import io.suanpan.backoffice.settle.Runs;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
+import io.suanpan.client.Statement;
+import io.suanpan.client.Transfer;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +125,7 @@ class EveryRowTest {
         shop.write("map.conf", "columns { merchant-no = no, amount = amount, fee = fee, fee-currency = in }");
         shop.write("bill-" + Shop.day(0) + ".csv", "no,amount,fee,in\n1,1.00,0.07,CNY\n2,1.00,0.01,USD\n");
 
-        shop.night();
+        assertTrue(shop.night().json().contains("fees in other currencies are left out"));
 
         assertTrue(shop.items().contains("carried 1 only_theirs /0.07"), shop.items()::toString);
     }
@@ -199,6 +209,56 @@ class EveryRowTest {
             night(1, "dp_1,A,dispute,-0.30,0", "dp_2,B,dispute,-0.30,0", "dp_3,C,dispute,-0.40,0").outcome());
         assertEquals(List.of(30L, 0L, 40L),
             Stream.of("A", "B", "C").map(number -> shop.client.execute(OrderRecord.read(number)).disputed()).toList());
+    }
+
+    @Test
+    void shouldBookAndWinDisputesOfAnOrderWithMoreEventsThanItsTimeline() throws IOException {
+        shop.plan(PLAN + DISPUTES);
+        shop.send(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 500));
+        shop.send(OrderCommand.dispute("A", "dp_1").amount(30));
+        IntStream.range(0, 200).forEach(i -> shop.send(OrderCommand.refund("A", "R" + i).amount(1)));
+        night(0, SALE);
+        shop.cut();
+        night(1, "dp_1,A,dispute,-0.30,0", "dp_1,A,dispute_reversal,0.30,0", "dp_2,A,dispute,-0.40,0");
+        final OrderRecord order = shop.client.execute(OrderRecord.read("A"));
+        assertEquals(List.of(40L, 4, "dp_1", "R3"),
+            List.of(order.disputed(), order.eventsOmitted(), order.timeline().get(0).number(), order.timeline().get(1).number()));
+    }
+
+    @Test
+    void shouldRefuseABillWithoutTotalsThatIsCutWithinAnyLine() throws IOException {
+        assertTrue(night(0, SALE).json().contains("has no totals"));
+        shop.cut();
+        final String rows = "source_id,charge_id,reporting_category,currency,gross\nch_2,,charge,cny,1.00\ndp_1,ch_1,dispute,cny,-3.00";
+        final Path bill = shop.home.resolve("bill-" + Shop.day(1) + ".csv");
+        for (int end = rows.indexOf('\n'); end < rows.length(); end++) {
+            if (rows.charAt(end - 1) != '\n') {
+                Files.writeString(bill, rows.substring(0, end));
+                assertEquals(NightReport.Outcome.BAD_INPUT, shop.night().outcome(), rows.substring(0, end));
+            }
+        }
+        try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(bill))) {
+            packed.write(rows.getBytes(StandardCharsets.UTF_8));
+        }
+        assertTrue(shop.night().json().contains("the books lack chargebacks"));
+    }
+
+    @Test
+    void shouldPublishEveryChangeOfANoticeApartFromTheBankAccount() throws IOException {
+        final Notices notices = new Notices(new Books(shop.client), Plan.read(shop.home.resolve("plan.conf")));
+        for (int version = 0; version < 600; version++) {
+            shop.send(shop.posting(Command.transfer(), 2909, Shop.COSTS, 0, 1).id(planNotice(version)));
+        }
+        for (final int plans : List.of(7, 7, 8)) {
+            notices.publish(1, plans, Shop.FIRST, shop.home.resolve("cache"));
+        }
+        assertEquals(List.of(7, 8), shop.client.execute(Transfer.readAll(List.of(planNotice(600), planNotice(601)))).stream()
+            .map(Transfer::userData32).toList());
+        assertEquals(List.of(), shop.client.execute(Statement.of(Shop.BANK)).rows());
+    }
+
+    private static UUID planNotice(final int version) {
+        return UUID.fromString("5e771f00-%04x-8000-8000-000000000001".formatted(version));
     }
 
     /** Payments, refunds, fees, chargebacks, the reserve that is kept, and the payout of each merchant. */

@@ -37,6 +37,16 @@ public interface Bill {
         return !kind.isDispute();
     }
 
+    /** Whether neither totals nor a checksum have shown that it is whole, after it was read. */
+    default boolean isOpenEnded() {
+        return false;
+    }
+
+    /** Whether fees in another currency were left out, after it was read. */
+    default boolean hasForeignFees() {
+        return false;
+    }
+
     /** Whether its disputes match by their own numbers, instead of those of their orders. */
     default boolean numbersDisputes() {
         return false;

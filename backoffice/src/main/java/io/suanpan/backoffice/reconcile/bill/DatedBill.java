@@ -56,6 +56,16 @@ final class DatedBill implements Bill {
     }
 
     @Override
+    public boolean isOpenEnded() {
+        return bill.isOpenEnded();
+    }
+
+    @Override
+    public boolean hasForeignFees() {
+        return bill.hasForeignFees();
+    }
+
+    @Override
     public boolean numbersDisputes() {
         return bill.numbersDisputes();
     }

@@ -77,6 +77,11 @@ final class Footers implements Frame {
         totals.add(cells);
     }
 
+    /** Whether a total or count follows the last row. */
+    boolean isVerified() {
+        return verified;
+    }
+
     @Override
     public long finish() {
         final List<String> expected = map.footers.meanings().entrySet().stream()

@@ -20,6 +20,7 @@ public final class MappedBill implements Bill {
     private MappedColumns columns;
     private Frame frame;
     private boolean foreignFees;
+    private boolean openEnded;
     private boolean ownCurrency;
     private BadInputException foreignRow;
 
@@ -69,6 +70,7 @@ public final class MappedBill implements Bill {
             }
         }
         ignored += frame.finish();
+        openEnded = frame instanceof Footers footers && !footers.isVerified() && !text.hasChecksum();
         if (foreignRow != null && !ownCurrency) {
             throw foreignRow;
         }
@@ -84,6 +86,16 @@ public final class MappedBill implements Bill {
     @Override
     public int decimals(final int ofCurrency) {
         return map.decimals >= 0 ? map.decimals : ofCurrency;
+    }
+
+    @Override
+    public boolean isOpenEnded() {
+        return openEnded;
+    }
+
+    @Override
+    public boolean hasForeignFees() {
+        return foreignFees;
     }
 
     @Override

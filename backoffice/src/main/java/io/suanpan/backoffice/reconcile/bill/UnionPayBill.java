@@ -16,6 +16,7 @@ final class UnionPayBill implements Bill {
     private final ColumnMap corrections = MapSettings.read(null, BillFormat.ready("unionpay-corrections"), ColumnMap::new);
     private final String currency;
     private List<InputFile.Part> parts;
+    private boolean openEnded;
 
     UnionPayBill(final ColumnMap transactions, final String currency) {
         this.transactions = transactions;
@@ -31,6 +32,7 @@ final class UnionPayBill implements Bill {
     @Override
     public BillTotals read(final InputFile first, final Consumer<BillRow> rows) throws IOException {
         BillTotals all = new MappedBill(map(parts.get(0)), currency).read(first, rows);
+        openEnded = !first.hasChecksum();
         for (final InputFile.Part part : parts.subList(1, parts.size())) {
             try (InputFile text = map(part).table.open(part)) {
                 final BillTotals more = new MappedBill(map(part), currency).read(text, rows);
@@ -40,6 +42,11 @@ final class UnionPayBill implements Bill {
             }
         }
         return all;
+    }
+
+    @Override
+    public boolean isOpenEnded() {
+        return openEnded;
     }
 
     @Override
