@@ -104,10 +104,7 @@ class GatewaysTest extends WalletFixture {
         assertEquals(ChannelState.CONFIRM_SUCCESS, channel.query(paid, null).channelState);
         assertEquals(ChannelState.CONFIRM_FAIL, channel.query(closed, null).channelState);
 
-        final RefundOrder refund = new RefundOrder();
-        refund.refundOrderId = "R";
-        refund.payOrderId = "paid";
-        refund.refundAmount = 25L;
+        final RefundOrder refund = refund("R");
         assertEquals(channel.refund(null, refund, paid, null).channelOrderId, channel.query(refund, null).channelOrderId);
         assertEquals(32, channel.query(refund, null).channelOrderId.length());
         assertMoney(65, 35);
@@ -125,6 +122,28 @@ class GatewaysTest extends WalletFixture {
         assertEquals(2, jdbc.queryForObject("SELECT COUNT(channel_order_no) FROM t_pay_order", Integer.class));
     }
 
+    @Test
+    void shouldNotRefundAgainWhatJeepayHasClosedWithoutAnAnswer() {
+        final SuanpanChannel channel = jeepay();
+        channel.pay(null, order("paid", 60), null);
+        channel.refund(null, refund("1"), null, null);
+        jdbc.update("UPDATE t_refund_order SET state = 4");
+        assertEquals(ChannelState.CONFIRM_FAIL, channel.refund(null, refund("2"), null, null).channelState);
+        channel.resolveRefunds();
+        assertEquals(List.of("1", "0 not refunded"),
+            jdbc.queryForList("SELECT CONCAT_WS(' ', state, channel_order_no) FROM t_refund_order ORDER BY refund_order_id", String.class));
+        assertMoney(65, 35);
+    }
+
+    private RefundOrder refund(final String id) {
+        jdbc.update("INSERT INTO t_refund_order VALUES (?, 'paid', 'suanpan', 0, '2020-01-01', '2020-01-01', NULL)", id);
+        final RefundOrder refund = new RefundOrder();
+        refund.refundOrderId = id;
+        refund.payOrderId = "paid";
+        refund.refundAmount = 25L;
+        return refund;
+    }
+
     private PayWalletService ruoyi() throws IOException {
         jdbc.execute("CREATE TABLE pay_wallet (id BIGINT, balance INT, freeze_price INT, total_expense INT, total_recharge INT)");
         jdbc.execute("INSERT INTO pay_wallet VALUES (8, 500, 50, 0, 0)");
@@ -140,6 +159,8 @@ class GatewaysTest extends WalletFixture {
     private SuanpanChannel jeepay() {
         jdbc.execute("CREATE TABLE t_pay_order (pay_order_id VARCHAR, amount BIGINT, mch_no VARCHAR, currency VARCHAR, if_code VARCHAR, "
             + "state INT, updated_at TIMESTAMP, channel_user VARCHAR, channel_order_no VARCHAR)");
+        jdbc.execute("CREATE TABLE t_refund_order (refund_order_id VARCHAR, pay_order_id VARCHAR, if_code VARCHAR, state INT, "
+            + "updated_at TIMESTAMP, expired_time TIMESTAMP, channel_order_no VARCHAR)");
         spring.registerBean(SuanpanPayers.class, () -> (request, order) -> "forged".equals(order.payOrderId) ? null : user.owner());
         start(SuanpanChannelConfiguration.class);
         return spring.getBean("suanpanRefundService", SuanpanChannel.class);

@@ -29,6 +29,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** Jeepay channel that pays from a user's wallet to the merchant's wallet. An unknown outcome keeps the order open. */
 public class SuanpanChannel implements IPaymentService, IPayOrderQueryService, IPayOrderCloseService, IRefundService {
+    /** Refunds that Jeepay has left or closed without an answer. It never asks about them again. */
+    private static final String IN_DOUBT = " FROM t_refund_order WHERE if_code = 'suanpan' AND state IN (0, 4)"
+        + " AND channel_order_no IS NULL";
     private static final Logger LOG = LoggerFactory.getLogger(SuanpanChannel.class);
 
     private final WalletOperations wallets;
@@ -107,6 +110,10 @@ public class SuanpanChannel implements IPaymentService, IPayOrderQueryService, I
     @Override
     public ChannelRetMsg refund(final RefundOrderRQ request, final RefundOrder refund, final PayOrder order,
         final MchAppConfigContext app) {
+        if (jdbc.queryForObject("SELECT COUNT(*)" + IN_DOUBT + " AND pay_order_id = ? AND refund_order_id <> ?", Long.class,
+            refund.getPayOrderId(), refund.getRefundOrderId()) > 0) {
+            return failed("refund_in_doubt", "another refund of this order may have been made; query it in a quarter of an hour");
+        }
         return ask(() -> succeeded(giveBack(refund.getRefundOrderId(), refund.getPayOrderId(), refund.getRefundAmount())));
     }
 
@@ -123,6 +130,18 @@ public class SuanpanChannel implements IPaymentService, IPayOrderQueryService, I
             } catch (final WalletDeclinedException e) {
                 LOG.error("Order {} is closed but paid; next try in a minute: {}", id, e.getMessage());
             }
+        }
+    }
+
+    /** Opens the refunds in doubt again that the ledger has made, so that Jeepay's next query finishes them. */
+    @Scheduled(fixedDelay = 60_000)
+    public void resolveRefunds() {
+        for (final Map<String, Object> refund : jdbc
+            .queryForList("SELECT refund_order_id, pay_order_id" + IN_DOUBT + " AND updated_at < CURRENT_TIMESTAMP - INTERVAL '10' MINUTE")) {
+            final String id = (String) refund.get("refund_order_id");
+            final String change = wallets.findRefund(id, (String) refund.get("pay_order_id")).isPresent() ? "state = 1, expired_time = NULL"
+                : "channel_order_no = 'not refunded'";
+            jdbc.update("UPDATE t_refund_order SET " + change + " WHERE refund_order_id = ? AND state IN (0, 4)", id);
         }
     }
 
