@@ -142,3 +142,51 @@ tests:
             exp_annotations:
               summary: main has missed a day-cut
               runbook: docs/operate/monitor.md#suanpandaycutmissed
+
+  - name: a feed rings on the follower that is behind, and not on the one that is scraped earlier
+    interval: 1m
+    input_series:
+      - {series: 'suanpan_journal_sequence{cluster="main", instance="a"}', values: 1000+100x20}
+      - {series: 'suanpan_journal_sequence{cluster="main", instance="b"}', values: 950+100x20}
+      - {series: 'suanpan_journal_sequence{cluster="main", instance="c"}', values: 800+100x20}
+      - {series: 'suanpan_feed_lag_seconds{cluster="main", instance="b", feed="f"}', values: 1x20}
+      - {series: 'suanpan_feed_lag_seconds{cluster="main", instance="c", feed="f"}', values: 1x20}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: SuanpanFeedBehind
+        exp_alerts:
+          - exp_labels: {cluster: main, instance: c, feed: f, severity: warning}
+            exp_annotations:
+              summary: The feed f on c is more than a minute behind
+              runbook: docs/operate/monitor.md#suanpanfeedbehind
+
+  - name: a start that hangs wakes somebody, unless another member serves
+    interval: 5m
+    input_series:
+      - {series: 'suanpan_ready{cluster="main", instance="a"}', values: 0x3}
+      - {series: 'suanpan_ready{cluster="main", instance="standby"}', values: 1x3}
+      - {series: 'suanpan_standby_live{cluster="main", instance="standby"}', values: 1x3}
+      - {series: 'suanpan_ready{cluster="other", instance="b"}', values: 0x3}
+      - {series: 'suanpan_ready{cluster="other", instance="c"}', values: 1x3}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SuanpanNoneReady
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: critical}
+            exp_annotations:
+              summary: No node of main is ready for payments
+              runbook: docs/operate/monitor.md#suanpannoneready
+
+  - name: exports are due from the first one on
+    interval: 5m
+    input_series:
+      - {series: 'suanpan_task_last_success_timestamp_seconds{cluster="main", task="export"}', values: 1x340}
+      - {series: 'suanpan_task_last_success_timestamp_seconds{cluster="other", task="export"}', values: 0x340}
+    alert_rule_test:
+      - eval_time: 28h
+        alertname: SuanpanTaskOverdue
+        exp_alerts:
+          - exp_labels: {cluster: main, task: export, severity: warning}
+            exp_annotations:
+              summary: main has had no export for more than a day
+              runbook: docs/operate/monitor.md#suanpantaskoverdue

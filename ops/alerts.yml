@@ -19,6 +19,14 @@ groups:
           summary: "{{ $labels.instance }} is not ready"
           runbook: docs/operate/monitor.md#suanpannotready
 
+      - alert: SuanpanNoneReady
+        expr: max by (cluster) (suanpan_ready unless suanpan_standby_live) == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of {{ $labels.cluster }} is ready for payments"
+          runbook: docs/operate/monitor.md#suanpannoneready
+
       - alert: SuanpanRestarting
         expr: resets(process_uptime_seconds{job="suanpan"}[30m]) > 2
         labels: {severity: critical}
@@ -57,11 +65,14 @@ groups:
           runbook: docs/operate/monitor.md#suanpanstandbybehind
 
       - alert: SuanpanFeedBehind
-        expr: suanpan_feed_lag_seconds > 60
+        # The second part: the feed has all that its node has, but the node lacks what another had a minute ago.
+        expr: |
+          suanpan_feed_lag_seconds > 60 or (suanpan_feed_lag_seconds and on (cluster, instance)
+            (suanpan_journal_sequence < on (cluster) group_left max by (cluster) (suanpan_journal_sequence offset 1m)))
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The feed {{ $labels.feed }} on {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
+          summary: "The feed {{ $labels.feed }} on {{ $labels.instance }} is more than a minute behind"
           runbook: docs/operate/monitor.md#suanpanfeedbehind
 
       - alert: SuanpanFeedRefused
@@ -183,7 +194,7 @@ groups:
       - alert: SuanpanTaskOverdue
         expr: |
           time() - max by (cluster, task) (suanpan_task_last_success_timestamp_seconds{task="backup"}
-            or suanpan_task_last_success_timestamp_seconds{task="audit"} > 0) > 26 * 3600
+            or suanpan_task_last_success_timestamp_seconds{task=~"audit|export"} > 0) > 26 * 3600
         for: 1h
         labels: {severity: warning}
         annotations:

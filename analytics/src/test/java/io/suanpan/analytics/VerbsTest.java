@@ -138,6 +138,15 @@ class VerbsTest {
     }
 
     @Test
+    void shouldTellTheNodeHowAnExportHasEnded() throws IOException {
+        final Path tasks = Files.createDirectories(data.resolve("tasks"));
+        run("export", "--data", data, "--format", "parquet", "--out", Files.createFile(home.resolve("no-folder")));
+        assertEquals(List.of("export.failed"), List.of(tasks.toFile().list()));
+        run("export", "--data", data, "--format", "parquet", "--book-date", "2026-12-01");
+        assertEquals(List.of("export.ok"), List.of(tasks.toFile().list()));
+    }
+
+    @Test
     void shouldHaveTheReadyReports() throws IOException {
         assertEquals(List.of("2026-12-01 10 1 10000 100 9900", "2026-12-02 10 1 5000 30 4970", "2026-12-02 11 1 2000 20 1980",
             "2026-12-01 exceeds_credits 1 5 20.0", "2026-12-02 10 5000 2500 50.0", "5 700 expired", "6 40 open",

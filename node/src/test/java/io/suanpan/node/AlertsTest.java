@@ -136,7 +136,7 @@ class AlertsTest {
         breakTasks();
         breakNode();
         breakCluster();
-        fired.addAll(List.of("SuanpanRestarting", "SuanpanLogCut")); // alerts-test.yml raises them
+        fired.addAll(List.of("SuanpanRestarting", "SuanpanLogCut", "SuanpanNoneReady")); // alerts-test.yml raises them
         assertEquals(new TreeSet<>(alerts()), fired);
     }
 

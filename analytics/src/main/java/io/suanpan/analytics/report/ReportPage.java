@@ -149,6 +149,9 @@ public final class ReportPage {
         figures.bars("Refund rate", rows("select " + WHO + ", code::varchar, refunds, percent, refunded from refund_rate" + where
             + " order by refunded desc, 1, 2 limit " + TOP), MERCHANT, new Column("code", Kind.TEXT), new Column("refunds", Kind.COUNT),
             new Column("of the day's volume", Kind.PERCENT), REFUNDED);
+        figures.bars("Numbers that were paid more than once",
+            rows("select number, times, total from repeated_references" + where + " order by total desc, 1 limit " + 2 * TOP),
+            new Column("number", Kind.TEXT), PAYMENTS, AMOUNT);
         figures.bars("Authorisations of this date that were never captured",
             rows("select status, count(*), sum(amount) from uncaptured_holds"
                 + where + " group by 1 order by 3 desc, 1"),

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public final class Database implements AutoCloseable {
     /** Views that are defined by a file of SQL: the tables of holds and orders, and the ready reports. */
     public static final List<String> VIEWS = List.of("holds", "orders", "volume_by_merchant", "decline_rate", "refund_rate",
-        "uncaptured_holds", "largest_movers");
+        "uncaptured_holds", "largest_movers", "repeated_references");
 
     private final Path temporary;
     private final Thread cleaner = new Thread(this::deleteTemporary, "sql-cleaner");

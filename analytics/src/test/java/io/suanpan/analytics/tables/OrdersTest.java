@@ -107,6 +107,11 @@ class OrdersTest {
                 Payment.of(Id128.of(1), leg(1, 4, 600, 1).build(), leg(2, 4, 400, 1).build(), leg(4, 6, 60, 2).build()).commands());
             engine.execute(List.of(leg(1, 5, 1_000, 1).id(2).flags(TransferFlags.LINKED).build(), leg(5, 6, 60, 2).id(3).build(),
                 leg(5, 1, 10, 2).id(4).build(), Command.of(Operation.REFUND).id(5).reference(LegIds.leg(Id128.of(1), 3)).build()));
+            engine.execute(Stream.of(OrderCall.pay("D", 1, 2, 9).code(7).authorize(0), OrderCall.capture("D", "1").amount(5),
+                OrderCall.pay("E", 1, 2, 9).code(7).authorize(0), OrderCall.capture("E", "1"),
+                OrderCall.pay("E", 1, 2, 9).code(7).scope("other")).map(OrderCall::build).toList());
+            engine.execute(LongStream.of(6, 7, 8).mapToObj(id -> leg(1, 2, 9, 7).id(id).merchantReference(id == 6 ? "D" : "F").build())
+                .toList());
         }
 
         try (Database books = exportAndLoad()) {
@@ -116,6 +121,8 @@ class OrdersTest {
                 TablesTest.rows(books, "select account_id, refunds, refunded, percent from refund_rate"));
             assertEquals(List.of("[156, 1, exceeds_credits, 1, 5]"),
                 TablesTest.rows(books, "select ledger, code, reason, declines, attempts from decline_rate"));
+            assertEquals(List.of("[D, 2, 14]", "[F, 2, 18]"),
+                TablesTest.rows(books, "select number, times, total from repeated_references"));
             assertEquals(List.of("[C, 500]"), TablesTest.rows(books, "select order_number, amount from uncaptured_holds"));
             assertEquals(List.of("[pay_order, 1000, 63]"),
                 TablesTest.rows(books, "select operation, amount, fees from payments where order_number = 'A'"));

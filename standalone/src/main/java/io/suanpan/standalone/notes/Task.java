@@ -9,7 +9,9 @@ public enum Task {
     /** Copies everything that a restore needs. */
     BACKUP,
     /** Recomputes all balances from the journal. */
-    AUDIT;
+    AUDIT,
+    /** Adds the closed book dates to a folder of Parquet files. */
+    EXPORT;
 
     /** Name in metrics and in names of files. */
     public String text() {

@@ -2,12 +2,15 @@ package io.suanpan.node.cli.books;
 
 import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.Selection;
+import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.FolderExport;
 import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.standalone.notes.Task;
+import io.suanpan.standalone.notes.TaskNotes;
 import java.io.IOException;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -63,8 +66,13 @@ public final class ExportVerb extends PostingVerb {
         final FolderExport export = Tools.load(FolderExport.class).findFirst().orElseThrow(
             () -> VerbException.failed("--format parquet: needs the directory tools beside the program's jars. Use the whole package",
                 null));
+        final JournalFiles files = files();
+        boolean isWritten = false;
         try (ProgressReport progress = progress("reading")) {
-            export.write(files(), outPath(), first, last, progress, out());
+            export.write(files, outPath(), first, last, progress, out());
+            isWritten = true;
+        } finally {
+            new TaskNotes(files.directory()).note(Task.EXPORT, isWritten);
         }
         return ExitCode.OK;
     }
