@@ -125,7 +125,10 @@ public final class SeataCoordinator implements Coordinator {
         }
         synchronized (SeataCoordinator.class) {
             final SecondPhase phase = RESOURCES.computeIfAbsent(resource, name -> new SecondPhase());
-            ask("accepted " + resource, () -> DefaultResourceManager.get().registerResource(phase.resource(resource, participant)));
+            final Request register = () -> DefaultResourceManager.get().registerResource(phase.resource(resource, participant));
+            ask("accepted " + resource, register);
+            // If Seata's timer was just connecting without resources, the first call has only waited for it. No confirm would ever come.
+            ask("accepted " + resource, register);
         }
     }
 
