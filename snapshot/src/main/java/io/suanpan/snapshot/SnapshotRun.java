@@ -85,6 +85,18 @@ final class SnapshotRun {
         }
     }
 
+    /** Whether the ledger has other tables than the captured ones. That happens seldom, so the next try need not wait. */
+    boolean hasLostItsTables() {
+        try {
+            return capture != null && !capture.tables().equals(ledger.ask(Ledger::tables).list());
+        } catch (final StateException e) { // the ledger has stopped
+            return false;
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private boolean begin(final long lastSequence) throws InterruptedException {
         final StateTables[] tables = new StateTables[1];
         final long sequence = ledger.ask(asked -> {

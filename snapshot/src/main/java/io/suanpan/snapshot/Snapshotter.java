@@ -132,8 +132,13 @@ public final class Snapshotter implements AutoCloseable {
     }
 
     private SnapshotOutcome take(final SnapshotTrigger trigger) {
-        return ended(new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, forceLog)
-            .take(schedule.lastSequence(), context.bytesPerSecond(), () -> closing));
+        while (true) {
+            final SnapshotRun run = new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, forceLog);
+            final SnapshotOutcome outcome = run.take(schedule.lastSequence(), context.bytesPerSecond(), () -> closing);
+            if (outcome.kind() != Kind.GAVE_UP || !run.hasLostItsTables()) {
+                return ended(outcome);
+            }
+        }
     }
 
     /** Allocated by the first snapshot, on the thread that takes it. */

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.process.SmallDisk;
@@ -123,6 +125,25 @@ class LiveSnapshotTest {
             }
         }
         assertEquals(1, files().size(), files().toString());
+    }
+
+    @Test
+    void shouldBeginAgainWhenTheTablesGrow() throws Exception {
+        final Command grow = Command.of(Operation.GROW).sizes(TableRows.of(table -> table == LedgerTable.ACCOUNTS ? 9_000 : 0)).build();
+        try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(LivePayments.ledger()));
+            Snapshotter snapshotter = snapshotter(settings().phaseListener(phase -> {
+                if (phases.isEmpty()) {
+                    engine.execute(grow);
+                }
+                phases.add(phase);
+            }))) {
+            engine.execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(2).build());
+            snapshotter.start(engine, null);
+            final SnapshotOutcome outcome = outcome(snapshotter);
+            assertEquals(Kind.TAKEN, outcome.kind(), outcome.reason());
+            assertEquals(9_000, load(outcome.file()).sizes().of(LedgerTable.ACCOUNTS));
+            assertEquals(0, snapshotter.status().gaveUp());
+        }
     }
 
     @Test
