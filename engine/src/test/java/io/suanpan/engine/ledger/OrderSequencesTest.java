@@ -13,10 +13,12 @@ import io.suanpan.engine.stream.Campaign;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Every short sequence of calls on one order, judged by the model and the audit. */
 @Tag(Campaign.SCALED)
@@ -43,6 +45,7 @@ class OrderSequencesTest {
     private final Set<OrderState> reached = EnumSet.noneOf(OrderState.class);
 
     @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void shouldFollowTheTableOfStates() {
         final int sequences = (int) Math.pow(CALLS.size(), LENGTH);
         for (int first = 0; first < sequences; first += ORDERS_A_LEDGER) {
