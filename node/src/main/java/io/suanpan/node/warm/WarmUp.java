@@ -83,7 +83,8 @@ public final class WarmUp implements AutoCloseable {
         }
         final long nowNs = System.nanoTime();
         begunNs = isNew ? nowNs : begunNs;
-        final long leftNs = limitNs - (nowNs - (node.leads() ? startNs : begunNs)); // nobody waits for a follower
+        final long recoveryNs = node.leads() ? Math.min(begunNs - startNs, limitNs / 2) : 0; // nobody waits for a follower
+        final long leftNs = limitNs - recoveryNs - (nowNs - begunNs);
         isToEnd = isToEnd || leftNs < CLOSING_NS;
         if (hasClients.getAsBoolean()) {
             end("a client has come");

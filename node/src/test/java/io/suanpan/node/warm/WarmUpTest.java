@@ -90,12 +90,14 @@ class WarmUpTest {
     }
 
     @Test
-    void shouldNotLengthenALongRecovery() throws Exception {
+    void shouldWarmUpAfterALongRecoveryToo() throws Exception {
         try (WatchedNode node = open(false);
             WarmUp warmUp = new WarmUp(settings, node, settings.http(), HOUR_MS, System.nanoTime() - HOUR_MS * 1_000_000, said::add)) {
             warmUp.look(() -> false);
+            assertNotNull(node.obstacle());
+            Await.until("the warm-up sends calls", () -> warmUp.calls() > 0);
+            warmUp.look(() -> true);
             assertNull(node.obstacle());
-            assertTrue(said.get(0).matches("0 calls .*: the time is over"), said::toString);
         }
     }
 
