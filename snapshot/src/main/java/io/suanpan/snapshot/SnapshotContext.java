@@ -2,6 +2,7 @@ package io.suanpan.snapshot;
 
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.settings.Context;
+import io.suanpan.engine.state.HeapLimit;
 import io.suanpan.engine.state.ImageMemory;
 import io.suanpan.engine.state.StateTable;
 import io.suanpan.snapshot.file.SnapshotPhase;
@@ -24,6 +25,7 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     private int pageWords = 1 << 13;
     private long bytesPerSecond = 1L << 30;
     private long copiedBytes = 256L << 20;
+    private boolean enlargesCopies;
     private long freeBytes = 1L << 30;
     private int keep = 3;
     private long everyCommands;
@@ -100,6 +102,17 @@ public final class SnapshotContext extends Context<SnapshotContext> {
 
     public long copiedBytes() {
         return copiedBytes;
+    }
+
+    /** Lets a {@link Snapshotter} double that memory whenever it was too small, up to a quarter of the free heap. */
+    @Internal
+    public SnapshotContext enlargingCopies() {
+        enlargesCopies = true;
+        return this;
+    }
+
+    boolean mayEnlargeCopiesTo(final long bytes) {
+        return enlargesCopies && bytes <= Math.min(MOST_COPIED_BYTES, HeapLimit.freeBytes() / 4);
     }
 
     /** Creates the memory that all snapshots share, one after the other. */

@@ -85,10 +85,15 @@ final class SnapshotRun {
         }
     }
 
+    /** Whether the capture could not keep all that the ledger has changed. */
+    boolean hasOverflowed() {
+        return capture != null && capture.hasOverflowed();
+    }
+
     /** Whether the ledger has other tables than the captured ones. That happens seldom, so the next try need not wait. */
     boolean hasLostItsTables() {
         try {
-            return capture != null && !capture.tables().equals(ledger.ask(Ledger::tables).list());
+            return !capture.tables().equals(ledger.ask(Ledger::tables).list());
         } catch (final StateException e) { // the ledger has stopped
             return false;
         } catch (final InterruptedException e) {

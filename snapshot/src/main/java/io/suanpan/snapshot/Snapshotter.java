@@ -48,6 +48,7 @@ public final class Snapshotter implements AutoCloseable {
     private Runnable forceLog;
     private SnapshotSchedule schedule;
     private ImageMemory memory;
+    private long copiedBytes;
 
     /**
      * Prepares.
@@ -61,6 +62,7 @@ public final class Snapshotter implements AutoCloseable {
         this.context = context.conclude();
         this.catalog = catalog;
         this.parameters = parameters;
+        copiedBytes = this.context.copiedBytes();
         thread.setDaemon(true);
     }
 
@@ -135,16 +137,27 @@ public final class Snapshotter implements AutoCloseable {
         while (true) {
             final SnapshotRun run = new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, forceLog);
             final SnapshotOutcome outcome = run.take(schedule.lastSequence(), context.bytesPerSecond(), () -> closing);
-            if (outcome.kind() != Kind.GAVE_UP || !run.hasLostItsTables()) {
+            if (outcome.kind() != Kind.GAVE_UP || !run.hasOverflowed() || !(run.hasLostItsTables() || enlargeMemory())) {
                 return ended(outcome);
             }
         }
     }
 
+    /** Without this, a node would take no snapshot during a peak, when its replay grows fastest. False = it must not. */
+    private boolean enlargeMemory() {
+        if (closing || !context.mayEnlargeCopiesTo(2 * copiedBytes)) {
+            return false;
+        }
+        copiedBytes *= 2;
+        memory = null;
+        LOG.info("The snapshot begins again, with {} bytes for changes", copiedBytes);
+        return true;
+    }
+
     /** Allocated by the first snapshot, on the thread that takes it. */
     private ImageMemory memory() {
         if (memory == null) {
-            memory = context.newImageMemory();
+            memory = new SnapshotContext().copiedBytes(copiedBytes).newImageMemory();
         }
         return memory;
     }

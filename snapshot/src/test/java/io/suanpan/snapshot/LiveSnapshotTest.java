@@ -128,6 +128,24 @@ class LiveSnapshotTest {
     }
 
     @Test
+    void shouldTakeMoreMemoryWhereTheLedgerOutrunsIt() throws Exception {
+        final Path file;
+        final LivePayments payments = new LivePayments(ThreadingMode.SHARED, 1, new SuanpanContext());
+        try (payments; Snapshotter snapshotter = snapshotter(settings().copiedBytes(1 << 16).enlargingCopies().phaseListener(phase -> {
+            final long sequence = payments.engine.status().sequence();
+            Await.until("the ledger changes", () -> payments.engine.status().sequence() > sequence + 2_000);
+            phases.add(phase);
+        }))) {
+            snapshotter.start(payments.engine, null);
+            final SnapshotOutcome outcome = outcome(snapshotter);
+            assertEquals(Kind.TAKEN, outcome.kind(), outcome.reason());
+            file = outcome.file();
+        }
+        assertTrue(Collections.frequency(phases, SnapshotPhase.BEGUN) > 1, phases::toString);
+        assertEquals(payments.engine.status().digest(), payments.replayRest(load(file)));
+    }
+
+    @Test
     void shouldBeginAgainWhenTheTablesGrow() throws Exception {
         final Command grow = Command.of(Operation.GROW).sizes(TableRows.of(table -> table == LedgerTable.ACCOUNTS ? 9_000 : 0)).build();
         try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(LivePayments.ledger()));

@@ -178,6 +178,11 @@ public final class StateCapture {
 
     // Reading thread
 
+    /** Notes that the reader had no room for an image. */
+    void overflow() {
+        STATE.compareAndSet(this, RUNNING, OVERFLOWED);
+    }
+
     ImageMemory memory() {
         return memory;
     }

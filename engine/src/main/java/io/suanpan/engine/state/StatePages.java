@@ -111,6 +111,7 @@ public final class StatePages {
                 + "allow more with snapshot.copied-bytes");
         }
         if (full) {
+            capture.overflow();
             throw new StateException(
                 "the ledger changed more than " + mostWaiting + " blocks during the snapshot; allow more with snapshot.copied-bytes");
         }

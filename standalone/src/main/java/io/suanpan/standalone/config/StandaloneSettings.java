@@ -219,7 +219,11 @@ public class StandaloneSettings {
         reader.choice("snapshot.compression", Compression.class, snapshot::compression);
         reader.intBytes("snapshot.page-bytes", snapshot::pageBytes);
         reader.bytes("snapshot.bytes-per-second", snapshot::bytesPerSecond);
-        reader.bytes("snapshot.copied-bytes", snapshot::copiedBytes);
+        if (reader.isAuto("snapshot.copied-bytes")) {
+            snapshot.enlargingCopies();
+        } else {
+            reader.bytes("snapshot.copied-bytes", snapshot::copiedBytes);
+        }
         reader.bytes("snapshot.free-bytes", snapshot::freeBytes);
         reader.integer("snapshot.keep", snapshot::keep);
         if (reader.isAuto("snapshot.every-commands")) {
