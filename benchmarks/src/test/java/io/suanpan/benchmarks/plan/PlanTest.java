@@ -58,7 +58,7 @@ class PlanTest {
 
     @Test
     void shouldAssumeThePublishedPriceOfACrossing() throws IOException {
-        final Crossings published = Crossings.of(Results.read(Path.of("../perf-reports/2026-12-27-crossing")).runs().get(0));
+        final Crossings published = Crossings.of(Results.read(Path.of("../perf-reports/2026-12-31-crossing")).runs().get(0));
         assertEquals(published.rate(), Crossings.OURS.rate(), 1);
         assertEquals(published.nodeCost(), Crossings.OURS.nodeCost(), 0.1);
         assertEquals(published.aloneP50Us(), Crossings.OURS.aloneP50Us(), 10);
