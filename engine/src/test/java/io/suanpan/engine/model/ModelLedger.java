@@ -135,7 +135,9 @@ public final class ModelLedger implements LedgerUnderTest {
         final int attached = batch.stream().mapToInt(stamped -> stamped.command().frames() - 1).sum();
         sequence += attached;
         timestamp += attached;
-        state.expire(timestamp);
+        if (attached > 0) {
+            state.expire(timestamp);
+        }
         state.commit();
         return results;
     }
@@ -180,6 +182,10 @@ public final class ModelLedger implements LedgerUnderTest {
     private List<Result> applyOne(final List<Stamped> chain, final boolean open) {
         for (final Stamped stamped : chain) {
             requireNext(stamped);
+        }
+        final Command head = chain.get(0).command();
+        if (head.operation() == Operation.ACT && head.id().lo() == ModelState.CLOSING_ACT) { // no hold expires before it either
+            state.onAct(ModelState.CLOSING_ACT);
         }
         state.expire(chain.get(0).timestamp());
         mark = state.mark();

@@ -57,7 +57,11 @@ final class ModelRules {
             case SET_NAME, LOOKUP_NAME -> state.names().judge(stamped, state);
             case DAY_CUT -> dayCut(stamped);
             case CHECKPOINT -> checkpoint(stamped);
-            case RECALL, ACT -> stamped.done();
+            case RECALL -> stamped.done();
+            case ACT -> {
+                state.onAct(stamped.id().lo());
+                yield stamped.done();
+            }
             case UPGRADE -> {
                 state.rules(Math.max(state.rules(), stamped.command().id().lo()));
                 yield stamped.done();

@@ -17,6 +17,9 @@ import java.util.Map;
 
 /** State of the model, the changes that affect several parts of it, and their undoing. */
 final class ModelState {
+    static final long CLOSING_ACT = 9;
+    private static final long OPENING_ACT = 10;
+
     private final UndoLog undo = new UndoLog();
     private final ModelBooks books;
     private final ModelRecords records;
@@ -27,6 +30,7 @@ final class ModelState {
     private final Map<Long, ModelNote> notes = new HashMap<>();
     private long rules = RulesVersion.NEWEST.number();
     private boolean hasOlderRecords;
+    private boolean isClosed;
 
     ModelState(final LedgerContext context) {
         books = new ModelBooks(context, undo);
@@ -198,8 +202,13 @@ final class ModelState {
 
     /** Lets every hold expire that is due, in the order of expiry, then creation. */
     void expire(final long now) {
-        for (ModelHold due = records.firstDue(now); due != null; due = records.firstDue(now)) {
+        for (ModelHold due = records.firstDue(now); due != null && !(isClosed && rules() >= 4); due = records.firstDue(now)) {
             giveBack(due, HoldStatus.EXPIRED);
         }
+    }
+
+    /** Closes the books after a restore, or opens them. */
+    void onAct(final long number) {
+        isClosed = rules() >= 3 && (number == CLOSING_ACT || (isClosed && number != OPENING_ACT));
     }
 }
