@@ -13,15 +13,17 @@ import io.suanpan.engine.stream.Campaign;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every short sequence of calls on one order, judged by the model and the audit. */
 @Tag(Campaign.SCALED)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OrderSequencesTest {
     private static final int LENGTH = Campaign.isOn() ? 5 : 3;
     private static final int ORDERS_A_LEDGER = 3_000;
@@ -41,21 +43,29 @@ class OrderSequencesTest {
         number -> OrderCall.loseDispute(number, "D-1"),
         OrderCall::cancel,
         OrderCall::read);
+    private static final int SEQUENCES = (int) Math.pow(CALLS.size(), LENGTH);
 
     private final Set<OrderState> reached = EnumSet.noneOf(OrderState.class);
 
-    @Test
-    @Timeout(value = 40, unit = TimeUnit.MINUTES)
-    void shouldFollowTheTableOfStates() {
-        final int sequences = (int) Math.pow(CALLS.size(), LENGTH);
-        for (int first = 0; first < sequences; first += ORDERS_A_LEDGER) {
-            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory().transfers(1 << 15), RulesVersion.NEWEST, first);
-            oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("standard").fees(List.of(Fee.to(6, 2).withRatePpm(6_000),
-                Fee.to(7, 2).withRatePpm(500_000).asShareOf(1), Fee.to(6, 2).withFixed(7).paidOnTop())).build()));
-            IntStream.range(first, Math.min(sequences, first + ORDERS_A_LEDGER)).forEach(sequence -> run(oracle, sequence));
-            oracle.requireSameState();
-        }
+    /** Each ledger is a test of its own, and says so. The usual limits for a test that hangs then apply. */
+    @ParameterizedTest
+    @MethodSource("firstSequences")
+    void shouldFollowTheTableOfStates(final int first) {
+        System.out.println("sequences from " + first + " of " + SEQUENCES);
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory().transfers(1 << 15), RulesVersion.NEWEST, first);
+        oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("standard").fees(List.of(Fee.to(6, 2).withRatePpm(6_000),
+            Fee.to(7, 2).withRatePpm(500_000).asShareOf(1), Fee.to(6, 2).withFixed(7).paidOnTop())).build()));
+        IntStream.range(first, Math.min(SEQUENCES, first + ORDERS_A_LEDGER)).forEach(sequence -> run(oracle, sequence));
+        oracle.requireSameState();
+    }
+
+    @AfterAll
+    void requireAllStates() {
         assertEquals(EnumSet.allOf(OrderState.class), reached);
+    }
+
+    static IntStream firstSequences() {
+        return IntStream.iterate(0, first -> first < SEQUENCES, first -> first + ORDERS_A_LEDGER);
     }
 
     /** The digits of the order's number are its calls. */
