@@ -7,6 +7,7 @@ import java.util.NavigableSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
@@ -53,6 +54,15 @@ final class Crossing {
         return !record.status().isEmpty() && record.userData32() == MARK;
     }
 
+    static boolean isReleased(final Transfer record) {
+        return record.status().equals("released");
+    }
+
+    /** Marks a hold as one of a try. */
+    static Command marked(final Command hold, final UUID token, final long fingerprint) {
+        return hold.userData128(token).userData64(fingerprint).userData32(MARK);
+    }
+
     /** Finds the capture or refund that a crossing has made in a cluster, or the id that it will have. */
     static Records.Found posting(final SuanpanClient client, final UUID token, final int cluster) {
         return Records.first(client, attempt -> postingId(token, cluster, attempt), Records::isBurnt);
@@ -60,6 +70,14 @@ final class Crossing {
 
     static UUID postingId(final UUID token, final int cluster, final int attempt) {
         return DerivedIds.of("crossing posting", token + "\n" + cluster, attempt);
+    }
+
+    /** Refund of a claim with its peers, which its holds in the home name. It lacks the postings and the turn. */
+    static Crossing ofRefund(final SuanpanClient client, final int home, final String number, final Transfer claim) {
+        final Crossing crossing = new Crossing(number, home, claim.id(), claim.userData128());
+        Records.legs(client.execute(Transfer.read(crossing.ownHoldId(home)))).stream().map(hold -> Bridges.peer(hold.debitAccountId()))
+            .filter(peer -> peer != 0).forEach(crossing.peers::add);
+        return crossing;
     }
 
     static Crossing decode(final String text) {
@@ -85,7 +103,7 @@ final class Crossing {
 
     /** Id of the holds that reserve the money in a cluster. Those of a payment's home are its claim. */
     UUID holdId(final int cluster) {
-        return cluster == home && turn == null ? claim : DerivedIds.of("crossing hold", token.toString(), cluster);
+        return cluster == home && turn == null ? claim : ownHoldId(cluster);
     }
 
     boolean owns(final Transfer record) {
@@ -97,8 +115,9 @@ final class Crossing {
         final List<Integer> clusters = new ArrayList<>(peers);
         clusters.add(home);
         final Held known = bridges.committing.get(token);
-        if (known != null && known.isFresh() && clusters.stream().allMatch(cluster -> succeeds(bridges.client(cluster),
-            commands(cluster, known.holds.get(cluster).size(), postingId(token, cluster, 1))))) {
+        if (known != null && bridges.client(home).execute(Transfer.read(claim)).isOpen()
+            && clusters.stream().allMatch(cluster -> succeeds(bridges.client(cluster),
+                commands(cluster, known.holds.get(cluster).size(), postingId(token, cluster, 1))))) {
             known.isPosted = true;
             return;
         }
@@ -123,11 +142,15 @@ final class Crossing {
             }
             return;
         }
-        if (holds.stream().anyMatch(Transfer::isOpen) && holds.get(peers.size()).status().equals("released")) {
-            throw new IllegalStateException("order " + number + " is committed, but somebody has released its hold in cluster " + home);
+        // The posting of a refund releases its holds, but not its claim.
+        boolean isWhole = holds.stream().skip(turn == null ? 0 : peers.size()).noneMatch(Crossing::isReleased);
+        for (int i = 0; isWhole && i < clusters.size(); i++) {
+            final int cluster = clusters.get(i);
+            final int legs = Records.legs(holds.get(i)).size();
+            isWhole = post(bridges.client(cluster), cluster, id -> commands(cluster, legs, id));
         }
-        for (int i = 0; i < clusters.size(); i++) {
-            post(bridges.client(clusters.get(i)), clusters.get(i), Records.legs(holds.get(i)).size());
+        if (!isWhole) {
+            new CrossingRepair(this, bridges).run();
         }
     }
 
@@ -143,9 +166,19 @@ final class Crossing {
 
     /** Reverses the holds. One that has not arrived gets a tombstone, or its id is burnt. */
     void cancel(final Bridges bridges) {
-        for (final int peer : peers) {
-            reverse(bridges.client(peer), peer, holdId(peer));
+        cancelPeers(bridges);
+        cancelHome(bridges);
+    }
+
+    /** Cancels the peers' part of a refund, unless one has posted it. Returns whether none has, and none can. */
+    boolean stopRefund(final Bridges bridges) {
+        if (!hasPeerPosted(bridges)) {
+            cancelPeers(bridges);
         }
+        return !hasPeerPosted(bridges);
+    }
+
+    void cancelHome(final Bridges bridges) {
         final SuanpanClient client = bridges.client(home);
         if (owns(Records.decided(client, claim))) {
             if (turn != null) {
@@ -154,6 +187,18 @@ final class Crossing {
             }
             reverse(client, home, claim);
         }
+    }
+
+    private void cancelPeers(final Bridges bridges) {
+        peers.forEach(peer -> reverse(bridges.client(peer), peer, holdId(peer)));
+    }
+
+    private boolean hasPeerPosted(final Bridges bridges) {
+        return peers.stream().anyMatch(peer -> posting(bridges.client(peer), token, peer).record.result() == Reason.OK);
+    }
+
+    private UUID ownHoldId(final int cluster) {
+        return DerivedIds.of("crossing hold", token.toString(), cluster);
     }
 
     /** A cluster that has forgotten its capture looks like one that the try has never reached. A cancel would then make money. */
@@ -166,33 +211,58 @@ final class Crossing {
     }
 
     private void reverse(final SuanpanClient client, final int cluster, final UUID hold) {
-        final Outcome outcome = Records.answered(client.execute(Command.reverse(hold).id(UUID.randomUUID()).reference(number)));
+        final Outcome outcome = Records.answered(client.execute(reversal(hold)));
         if (outcome.status() == Outcome.Status.DECLINED && outcome.reason() != Reason.HOLD_ALREADY_RELEASED) {
             throw new IllegalStateException("order " + number + " cannot be cancelled in cluster " + cluster + ": " + outcome.text());
         }
     }
 
-    /** A declined posting burns its id. So after a decline only dry runs are sent, until an operator has removed the cause. */
-    private void post(final SuanpanClient client, final int cluster, final int holds) {
-        if (turn == null && succeeds(client, commands(cluster, holds, postingId(token, cluster, 1)))) {
-            return;
+    /**
+     * Posts in a cluster, unless that is done. A declined posting burns its id. So after a decline only dry runs are sent, until an
+     * operator has removed the cause.
+     *
+     * @param chain makes the commands for the id of the posting
+     * @return false if somebody has released a hold that the commands need
+     */
+    boolean post(final SuanpanClient client, final int cluster, final Function<UUID, List<Command>> chain) {
+        if (turn == null && succeeds(client, chain.apply(postingId(token, cluster, 1)))) {
+            return true;
         }
         final Records.Found posting = posting(client, token, cluster);
         if (posting.record.result() == Reason.OK) {
-            return;
+            return true;
         }
-        final List<Command> dry = commands(cluster, holds, posting.id);
+        final List<Command> dry = chain.apply(posting.id);
         dry.forEach(Command::dryRun);
-        final Outcome judged = Records.answered(client.execute(Chain.of(dry)));
-        if (!(judged.status() == Outcome.Status.SUCCEEDED && succeeds(client, commands(cluster, holds, posting.id)))
-            && posting(client, token, cluster).record.result() != Reason.OK) {
-            throw new IllegalStateException("order " + number + " is committed, but cluster " + cluster + " declines it: " + judged.text()
-                + "; remove the cause, and the coordinator will finish it");
+        final Outcome tried = send(client, dry);
+        final Outcome judged = tried.status() == Outcome.Status.SUCCEEDED ? send(client, chain.apply(posting.id)) : tried;
+        if (judged.status() == Outcome.Status.SUCCEEDED || posting(client, token, cluster).record.result() == Reason.OK) {
+            return true;
         }
+        if (judged.reason() == Reason.HOLD_ALREADY_RELEASED) {
+            return false;
+        }
+        throw new IllegalStateException("order " + number + " is committed, but cluster " + cluster + " declines it: " + judged.text()
+            + "; remove the cause, and the coordinator will finish it");
+    }
+
+    /** Postings of a refund in a cluster. The first has the id. */
+    List<Command> refunds(final int cluster, final UUID id) {
+        final List<Command> refunds = Refund.commands(lines, cluster, id, number);
+        refunds.forEach(refund -> refund.userData128(token));
+        return refunds;
+    }
+
+    Command reversal(final UUID original) {
+        return Command.reverse(original).id(UUID.randomUUID()).reference(number);
     }
 
     private static boolean succeeds(final SuanpanClient client, final List<Command> chain) {
-        return Records.answered(client.execute(Chain.of(chain))).status() == Outcome.Status.SUCCEEDED;
+        return send(client, chain).status() == Outcome.Status.SUCCEEDED;
+    }
+
+    private static Outcome send(final SuanpanClient client, final List<Command> chain) {
+        return Records.answered(client.execute(Chain.of(chain)));
     }
 
     private List<Command> commands(final int cluster, final int holds, final UUID id) {
@@ -203,8 +273,8 @@ final class Crossing {
             chain.add(hasRule ? capture.rule(rule) : holds > 1 ? capture.whole() : capture);
             return chain;
         }
-        chain.add(Command.reverse(holdId(cluster)).id(UUID.randomUUID()).reference(number));
-        Refund.commands(lines, cluster, id, number).forEach(refund -> chain.add(refund.userData128(token)));
+        chain.add(reversal(holdId(cluster)));
+        chain.addAll(refunds(cluster, id));
         if (cluster == home) {
             chain.add(Command.release(turn).id(UUID.randomUUID()));
             chain.add(Command.capture(claim).id(UUID.randomUUID()));
@@ -212,22 +282,14 @@ final class Crossing {
         return chain;
     }
 
-    /** Holds that this process has just made, by cluster. Their confirm need not read them, and their call need not read its outcome. */
+    /** Holds that this process has just made, by cluster. Their confirm reads only the claim, and their call need not read its outcome. */
     static final class Held {
-        /** Later an operator may have released the claim, and no other cluster must post then. */
-        private static final long FRESH_NS = 2_000_000_000L;
-
         volatile boolean isPosted;
 
         private final Map<Integer, List<Command>> holds;
-        private final long madeNs = System.nanoTime();
 
         Held(final Map<Integer, List<Command>> holds) {
             this.holds = holds;
-        }
-
-        private boolean isFresh() {
-            return System.nanoTime() - madeNs < FRESH_NS;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.suanpan.client;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -67,9 +68,10 @@ final class OrderCall {
         if (!isRolledBack(first.record)) {
             return first;
         }
+        final List<Transfer> claims = new ArrayList<>(Collections.singleton(first.record));
         final Records.Found later = Records.first(client, attempt -> DerivedIds.of("crossing attempt", first.id.toString(), attempt),
-            record -> Records.isBurnt(record) || isRolledBack(record));
-        return new Records.Found(later.id, null, later.record);
+            record -> Records.isBurnt(record) || (isRolledBack(record) && claims.add(record)));
+        return new Records.Found(later.id, null, later.record, claims.get(claims.size() - 1));
     }
 
     Outcome run(final long patienceNs) {
@@ -92,7 +94,7 @@ final class OrderCall {
     }
 
     private static boolean isRolledBack(final Transfer record) {
-        return Crossing.isHold(record) && record.status().equals("released");
+        return Crossing.isHold(record) && Crossing.isReleased(record);
     }
 
     private boolean isDirectPayment() {
@@ -113,7 +115,7 @@ final class OrderCall {
             return known(attempt);
         }
         if (order.isRefund()) {
-            return refund(attempt.id);
+            return refund(attempt);
         }
         return isDirectPayment() ? pay(attempt.id, attempt.previous) : payGlobally(attempt);
     }
@@ -144,7 +146,7 @@ final class OrderCall {
             return Outcome.succeeded(Reason.EXISTS, payment.id);
         }
         final Records.Found attempt = attempt(client, CANCELLATION, order.number);
-        return attempt.record.result() == Reason.OK ? known(attempt) : refund(attempt.id);
+        return attempt.record.result() == Reason.OK ? known(attempt) : refund(attempt);
     }
 
     /** Answers for a number that has a record. */
@@ -221,7 +223,12 @@ final class OrderCall {
             record -> record.result() != Reason.NOT_FOUND && !record.isOpen());
     }
 
-    private Outcome refund(final UUID id) {
+    private Outcome refund(final Records.Found attempt) {
+        // An operator can have released the claim after a peer has posted. Another try would take the money there again.
+        if (attempt.rolledBack != null && !Crossing.ofRefund(client, home, order.number, attempt.rolledBack).stopRefund(bridges)) {
+            return again("refund " + order.number + " is half posted, and the coordinator must finish it; run suanpan bridges");
+        }
+        final UUID id = attempt.id;
         final Records.Found payment = attempt(client, "entry", order.paymentNumber);
         if (Crossing.isHold(payment.record) && payment.record.isOpen()) {
             return again("the payment " + order.paymentNumber + " is under way in a global transaction");
@@ -366,7 +373,7 @@ final class OrderCall {
     }
 
     private Command marked(final Command hold) {
-        return hold.userData128(token).userData64(order.fingerprint()).userData32(Crossing.MARK);
+        return Crossing.marked(hold, token, order.fingerprint());
     }
 
     private Command leg(final Command command, final long from, final long to, final Order.Party payee) {

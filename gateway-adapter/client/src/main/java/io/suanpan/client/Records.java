@@ -91,11 +91,18 @@ final class Records {
         /** Id before it; null = none. */
         final UUID previous;
         final Transfer record;
+        /** Claim of the last attempt before it that was rolled back; null = none. */
+        final Transfer rolledBack;
 
         Found(final UUID id, final UUID previous, final Transfer record) {
+            this(id, previous, record, null);
+        }
+
+        Found(final UUID id, final UUID previous, final Transfer record, final Transfer rolledBack) {
             this.id = id;
             this.previous = previous;
             this.record = record;
+            this.rolledBack = rolledBack;
         }
     }
 }
