@@ -72,6 +72,24 @@ class NightServeTest {
         }
     }
 
+    @Test
+    void shouldRingForAReferenceThatWasPaidTwiceUntilItIsRefunded() throws IOException {
+        Files.writeString(home.resolve("night.conf"), "first-date = 2026-11-24, channels.pay { account = 10010001, ledger = 156, "
+            + "format = wechat, bill = \"{date}.csv\", stop-above = 0 }");
+        Files.createFile(home.resolve("2026-11-24.csv.none"));
+        try (ServingNode node = new ServingNode(home, home.resolve("data"))) {
+            send(node, "{'op':'open_account','id':10010001,'ledger':156,'code':1001}",
+                "{'op':'open_account','id':20010001,'ledger':156,'code':2001}", "{'op':'day_cut','book_date':'2026-11-23'}",
+                "{'op':'transfer','id':1,'reference':'ORDER-1','amount':100," + PAYS + "}", "{'op':'day_cut','book_date':'2026-11-24'}",
+                "{'op':'transfer','id':2,'reference':'ORDER-1','amount':100," + PAYS + "}", "{'op':'day_cut','book_date':'2026-11-25'}");
+            assertTrue(night(node, 0).out().contains("ORDER-1 was paid more than once"));
+            assertEquals(1, node.metric("suanpan_night_stopped{step=\"differences\"}"));
+            send(node, "{'op':'refund','id':3,'original_id':2}");
+            night(node, 0);
+            assertEquals(0, node.metric("suanpan_night_stopped{step=\"differences\"}"));
+        }
+    }
+
     /** The leader dies between two cuts. On a slow machine it can have made both; the result is the same. */
     @Test
     @Tag(Campaign.LONG)

@@ -59,7 +59,7 @@ final class AccountRows {
     }
 
     /** Passes on the rows of a date, each with its order number. A hold that has ended without a capture counts as its own expiry. */
-    void movements(final LocalDate date, final ReconcileProgress progress, final Movement.Listener listener)
+    void movements(final LocalDate date, final ReconcileProgress progress, final Repeats repeats, final Movement.Listener listener)
         throws IOException {
         final long beginNs = beginNs(date);
         final double wholeNs = Math.max(1, beginNs(date.plusDays(1)) - beginNs);
@@ -80,6 +80,7 @@ final class AccountRows {
             } else if (reference.isEmpty() && followsAHold(row)) {
                 reference = holds.containsKey(row.otherId()) ? holds.get(row.otherId()) : referenceOf(row.otherId());
             }
+            repeats.onRow(row, reference);
             final boolean hasFailed = row.status().equals("expired") || row.status().equals("released");
             final String kind = hasFailed ? "expiry" : OrderSteps.isDispute(row) ? Movement.DISPUTE : row.kind();
             listener.onMovement(new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),

@@ -14,10 +14,12 @@ import java.util.SortedSet;
  * @param carryDays number of later bills in which a payment may still arrive before it is a difference
  * @param stopAbove largest sum of differences that does not stop the settlement
  * @param carryUpTo the same for payments that are carried over
+ * @param ignored   kinds of {@link Doubts} that need no person
  */
 record Channel(String name, LocalDate firstDate, long account, Money money, DatedPath bill, BillChoice format, boolean isDated,
     SortedSet<Integer> codes,
-    int correctionCode, ReconcileSettings.Keys keys, long suspense, int carryDays, long stopAbove, long carryUpTo, BillRules rules) {
+    int correctionCode, ReconcileSettings.Keys keys, long suspense, int carryDays, long stopAbove, long carryUpTo, BillRules rules,
+    SortedSet<String> ignored) {
 
     ReconcileSettings settings(final LocalDate date, final Path work) {
         return new ReconcileSettings(date, account, money.ledger(), codes, correctionCode, keys, work, ReconcileSettings.SORT_BYTES,

@@ -138,8 +138,9 @@ final class ChannelNights {
             final ReconcileSettings settings = channel.settings(date, work.path());
             final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), earlier, open::add);
             final Bill format = channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
+            final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
-                .run(listener -> new AccountRows(books, channel.account()).movements(date, progress, listener), format, bill);
+                .run(listener -> new AccountRows(books, channel.account()).movements(date, progress, repeats, listener), format, bill);
             if (bill != null && !(format.covers(Kind.PAYMENT) && format.covers(Kind.REFUND))) {
                 throw new BadInputException(bill + ": has only payments or only refunds. Download the bill of type ALL");
             }
@@ -149,12 +150,11 @@ final class ChannelNights {
             }
             channel.rules().book(books, channel, date, summary.sums());
             writeSums(date, summary);
+            new Doubts(channel, books, directory).write(date, format, repeats);
             open.complete();
             report.add(NightReport.Outcome.DONE,
                 String.format(Locale.ROOT, "%s %s: reconciled. Rows in the bill: %,d, equal: %,d, arrived for earlier dates: %,d",
-                    date, channel.name(), summary.bill().rows(), summary.equal(), carryOver.arrived())
-                    + (format.isOpenEnded() ? ". The bill has no totals: compare its sum with the channel's" : "")
-                    + (format.hasForeignFees() ? ". Its fees in other currencies are left out: book them yourself" : ""));
+                    date, channel.name(), summary.bill().rows(), summary.equal(), carryOver.arrived()));
         }
     }
 

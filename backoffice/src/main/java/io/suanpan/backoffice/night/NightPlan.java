@@ -118,7 +118,7 @@ public final class NightPlan {
         final Section given = all.section(name, "account", "ledger", "bill", "format", "map", "amount", "bill-date", "stop-above",
             "carry-up-to",
             "carry-days", "suspense", "first-date", "codes", "correction-code", "key", "number", "by", "add-legs", "book",
-            "chargeback-codes", "fee-codes", "remittance-codes");
+            "chargeback-codes", "fee-codes", "remittance-codes", "ignore");
         final long account = given.number("account", null, 1, Long.MAX_VALUE);
         final Money money = given.value("ledger", null, Money::parse, Money.RULE);
         final BillChoice format = new BillChoice(choice(given, "format", null, BillFormat.values()),
@@ -141,7 +141,8 @@ public final class NightPlan {
             format,
             given.value("bill-date", "same", Map.of("same", true, "any", false)::get, "must be same or any"),
             codes, correctionCode, keys(given), suspense, (int) given.number("carry-days", "1", 0, MOST_DAYS), stopAbove,
-            given.number("carry-up-to", Long.toString(stopAbove), 0, Long.MAX_VALUE), rules(given, account));
+            given.number("carry-up-to", Long.toString(stopAbove), 0, Long.MAX_VALUE), rules(given, account),
+            given.list("ignore", List.of(), word -> Doubts.KINDS.contains(word) ? word : null, "must be some of " + Doubts.KINDS));
     }
 
     private static BillRules rules(final Section given, final long account) {

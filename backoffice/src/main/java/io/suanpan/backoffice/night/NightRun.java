@@ -188,6 +188,8 @@ public final class NightRun {
             isChecked = false;
             report.unknown(Step.DIFFERENCES, Step.CARRIED);
         }
+        attempt(nights.channel().name(), Step.DIFFERENCES, report::newest,
+            () -> new Doubts(nights.channel(), books, directory).review(nights.next(), report));
     }
 
     private boolean isReconciled(final LocalDate date) {

@@ -227,7 +227,7 @@ class EveryRowTest {
 
     @Test
     void shouldRefuseABillWithoutTotalsThatIsCutWithinAnyLine() throws IOException {
-        assertTrue(night(0, SALE).json().contains("has no totals"));
+        night(0, SALE);
         shop.cut();
         final String rows = "source_id,charge_id,reporting_category,currency,gross\nch_2,,charge,cny,1.00\ndp_1,ch_1,dispute,cny,-3.00";
         final Path bill = shop.home.resolve("bill-" + Shop.day(1) + ".csv");

@@ -88,7 +88,7 @@ final class Shop implements AutoCloseable {
 
     void plan(final String settings) throws IOException {
         write("night.conf", "first-date = " + FIRST + "\nchannels.pay { account = 1001, ledger = 156, format = csv, map = map.conf, "
-            + "bill = \"bill-{date}.csv\", key = user_data_64, suspense = 2901, stop-above = 1000 }\n" + settings);
+            + "bill = \"bill-{date}.csv\", key = user_data_64, suspense = 2901, stop-above = 1000, ignore = [no-totals] }\n" + settings);
     }
 
     static LocalDate day(final int day) {

@@ -7,6 +7,7 @@ import io.suanpan.http.Meter;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Metrics of the nights. They count in book dates, so they also rise when nobody runs a night any more. All are 0 before the first. */
 final class NightMeters {
@@ -21,7 +22,9 @@ final class NightMeters {
                 samples -> STEPS.forEach(step -> samples.add(DAY_S * behind(nights.get(), step, bookDate.getAsInt()), step.text())),
                 "step"),
             Meter.gauges("suanpan_night_stopped", "Book dates at which a step needs a person.",
-                samples -> STEPS.forEach(step -> samples.add((double) stopped(nights.get(), step), step.text())), "step"),
+                samples -> Stream.concat(STEPS.stream(), Stream.of(Step.DIFFERENCES))
+                    .forEach(step -> samples.add((double) stopped(nights.get(), step), step.text())),
+                "step"),
             Meter.gauge("suanpan_open_differences", "Differences to the channels' bills that are not cleared.",
                 () -> (double) nights.get().stream().mapToLong(night -> night.note(Step.DIFFERENCES).count()).sum()),
             Meter.gauge("suanpan_oldest_difference_seconds", "Age of the oldest open difference; 0 = there is none.",

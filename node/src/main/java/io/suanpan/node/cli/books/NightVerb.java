@@ -34,7 +34,8 @@ public final class NightVerb extends Verb {
         description = "The running node, or any member of the cluster (default: ${DEFAULT-VALUE}).")
     private URI node;
 
-    @Option(names = "--accept", paramLabel = "D", description = "Settle in spite of the differences up to this book date. They stay open.")
+    @Option(names = "--accept", paramLabel = "D",
+        description = "Accept the differences and doubts up to this book date, and settle. Differences stay open.")
     private String accept;
 
     @Option(names = "--clear", paramLabel = "ID", arity = "1..*", description = "End these open differences without a correction.")

@@ -1,0 +1,85 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.reconcile.bill.Bill;
+import io.suanpan.backoffice.settle.Books;
+import io.suanpan.engine.acts.NightNote.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Findings about one channel that can hide money, although its rows match. Each needs a person until its date is accepted, or the plan
+ * ignores its kind. They change neither settlement, proof nor exit code, on which released scripts rely.
+ */
+final class Doubts {
+    private static final String NO_TOTALS = "no-totals";
+    private static final String FOREIGN_FEES = "foreign-fees";
+    static final String REPEATS = "repeats";
+    /** Words of the setting {@code ignore}. Each line of a date's file begins with one. */
+    static final List<String> KINDS = List.of(NO_TOTALS, FOREIGN_FEES, REPEATS);
+
+    private final Channel channel;
+    private final Books books;
+    private final NightDirectory directory;
+
+    Doubts(final Channel channel, final Books books, final NightDirectory directory) {
+        this.channel = channel;
+        this.books = books;
+        this.directory = directory;
+    }
+
+    /** Keeps the doubts of a date, after its bill and its rows were read. */
+    void write(final LocalDate date, final Bill bill, final Repeats repeats) throws IOException {
+        final List<String> lines = new ArrayList<>();
+        if (bill.isOpenEnded()) {
+            lines.add(NO_TOTALS);
+        }
+        if (bill.hasForeignFees()) {
+            lines.add(FOREIGN_FEES);
+        }
+        repeats.found().forEach(reference -> lines.add(REPEATS + ' ' + reference));
+        if (repeats.hasGivenUp()) {
+            lines.add(REPEATS);
+        }
+        if (lines.isEmpty()) {
+            Files.deleteIfExists(file(date));
+        } else {
+            NightDirectory.write(file(date), String.join("\n", lines) + '\n');
+        }
+    }
+
+    /** Reports the doubts that remain of the dates before {@code next}. */
+    void review(final LocalDate next, final NightReport report) throws IOException {
+        final LocalDate accepted = directory.accepted();
+        for (final LocalDate date : report.dates()) {
+            if (!date.isAfter(accepted) || !date.isBefore(next) || !Files.exists(file(date))) {
+                continue;
+            }
+            for (final String line : Files.readAllLines(file(date))) {
+                final String[] words = line.split(" ", 2);
+                if (!channel.ignored().contains(words[0])
+                    && (words.length == 1 || new Repeats(channel, books, date).isRepeated(words[1]))) {
+                    report.add(NightReport.Outcome.DONE, date + " " + channel.name() + ": NEEDS A PERSON: " + text(words)
+                        + ", and add --accept " + date + ". To end this check, add " + words[0] + " to the channel's setting ignore");
+                    report.stop(Step.DIFFERENCES, date);
+                }
+            }
+        }
+    }
+
+    private static String text(final String[] words) {
+        return switch (words[0]) {
+            case NO_TOTALS -> "the bill has no totals, so it can lack its last rows. Compare its sum with the channel's";
+            case FOREIGN_FEES -> "the bill's fees in other currencies are left out. Book them yourself";
+            default -> words.length > 1 ? "the reference " + words[1] + " was paid more than once. Refund what is too much, or check it"
+                : "not all references were searched for repeats. Read the SQL view repeated_references";
+        };
+    }
+
+    private Path file(final LocalDate date) {
+        return directory.file(date, "doubts-" + channel.name() + ".txt");
+    }
+}
