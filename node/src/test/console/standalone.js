@@ -137,12 +137,12 @@ async function watchTheNights() {
   await click('End of day', 'link');
   await see('No night has run yet');
   const notes = ['09.reconciled.done.0', '09.settled.done.1200', '09.paid_out.done.1200', '09.proved.covered.0',
-    '09.differences.waiting.2', '10.reconciled.done.0', '10.settled.stopped.0', '10.paid_out.waiting.0', '10.proved.done.0',
+    '09.differences.stopped.2', '10.reconciled.done.0', '10.settled.stopped.0', '10.paid_out.waiting.0', '10.proved.done.0',
     '10.carried.waiting.3'];
   await fetch(`${node.url}/v1/nights?${notes.map(note => `note=2026-11-${note}`).join('&')}`,
     { method: 'POST', headers: { Authorization: `Bearer ${node.key}` } });
   await see(/11-12Not yet.*11-11DoneNot run.*11-10DoneDoneNeeds a personWaitingDone0 · Carried over: 3/, panel('Book dates'));
-  await see('11-09DoneDoneDone Payouts: 1,200DoneBy a later date2 Days open: 3', panel('Book dates'));
+  await see('11-09DoneDoneDone Payouts: 1,200DoneBy a later date2 Days open: 3 Needs a person', panel('Book dates'));
   await photograph('nights', BOTH);
 }
 

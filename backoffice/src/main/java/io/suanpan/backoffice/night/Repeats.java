@@ -50,7 +50,8 @@ final class Repeats {
         final boolean isLaterLeg = previous != null && reference.equals(previous.reference())
             && LegIds.mayBeLaterLeg(previous.id().getMostSignificantBits(), row.id().getMostSignificantBits());
         previous = row;
-        if (isLaterLeg || row.kind().equals("hold") || isDerived(origin(row), reference) || !searched.add(reference)) {
+        if (isLaterLeg || row.kind().equals("hold") || isDerived(row.id(), reference) || isDerived(origin(row), reference)
+            || !searched.add(reference)) {
             return;
         }
         hasGivenUp = searched.size() > MOST_SEARCHES || found.size() == MOST_FOUND;

@@ -111,7 +111,8 @@ function state(night, step, detail) {
 }
 
 /** @type {(night: Night, age: number) => any} */
-function differences({ reconciled, differences_count: open, carried_count: carried }, age) {
+function differences({ reconciled, differences: step, differences_count: open, carried_count: carried }, age) {
   return [open > 0 ? [badge('warn', count(open)), h('small', ' ', t('Days open: {0}', age))] : reconciled === 'done' ? '0' : NONE,
-    carried > 0 && h('small', ' · ', t('Carried over: {0}', count(carried)))];
+    carried > 0 && h('small', ' · ', t('Carried over: {0}', count(carried))),
+    step === 'stopped' && [' ', badge('bad', t('Needs a person'))]];
 }
