@@ -127,7 +127,7 @@ public final class Suanpan implements AutoCloseable {
      * allocates nothing.
      *
      * @param batch   the commands; you may reuse the batch when this method returns
-     * @param handler called exactly once, on the egress thread, if the result is {@link Submission#ACCEPTED}
+     * @param handler called exactly once, usually on the egress thread, if the result is {@link Submission#ACCEPTED}
      * @return whether the batch was accepted
      */
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {

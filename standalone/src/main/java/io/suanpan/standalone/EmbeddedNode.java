@@ -5,6 +5,7 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.stages.Ring;
 import io.suanpan.settings.SettingsException;
 import io.suanpan.snapshot.SnapshotOutcome;
 import io.suanpan.standalone.compose.EngineOpening;
@@ -12,12 +13,17 @@ import io.suanpan.standalone.compose.NodeEngine;
 import io.suanpan.standalone.compose.OpeningException;
 import io.suanpan.standalone.compose.StandaloneNode;
 import io.suanpan.standalone.config.StandaloneSettings;
+import io.suanpan.standalone.watch.StandstillWatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +40,8 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>A fault stops the engine and is logged; it does not end the process. Thread-safe.
+ * <p>A fault stops the engine and is logged; it does not end the process. A node that stands still for
+ * {@code node.standstill-timeout}, for example in a write to its journal, stops in the same way. Thread-safe.
  */
 public final class EmbeddedNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
@@ -44,6 +51,9 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private final StandaloneNode node;
     private final Thread watch = new Thread(this::watch, "suanpan-watch");
+    private final AtomicLong looks = new AtomicLong();
+    /** Opens when {@link #close} need not wait for the watch any more. */
+    private final CountDownLatch watching = new CountDownLatch(1);
 
     private volatile boolean closing;
 
@@ -78,10 +88,16 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     private static EmbeddedNode open(final Path data, final Supplier<StandaloneSettings> reading) {
+        return open(data, reading, StandstillWatch::limitMs);
+    }
+
+    /** Opens a node; {@code limitMs} gives the limit of a standstill for the timeout of the settings. */
+    static EmbeddedNode open(final Path data, final Supplier<StandaloneSettings> reading, final LongFunction<LongSupplier> limitMs) {
         JvmFlags.require();
         try {
-            final EmbeddedNode opened = new EmbeddedNode(start(data, reading.get()));
-            opened.watch.start();
+            final StandaloneSettings settings = reading.get();
+            final EmbeddedNode opened = new EmbeddedNode(start(data, settings));
+            opened.startWatches(limitMs.apply(settings.standstillTimeoutMs()));
             return opened;
         } catch (final SettingsException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -138,22 +154,55 @@ public final class EmbeddedNode implements AutoCloseable {
         return found;
     }
 
-    /** Answers the accepted commands, takes a last snapshot if the settings say so, and closes the files. */
+    /**
+     * Answers the accepted commands, takes a last snapshot if the settings say so, and closes the files.
+     *
+     * @throws IllegalStateException if the node stands still, and its thread has not come back. The directory stays locked until a later
+     *                               call succeeds, or the process ends
+     */
     @Override
     public synchronized void close() {
         closing = true;
         LockSupport.unpark(watch);
-        ThreadEnd.await(watch, node::close);
+        ThreadEnd.await(watching, node::close);
+    }
+
+    /** The standstill watch goes on during a close until the ring has ended, so the last snapshot may take any time. */
+    private void startWatches(final LongSupplier limitMs) {
+        final Ring ring = node.engine().ring();
+        final StandstillWatch standstill = new StandstillWatch(limitMs, this::onStandstill);
+        standstill.add("commands wait, and none is answered", () -> ring.inFlight() > 0, ring::answered);
+        standstill.add("the watch of disk and day-cuts does not run", watch::isAlive, looks::get);
+        watch.start();
+        standstill.start(node, () -> ring.isWorking() || watch.isAlive());
+    }
+
+    private void onStandstill(final String fault) {
+        try {
+            StandstillWatch.log("takes no more commands", fault);
+        } finally {
+            watching.countDown();
+            node.engine().ring().abandon(new IllegalStateException("the node stands still: " + fault + "; see the threads in its log"));
+        }
     }
 
     private void watch() {
-        while (!closing && engine().status().isRunning()) {
-            try {
-                node.look(0);
-            } catch (final RuntimeException e) { // the next look must still watch the disk
-                LOG.error("Cannot watch the node in {}", node.data(), e);
+        try {
+            while (!closing && engine().status().isRunning()) {
+                look();
+                LockSupport.parkNanos(LOOK_NS);
             }
-            LockSupport.parkNanos(LOOK_NS);
+        } finally {
+            watching.countDown();
         }
+    }
+
+    private void look() {
+        try {
+            node.look(0);
+        } catch (final RuntimeException e) { // the next look must still watch the disk
+            LOG.error("Cannot watch the node in {}", node.data(), e);
+        }
+        looks.incrementAndGet();
     }
 }

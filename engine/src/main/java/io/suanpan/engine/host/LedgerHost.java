@@ -46,6 +46,8 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     private final AtomicReference<Throwable> fault = new AtomicReference<>();
     /** Everybody who may use the history is inside. */
     private final Gate users = new Gate(() -> {});
+    /** Reads of a read-only standalone node. */
+    private final OpenAnswers readsBesideRing = new OpenAnswers();
     private final LedgerTasks tasks;
     private final HistoryReader reader;
     private final LocalReads reads;
@@ -143,7 +145,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
                 return Submission.READ_ONLY;
             }
             if (order.isOwnLedger() && LocalReads.areReads(batch)) {
-                return read(batch, handler); // beside the journal, so that they need no disk space
+                return readsBesideRing.submit(this::read, batch, handler); // beside the journal, so that they need no disk space
             }
         }
         if (order.isOwnLedger()) {
@@ -234,6 +236,11 @@ public final class LedgerHost implements Submitter, AutoCloseable {
             RingFault.suppress(fault.get(), cause);
         }
         return isFirst;
+    }
+
+    /** Answers the reads that {@link #submit} has sent beside the ring as unknown. Call it after {@link #fail}. */
+    public void giveUpReads() {
+        readsBesideRing.giveUp(fault.get());
     }
 
     /** First fault; null = none. */

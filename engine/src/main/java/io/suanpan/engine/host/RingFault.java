@@ -1,5 +1,7 @@
 package io.suanpan.engine.host;
 
+import io.suanpan.engine.ring.ResultHandler;
+
 /** Thrown when a stage has failed and the ring has stopped. */
 public final class RingFault extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -12,6 +14,15 @@ public final class RingFault extends RuntimeException {
      */
     public RingFault(final String stage, final Throwable cause) {
         super("the " + stage + " stage failed: " + cause.getMessage(), cause);
+    }
+
+    /** Answers a batch as unknown. An exception of its handler is added to the fault. */
+    public static void answerUnknown(final ResultHandler handler, final Throwable fault) {
+        try {
+            handler.onUnknown(fault);
+        } catch (final Throwable e) { // also an Error: the handlers after this one still wait
+            suppress(fault, e);
+        }
     }
 
     /** Adds a later exception to a fault as suppressed. It may be the fault itself, which cannot suppress itself. */

@@ -45,7 +45,12 @@ public final class ThreadEnd {
      * @param working latch that the thread opens at its end
      */
     public static void await(final CountDownLatch working) {
-        await(() -> working.getCount() != 0, working::await, () -> {});
+        await(working, () -> {});
+    }
+
+    /** As {@link #await(Thread, Runnable)}, for a thread that reports the end of its work. */
+    public static void await(final CountDownLatch working, final Runnable closing) {
+        await(() -> working.getCount() != 0, working::await, closing);
     }
 
     /** Waits until an executor that was shut down has ended all its tasks. */

@@ -3,8 +3,8 @@ package io.suanpan.engine.ring;
 import io.suanpan.engine.command.ResultBatch;
 
 /**
- * Receiver of the answer to one submitted batch. The ring's egress thread makes exactly one of the two calls, exactly
- * once.
+ * Receiver of the answer to one submitted batch. The node makes exactly one of the two calls, exactly once, usually on the
+ * ring's egress thread. If an embedded node stands still, the thread that watches it calls {@link #onUnknown}.
  *
  * <p>The calls must return quickly, must not block and must not throw: they delay all answers behind them, and an
  * exception stops the node. They must not submit to the ring that calls them.

@@ -9,7 +9,7 @@ public interface Submitter {
      * Submits a batch.
      *
      * @param batch   the commands; you may reuse the batch when this method returns
-     * @param handler called exactly once, on the egress thread, if the result is {@link Submission#ACCEPTED}
+     * @param handler called exactly once, usually on the egress thread, if the result is {@link Submission#ACCEPTED}
      * @return whether the batch was accepted
      */
     Submission submit(CommandBatch batch, ResultHandler handler);

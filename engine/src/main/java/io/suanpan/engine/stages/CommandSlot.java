@@ -1,12 +1,24 @@
 package io.suanpan.engine.stages;
 
 import io.suanpan.engine.ring.ResultHandler;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 /**
  * Disruptor slot of a command, beside its frame. Only the slot of a batch's first command is used: it holds the number
  * of commands in the batch and the handler of the answer. The submitting thread writes it before it publishes.
  */
 final class CommandSlot {
+    private static final VarHandle HANDLER;
+
+    static {
+        try {
+            HANDLER = MethodHandles.lookup().findVarHandle(CommandSlot.class, "handler", ResultHandler.class);
+        } catch (final ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
     ResultHandler handler;
     int count;
     /** Number of references among the commands, which are the last ones. */
@@ -14,4 +26,9 @@ final class CommandSlot {
 
     /** Number of commands that the node has put first. Their results are not for the handler. */
     int before;
+
+    /** Removes the handler atomically, so that only one thread answers the batch; null = the slot has none. */
+    ResultHandler takeHandler() {
+        return (ResultHandler) HANDLER.getAndSet(this, (ResultHandler) null);
+    }
 }

@@ -11,7 +11,7 @@ import io.suanpan.engine.ring.ResultHandler;
 
 /**
  * Answers batches, each exactly once, in ring order. Runs on the last stage's thread; any thread may call
- * {@link #answered()}.
+ * {@link #answered()} and {@link #abandon}.
  *
  * <p>Counts a batch as answered before it calls the handler, so that the node's status already includes it when the
  * client has the answer.
@@ -42,6 +42,9 @@ final class Egress {
             final long first = next;
             final int before = memory.slot(first).before;
             final ResultHandler handler = take();
+            if (handler == null) {
+                return; // the ring is abandoned, and no result may follow an unknown
+            }
             if (recaller != null && Recaller.isNeeded(results, handler)) {
                 recaller.repeat(memory, first, (int) (next - first), handler);
                 continue;
@@ -69,10 +72,20 @@ final class Egress {
             while (!memory.slots.isAvailable(next)) {
                 Thread.onSpinWait();
             }
-            try {
-                take().onUnknown(cause);
-            } catch (final Throwable e) { // also an Error: the handlers after this one still wait
-                RingFault.suppress(cause, e);
+            final ResultHandler handler = take();
+            if (handler != null) {
+                RingFault.answerUnknown(handler, cause);
+            }
+        }
+    }
+
+    /** Answers all open batches as unknown, although the last stage may still run. No thread may submit any more. */
+    void abandon(final Throwable cause) {
+        final long last = memory.slots.getCursor();
+        for (long at = answered.get() + 1; at <= last; at++) {
+            final ResultHandler handler = memory.slot(at).takeHandler();
+            if (handler != null) {
+                RingFault.answerUnknown(handler, cause);
             }
         }
     }
@@ -82,11 +95,10 @@ final class Egress {
         return answered.get();
     }
 
-    /** Takes the next batch. Its results are those of its commands without the references. */
+    /** Takes the next batch. Its results are those of its commands without the references. Null = {@link #abandon} has answered it. */
     private ResultHandler take() {
         final CommandSlot slot = memory.slot(next);
-        final ResultHandler handler = slot.handler;
-        slot.handler = null;
+        final ResultHandler handler = slot.takeHandler();
         final long last = next + slot.count - 1;
         memory.results(results.frames(), next, last - slot.references);
         next = last + 1;

@@ -24,7 +24,7 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * {@link Egress}. It uses one thread or three.
  *
  * <p>If a stage throws an exception, the ring stops: the gate closes, the other stages end, and every accepted batch
- * without an answer is answered as unknown. Thread-safe.
+ * without an answer is answered as unknown. If a stage hangs, a watch can {@link #abandon} the ring. Thread-safe.
  */
 public final class Ring implements CommandSource, AutoCloseable {
     private static final int OPEN_READS = 4_096;
@@ -41,6 +41,7 @@ public final class Ring implements CommandSource, AutoCloseable {
     private final Gate gate = new Gate(this::wake);
     private final Sequence answered = new Sequence();
     private boolean isLogClosed;
+    private volatile boolean isAbandoned;
 
     /**
      * Creates the stages and starts their threads.
@@ -172,10 +173,45 @@ public final class Ring implements CommandSource, AutoCloseable {
         return Math.max(0, memory.slots.getCursor() - egress.answered());
     }
 
+    /** Number that grows with each answer of a stage. */
+    public long answered() {
+        return egress.answered();
+    }
+
+    /** Whether a stage has not ended yet. */
+    public boolean isWorking() {
+        return threads.stream().anyMatch(StageThread::isWorking);
+    }
+
+    /** Whether the ring was abandoned, and a stage has still not ended. */
+    public boolean hangs() {
+        return isAbandoned && isWorking();
+    }
+
+    /**
+     * Stops a ring that stands still, as a fault does, without waiting for its stages. The calling thread answers the open batches as
+     * unknown, and reports the fault. A stage that continues later can still journal and apply them, but does not answer them again.
+     */
+    public void abandon(final Throwable cause) {
+        final boolean isFirst = stop(cause);
+        isAbandoned = true;
+        threads.forEach(StageThread::abandon);
+        while (!gate.isEmptyForEver()) {
+            LockSupport.parkNanos(1_000);
+        }
+        egress.abandon(host.fault());
+        host.giveUpReads();
+        if (isFirst) {
+            settings.faultHandler().accept(cause);
+        }
+    }
+
     /**
      * Closes the ring: accepts no more batches, answers the accepted ones, ends the stages, passes the ledger to
      * {@code onDrained}, and closes the log. Returns when all of this is done, also to further callers. A handler
      * may call it; then it does not wait.
+     *
+     * @throws IllegalStateException if the ring {@link #hangs}; the log stays open, because the stage may still write to it
      */
     @Override
     public void close() {
@@ -190,6 +226,10 @@ public final class Ring implements CommandSource, AutoCloseable {
 
     private synchronized void finish() {
         threads.forEach(StageThread::awaitEnd);
+        if (hangs()) {
+            throw new IllegalStateException("the node cannot close, because one of its threads hangs; its directory stays locked."
+                + " Close it again later, or restart the process", host.fault());
+        }
         if (!isLogClosed) {
             isLogClosed = true;
             try (log) {
@@ -243,6 +283,7 @@ public final class Ring implements CommandSource, AutoCloseable {
                 }
                 LockSupport.parkNanos(1_000);
             }
+            host.giveUpReads();
         }
     }
 }

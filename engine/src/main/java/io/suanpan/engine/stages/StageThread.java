@@ -14,6 +14,8 @@ final class StageThread {
     private final IdleStrategy idle;
     private final Runnable onStart;
     private final CountDownLatch working = new CountDownLatch(1);
+    /** Opens at the end of the work, or when the ring is abandoned. */
+    private final CountDownLatch awaited = new CountDownLatch(1);
     private final Thread thread;
 
     StageThread(final Ring ring, final Stage stage, final IdleStrategy idle, final Runnable onStart) {
@@ -41,12 +43,21 @@ final class StageThread {
 
     /** Whether the calling thread is this one, and still at work. */
     boolean isCurrent() {
-        return thread == Thread.currentThread() && working.getCount() != 0;
+        return thread == Thread.currentThread() && isWorking();
     }
 
-    /** Waits until the stage has done its work and no longer uses the ring. */
+    /** Whether the stage may still use the ring. */
+    boolean isWorking() {
+        return working.getCount() != 0;
+    }
+
+    /** Waits until the stage has done its work, or until {@link #abandon}. */
     void awaitEnd() {
-        ThreadEnd.await(working);
+        ThreadEnd.await(awaited);
+    }
+
+    void abandon() {
+        awaited.countDown();
     }
 
     private void run() {
@@ -61,6 +72,7 @@ final class StageThread {
             ring.giveUp(stage);
         }
         working.countDown();
+        awaited.countDown();
         if (tells) {
             ring.tell(stage);
         }

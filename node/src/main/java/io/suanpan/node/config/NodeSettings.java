@@ -101,11 +101,6 @@ public final class NodeSettings extends StandaloneSettings {
         return reader().bool("security.insecure");
     }
 
-    /** Time without progress after which a server ends; 0 = never. */
-    public long standstillTimeoutMs() {
-        return reader().time("node.standstill-timeout", TimeUnit.MILLISECONDS);
-    }
-
     /** New settings of the HTTP server. */
     public HttpContext http() {
         final HttpContext http = new HttpContext();

@@ -26,6 +26,7 @@ import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.Timeouts;
 import io.suanpan.standalone.notes.TaskNotes;
+import io.suanpan.standalone.watch.StandstillWatch;
 import io.suanpan.standalone.watch.WatchedNode;
 import java.io.IOException;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.suanpan.node.serve;
 import io.suanpan.http.HttpContext;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.events.EventLog;
+import io.suanpan.standalone.watch.StandstillWatch;
 import io.suanpan.standalone.watch.WatchedNode;
 import java.io.IOException;
 import java.nio.file.Path;

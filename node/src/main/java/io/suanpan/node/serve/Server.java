@@ -10,6 +10,8 @@ import io.suanpan.node.events.EventWatch;
 import io.suanpan.node.nights.NightsResource;
 import io.suanpan.node.restore.BooksResource;
 import io.suanpan.node.warm.WarmUp;
+import io.suanpan.replication.service.FaultHandler;
+import io.suanpan.standalone.watch.StandstillWatch;
 import io.suanpan.standalone.watch.WatchedNode;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
@@ -91,7 +93,7 @@ public final class Server {
         new ListeningAddress(http).requireFree();
         tcp.requireFree();
         report.header(http.version());
-        final StandstillWatch standstill = new StandstillWatch(settings.standstillTimeoutMs());
+        final StandstillWatch standstill = new StandstillWatch(StandstillWatch.limitMs(settings.standstillTimeoutMs()), Server::halt);
         try {
             final NodeRole.Run run = new NodeRole.Run(settings, data, http, report, fault -> onFault(role, fault));
             if (!role.awaitTurn(run, shutdown)) {
@@ -104,7 +106,7 @@ public final class Server {
             new NodeMeters(http).common(node[0], () -> recoveryNs, role.snapshotMs());
             standstill.add("the server's thread does not run", () -> true, looks::get);
             role.watch(node[0], standstill);
-            standstill.start(node[0]);
+            standstill.start(node[0], () -> true);
             serve(node[0], role, http, report, startNs);
             if (shutdown.fault() == null && role.awayMs() < 0) {
                 standstill.close(); // whoever has asked for the stop decides how long the last snapshot may take
@@ -180,5 +182,14 @@ public final class Server {
     private void onFault(final NodeRole role, final Throwable fault) {
         LOG.error(role.stops(), fault.getMessage(), fault);
         shutdown.onFault(fault);
+    }
+
+    /** A clean stop would wait for the thread that hangs. */
+    private static void halt(final String fault) {
+        try {
+            StandstillWatch.log("ends so that it can be started again", fault);
+        } finally {
+            Runtime.getRuntime().halt(FaultHandler.RESTART_EXIT_CODE);
+        }
     }
 }

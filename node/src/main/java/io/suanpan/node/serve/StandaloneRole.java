@@ -17,6 +17,7 @@ import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.NodeEngine;
 import io.suanpan.standalone.compose.StandaloneNode;
+import io.suanpan.standalone.watch.StandstillWatch;
 import io.suanpan.standalone.watch.WatchedNode;
 import java.io.IOException;
 import java.nio.file.Path;

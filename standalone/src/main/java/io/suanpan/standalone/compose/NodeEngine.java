@@ -5,6 +5,7 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.stages.Ring;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.CommitStatus;
@@ -35,6 +36,11 @@ public record NodeEngine(Suanpan engine, LedgerContext ledger, ChronicleCommandL
     /** Host of the engine's ledger. */
     public LedgerHost host() {
         return new Node(engine, durability()).host();
+    }
+
+    /** Ring of the engine. */
+    public Ring ring() {
+        return (Ring) host().source();
     }
 
     /** Failures that an acknowledged command survives. */
@@ -70,7 +76,7 @@ public record NodeEngine(Suanpan engine, LedgerContext ledger, ChronicleCommandL
                 LineageNote.writeAll(data, host().lineage());
             }
         } finally {
-            if (snapshotter != null) {
+            if (snapshotter != null && !ring().hangs()) { // their threads may wait for the same disk
                 snapshotter.close();
                 trim.close();
             }

@@ -99,6 +99,11 @@ public class StandaloneSettings {
         return reader().number("node.checkpoint-commands", 0);
     }
 
+    /** Time without progress after which a node stops; 0 = never. */
+    public long standstillTimeoutMs() {
+        return reader().time("node.standstill-timeout", TimeUnit.MILLISECONDS);
+    }
+
     /** Times at which the node cuts the day; null = it does not. */
     public DayCutSchedule dayCut() {
         return DayCutSchedule.read(reader());
@@ -287,6 +292,7 @@ public class StandaloneSettings {
         data();
         durability();
         checkpointCommands();
+        standstillTimeoutMs();
         disk();
         dayCut();
         ledger(new TreeMap<>());

@@ -1,7 +1,5 @@
-package io.suanpan.node.serve;
+package io.suanpan.standalone.watch;
 
-import io.suanpan.replication.service.FaultHandler;
-import io.suanpan.standalone.watch.WatchedNode;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,12 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds work that is due and does not move. The node then stops being ready, and later ends, so that its supervisor starts it again.
+ * Finds work that is due and does not move. The node then stops being ready, and at the limit its owner stops it.
  *
  * <p>It counts its own looks instead of reading a clock. So a pause of the process counts as one look, and a starved machine gets more
  * time. One thread looks; any thread adds work.
  */
-final class StandstillWatch implements AutoCloseable {
+public final class StandstillWatch implements AutoCloseable {
     static final long LOOK_MS = 250;
 
     private static final Logger LOG = LoggerFactory.getLogger(StandstillWatch.class);
@@ -60,16 +58,20 @@ final class StandstillWatch implements AutoCloseable {
         }
     }
 
-    /** Creates a watch that ends the process; with a timeout of 0, one that does nothing. */
-    StandstillWatch(final long timeoutMs) {
-        this(() -> timeoutMs + MS_FOR_EACH_GIB * ((Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) >> 30),
-            StandstillWatch::halt);
-        isClosed = timeoutMs == 0;
-    }
-
-    StandstillWatch(final LongSupplier limitMs, final Consumer<String> onStandstill) {
+    /**
+     * Creates a watch.
+     *
+     * @param onStandstill gets a description of the work that has reached the limit, once, on the watch's thread
+     */
+    public StandstillWatch(final LongSupplier limitMs, final Consumer<String> onStandstill) {
         this.limitMs = limitMs;
         this.onStandstill = onStandstill;
+    }
+
+    /** Limit for a timeout, which grows with the heap in use; 0 = there is none. */
+    public static LongSupplier limitMs(final long timeoutMs) {
+        final Runtime runtime = Runtime.getRuntime();
+        return () -> timeoutMs == 0 ? Long.MAX_VALUE : timeoutMs + MS_FOR_EACH_GIB * ((runtime.totalMemory() - runtime.freeMemory()) >> 30);
     }
 
     /**
@@ -78,21 +80,21 @@ final class StandstillWatch implements AutoCloseable {
      * @param fault    describes its standstill
      * @param progress changes whenever the work moves
      */
-    void add(final String fault, final BooleanSupplier isDue, final LongSupplier progress) {
+    public void add(final String fault, final BooleanSupplier isDue, final LongSupplier progress) {
         works.add(new Work(fault, isDue, progress));
     }
 
-    /** Begins to look at a node, on a thread of its own. */
-    void start(final WatchedNode node) {
+    /** Looks at a node on a thread of its own, until this watch is closed or {@code isNeeded} is false. */
+    public void start(final WatchedNode node, final BooleanSupplier isNeeded) {
         add("the ledger's thread does not run", () -> true, () -> pulses.get() + node.status().sequence());
-        final Thread thread = new Thread(() -> run(node), "suanpan-standstill");
+        final Thread thread = new Thread(() -> run(node, isNeeded), "suanpan-standstill");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void run(final WatchedNode node) {
+    private void run(final WatchedNode node, final BooleanSupplier isNeeded) {
         boolean hasLoaded = false; // snapshot, history and journal take any time, and show no progress
-        while (!isClosed) {
+        while (!isClosed && isNeeded.getAsBoolean()) {
             if (node.host().hasStarted() && pulses.get() == pulsesSent) {
                 pulsesSent++;
                 node.host().onLedger(ledger -> pulses.incrementAndGet());
@@ -111,22 +113,26 @@ final class StandstillWatch implements AutoCloseable {
         final Work worst = Collections.max(works, Comparator.comparingLong(work -> work.stillMs));
         final long limit = limitMs.getAsLong();
         if (worst.stillMs >= limit) {
+            close();
             onStandstill.accept(worst.fault + ", for " + TimeUnit.MILLISECONDS.toSeconds(worst.stillMs) + " s");
         }
         return worst.stillMs > limit / READY_PART ? worst.fault : null;
     }
 
-    /** A clean stop would wait for the thread that hangs. Even the log can be what hangs. */
-    private static void halt(final String fault) {
+    /**
+     * Logs a standstill with all threads. Waits only briefly, because even the log can be what hangs.
+     *
+     * @param consequence what the node does now
+     */
+    public static void log(final String consequence, final String fault) {
+        final Thread words = new Thread(() -> LOG.error("THE NODE STANDS STILL, and {}: {}. If this repeats, check disk and network,"
+            + " or raise node.standstill-timeout. Its threads:\n{}", consequence, fault, threads()));
+        words.setDaemon(true);
+        words.start();
         try {
-            final Thread words = new Thread(() -> LOG.error("THE NODE STANDS STILL, and ends so that it can be started again: {}. If this"
-                + " repeats, check disk and network, or raise node.standstill-timeout. Its threads:\n{}", fault, threads()));
-            words.start();
             words.join(LAST_WORDS_MS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            Runtime.getRuntime().halt(FaultHandler.RESTART_EXIT_CODE);
         }
     }
 

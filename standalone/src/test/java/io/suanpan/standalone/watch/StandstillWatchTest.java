@@ -1,4 +1,4 @@
-package io.suanpan.node.serve;
+package io.suanpan.standalone.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
