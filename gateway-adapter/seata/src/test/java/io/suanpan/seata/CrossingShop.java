@@ -28,22 +28,24 @@ final class CrossingShop {
         .mapToObj(i -> index + "-" + i).filter(name -> Clusters.route(name, 2) == 1 + index % 2).findFirst().orElseThrow()).toList();
     private static final int THREADS = 24;
 
-    /** Plan for an order. Of 102 orders, 100 are paid in the end. */
+    /** Plan for an order. Of 102 orders, 100 are paid, and 5 of those are cancelled. */
     enum Plan {
         PAID,
         SENT_TWICE_AT_ONCE,
         PAID_AFTER_A_ROLLBACK,
+        PAID_AND_CANCELLED,
         ONLY_ROLLED_BACK,
         WITHOUT_MONEY;
 
         static Plan of(final int order) {
             final int place = order % 102;
             return place == 100 ? ONLY_ROLLED_BACK : place == 101 ? WITHOUT_MONEY : place % 20 == 0 ? SENT_TWICE_AT_ONCE
-                : place % 20 == 1 ? PAID_AFTER_A_ROLLBACK : PAID;
+                : place % 20 == 1 ? PAID_AFTER_A_ROLLBACK : place % 20 == 2 ? PAID_AND_CANCELLED : PAID;
         }
 
-        boolean isPaid() {
-            return this != ONLY_ROLLED_BACK && this != WITHOUT_MONEY;
+        /** Number of times that the amount crosses the bridge. */
+        int crossings() {
+            return this == ONLY_ROLLED_BACK || this == WITHOUT_MONEY ? 0 : this == PAID_AND_CANCELLED ? 2 : 1;
         }
     }
 
@@ -127,6 +129,10 @@ final class CrossingShop {
             }
         }
         final Outcome outcome = clusters.execute(order);
+        if (plan == Plan.PAID_AND_CANCELLED && outcome.status() == Outcome.Status.SUCCEEDED) {
+            final Outcome.Status cancelled = clusters.cancel(Integer.toString(number), 1 + payer(number) % 2).status();
+            return cancelled == Outcome.Status.SUCCEEDED ? "unpaid" : cancelled == Outcome.Status.DECLINED ? "paid" : null;
+        }
         return outcome.status() == Outcome.Status.SUCCEEDED ? "paid" : outcome.status() == Outcome.Status.DECLINED ? "unpaid" : null;
     }
 }

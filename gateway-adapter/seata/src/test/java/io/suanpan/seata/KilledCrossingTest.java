@@ -1,7 +1,6 @@
 package io.suanpan.seata;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.Account;
@@ -43,8 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Campaign: 10,000 payments cross two ledgers in both directions, while the coordinator, the application and each ledger are killed. The
- * statements of the accounts are the judge, not the answers of the client.
+ * Campaign: 10,000 payments cross two ledgers in both directions, while the coordinator, the application and each ledger are killed. Some
+ * are cancelled. The statements of the accounts are the judge, not the answers of the client.
  */
 @Tag(Campaign.LONG)
 class KilledCrossingTest {
@@ -149,7 +148,7 @@ class KilledCrossingTest {
             final boolean isAlive = shop.isAlive();
             LINE.matcher(newLines()).results().forEach(line -> {
                 final int order = Integer.parseInt(line.group(1));
-                assertEquals(Plan.of(order).isPaid() ? "paid" : "unpaid", line.group(2), line::group);
+                assertEquals(Plan.of(order).crossings() == 1 ? "paid" : "unpaid", line.group(2), line::group);
                 answered.set(order);
             });
             assertTrue(isAlive, () -> LINE.matcher(text(home.resolve("shop.out"))).replaceAll("").replaceAll("\n+", "\n"));
@@ -158,30 +157,28 @@ class KilledCrossingTest {
     }
 
     private void assertEachOrderIsPaidOnceOrNotAtAll() {
-        final Map<String, List<Long>> taken = new HashMap<>();
-        final Map<String, List<Long>> given = new HashMap<>();
+        // For each order and account, the changes of the balance.
+        final Map<String, Map<Long, List<Long>>> changes = new HashMap<>();
         for (int owner = 0; owner < CrossingShop.NAMES.size(); owner++) {
-            final long account = CrossingShop.account(owner);
             long balance = 0;
             for (final StatementRow row : statement(owner)) {
                 final long change = row.creditsPosted() - row.debitsPosted() - balance;
                 balance += change;
                 if (change != 0 && row.debitAccountId() != BANK) {
-                    assertNull((change < 0 ? taken : given).put(row.reference(), List.of(account, Math.abs(change))),
-                        () -> "order " + row.reference() + " is paid twice");
+                    changes.computeIfAbsent(row.reference(), number -> new HashMap<>())
+                        .computeIfAbsent(CrossingShop.account(owner), account -> new ArrayList<>()).add(change);
                 }
             }
         }
         for (int order = 0; order < ORDERS; order++) {
-            final boolean isPaid = Plan.of(order).isPaid();
+            final int crossings = Plan.of(order).crossings();
             final long amount = CrossingShop.amount(order);
-            assertEquals(isPaid ? List.of(CrossingShop.account(CrossingShop.payer(order)), amount) : null, taken.remove("" + order),
-                "payer of order " + order);
-            assertEquals(isPaid ? List.of(CrossingShop.account(CrossingShop.payee(order)), amount) : null, given.remove("" + order),
-                "payee of order " + order);
+            final Map<Long, List<Long>> expected = Map.of(
+                CrossingShop.account(CrossingShop.payer(order)), List.of(-amount, amount).subList(0, crossings),
+                CrossingShop.account(CrossingShop.payee(order)), List.of(amount, -amount).subList(0, crossings));
+            assertEquals(crossings == 0 ? null : expected, changes.remove("" + order), "order " + order);
         }
-        assertEquals(Map.of(), taken);
-        assertEquals(Map.of(), given);
+        assertEquals(Map.of(), changes);
     }
 
     private void assertMoneyIsConserved() {
@@ -192,7 +189,7 @@ class KilledCrossingTest {
         final BridgeReport report = BridgeReport.read(clients);
         assertTrue(report.mirrors());
         assertEquals(List.of(), report.underWay());
-        assertEquals(IntStream.range(0, ORDERS).filter(order -> Plan.of(order).isPaid()).mapToLong(CrossingShop::amount).sum(),
+        assertEquals(IntStream.range(0, ORDERS).mapToLong(order -> Plan.of(order).crossings() * CrossingShop.amount(order)).sum(),
             report.flows().stream().mapToLong(BridgeReport.Flow::sent).sum());
     }
 
