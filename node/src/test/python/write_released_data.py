@@ -10,6 +10,8 @@ directories of the nodes, each archive has what the released build answered:
     accounts.ndjson  all accounts at the end
     retries.ndjson   commands that were made, and whose id was not used again
     declines.ndjson  commands that were declined for good
+    calls.ndjson     from format 4 on: calls on orders that were done, and whose order was not cancelled
+    orders.ndjson    from format 4 on: all orders of those calls at the end, also the cancelled ones
     statement.txt    sequence and four balances for each posting of account 2
     DATE.csv         export of each closed book date
 """
@@ -78,10 +80,10 @@ def is_ready(port: int) -> bool:
 class Traffic:
     """Random commands of all kinds. Many use or name ids that a ledger of 300 records has forgotten."""
 
-    def __init__(self, has_references: bool, has_orders: bool = False, ids_have_time: bool = False) -> None:
+    def __init__(self, rules: int, ids_have_time: bool = False) -> None:
+        """Uses the commands of a version of the rules."""
         self.random = random.Random(27)
-        self.has_references = has_references
-        self.has_orders = has_orders
+        self.rules = rules
         self.ids_have_time = ids_have_time
         self.sent: list[Json] = []
         self.holds: list[str] = []
@@ -89,6 +91,8 @@ class Traffic:
         self.statement: list[str] = []
         self.retries: dict[str, Json] = {}
         self.declines: dict[str, Json] = {}
+        self.calls: list[Json] = []
+        self.orders: list[Json] = []
         self.numbers = 0
 
     def new_id(self) -> str:
@@ -136,7 +140,7 @@ class Traffic:
             "code": 1,
             "user_data_64": self.numbers,
         }
-        if self.has_references and self.numbers % 3 == 0:
+        if self.rules >= 2 and self.numbers % 3 == 0:
             command["reference"] = f"order-{self.numbers}"
         return {**command, **members}
 
@@ -217,6 +221,34 @@ class Traffic:
         if self.random.randrange(2):
             self.numbered("reverse", original_id=captured)
 
+    def calls_on_order(self) -> None:
+        """Sends `pay_order`, and some steps. Account 2 is no party."""
+        choose = self.random.choice
+        name = {"number": f"单-{self.new_id()}", **choose([{}, {"scope": "shop-a"}, {"scope": "茶馆"}])}
+        payee, amount = self.random.randrange(5, ACCOUNTS - 1), self.random.randrange(100, 900)
+        split = [{"account": 4, "amount": 30}, {"account": payee, "amount": amount - 30}]
+        sale = {"op": "pay_order", **name, "amount": amount, "rule": "shop", "payer": choose([1, 1, 1, 3])}
+        sale |= choose([{"payee": payee}, {"payee": payee, "metadata": {"商品": "tea"}}, {"payees": split}])
+        step = {**name, "order_number": name["number"], "number": "1"}
+        calls = [sale]
+        if self.random.randrange(3) == 0:
+            capture = {"op": "capture_order", **step, "amount": 90, "final": choose([True, False])}
+            calls = [{**sale, "capture": False}, capture]
+        dispute = {"op": "dispute_order", **step, "amount": 20, "fee": 3}
+        calls += choose(
+            [
+                [],
+                [{"op": "refund_order", **step, "amount": 33, "fees": choose(["proportional", "none"])}],
+                [dispute],
+                [dispute, {"op": "close_dispute", **step, "outcome": choose(["won", "lost"])}],
+                [{"op": "cancel_order", **name}],
+            ]
+        )
+        answers = self.send(calls)
+        if answers[-1].get("state") != "cancelled":
+            self.calls += [call for call, answer in zip(calls, answers) if answer["result"] == "ok"]
+        self.orders.append({"op": "lookup_order", **name})
+
     def begin(self) -> None:
         guarded = ["debits_must_not_exceed_credits", "history"]
         self.send(
@@ -247,14 +279,23 @@ class Traffic:
             ]
         )
         self.sent = self.sent[:-6]
+        if self.rules >= 4:
+            fees = [
+                {"credit_account_id": ACCOUNTS, "code": 2, "rate_ppm": 29000, "min": 2},
+                {"credit_account_id": ACCOUNTS - 1, "code": 3, "rate_ppm": 500000, "of": 1, "covered_by": ACCOUNTS},
+                {"credit_account_id": ACCOUNTS, "code": 4, "fixed": 5, "on_top": True, "kept": True},
+            ]
+            self.send([{"op": "set_rule", "rule": "shop", "fees": fees}])
 
     def run(self, batches: int) -> None:
         for _ in range(batches):
             self.send([self.command() for _ in range(self.random.randrange(1, 30))])
             if self.random.randrange(4) == 0:
                 self.chain()
-            if self.has_orders:
+            if self.rules >= 3:
                 self.order()
+            if self.rules >= 4:
+                self.calls_on_order()
 
     def day(self, number: int) -> None:
         self.run(25)
@@ -274,6 +315,9 @@ class Traffic:
             "retries.ndjson": map(json.dumps, self.retries.values()),
             "declines.ndjson": map(json.dumps, self.declines.values()),
         }
+        if self.orders:
+            files["calls.ndjson"] = map(json.dumps, self.calls)
+            files["orders.ndjson"] = [json.dumps(post(HTTP, "/v1/commands", order)) for order in self.orders]
         for name, lines in files.items():
             (home / name).write_text("".join(line + "\n" for line in lines))
 
@@ -314,7 +358,7 @@ def standalone(release: Release) -> None:
     """`data` after a clean stop, its first files in the signed `archive`, and `crashed` after a loss of power."""
     home = release.home
     (home / "suanpan.conf").write_text(release.settings + ("" if release.is_format_1 else "snapshot.keep = 1\n"))
-    traffic = Traffic(not release.is_format_1, release.format >= 3)
+    traffic = Traffic(release.format)
     with release.process(f"serve --config suanpan.conf --data data --http {HTTP}") as node:
         wait_for(lambda: is_ready(HTTP))
         traffic.begin()
@@ -368,7 +412,7 @@ def aging(release: Release) -> None:
         + "ledger { retention = 1 s, id-time = uuidv7 }\n"
         + ("" if release.is_format_1 else "history.enabled = false\n")
     )
-    traffic = Traffic(has_references=False, ids_have_time=True)
+    traffic = Traffic(rules=1, ids_have_time=True)
     with release.process(f"serve --config suanpan.conf --data data --http {HTTP}"):
         wait_for(lambda: is_ready(HTTP))
         traffic.begin()
@@ -397,7 +441,7 @@ def cluster(release: Release) -> None:
     source = f"--config suanpan.conf --from {','.join(MEMBERS)}" + (
         "" if release.is_format_1 else f" --nodes {','.join(addresses)}"
     )
-    traffic = Traffic(not release.is_format_1, release.format >= 3)
+    traffic = Traffic(release.format)
     with release.process(serve[0]) as first, release.process(serve[1]) as second, release.process(serve[2]) as third:
         wait_for(lambda: all(is_ready(HTTP + member) for member in range(3)))
         with release.process(f"standby {source} --data standby --at 127.0.0.1:23460 --http {HTTP + 5}"):

@@ -18,7 +18,7 @@ public enum RulesVersion {
     V2(2),
     /** Rules of the release 5dd34a37. */
     V3(3),
-    /** Rules with orders. */
+    /** Rules of the release 781be79a. */
     V4(4);
 
     /** Oldest version that this build supports. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,10 @@ public record ReleasedBooks(ReleasedData data, Node node) {
         requireResults(data.lines("retries.ndjson"), "exists");
         requireResults(data.lines("declines.ndjson"), "id_already_failed");
         requireReleasedHolds();
+        if (Files.exists(data.path("orders.ndjson"))) {
+            requireOrders();
+            requireResults(data.lines("calls.ndjson"), "exists");
+        }
         requireAccounts();
         requireRefundAndCapture(data.lines("retries.ndjson"));
     }
@@ -44,6 +49,18 @@ public record ReleasedBooks(ReleasedData data, Node node) {
             final Map<String, String> expected = FlatJson.of(line);
             final Map<String, String> actual = ask("{'op':'lookup_account','id':" + expected.get("id") + "}");
             expected.remove("sequence");
+            actual.keySet().retainAll(expected.keySet());
+            assertEquals(expected, actual);
+        }
+    }
+
+    /** Requires equal states, amounts, parties and timelines. */
+    private void requireOrders() throws Exception {
+        for (final String line : data.lines("orders.ndjson")) {
+            final Map<String, String> expected = FlatJson.of(line);
+            final String scope = expected.containsKey("scope") ? ",'scope':'" + expected.get("scope") + "'" : "";
+            final Map<String, String> actual = ask("{'op':'lookup_order','number':'" + expected.get("number") + "'" + scope + "}");
+            expected.keySet().removeAll(List.of("sequence", "timestamp"));
             actual.keySet().retainAll(expected.keySet());
             assertEquals(expected, actual);
         }
