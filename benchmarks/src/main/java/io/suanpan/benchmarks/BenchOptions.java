@@ -26,6 +26,8 @@ import picocli.CommandLine.ParseResult;
 
 /** Options of a run: the load and the engine. For {@code @Mixin}. */
 final class BenchOptions {
+    private static final int BATCH = 256;
+    private static final int HTTP_CONNECTIONS = 256;
     private static final int CLOSED_IN_FLIGHT = 32;
     private static final int OPEN_IN_FLIGHT = 4_096;
     private static final long CREDIT_LIMIT = 1L << 52;
@@ -37,9 +39,9 @@ final class BenchOptions {
     /** Defaults of the scenario {@code orders}. The node remembers as many records as by default, and filling them warms it too. */
     private static final int ORDERS_IN_FLIGHT = 8;
     private static final int ORDERS_RETAINED = 4_000_000;
-    private static final double ORDERS_WARMUP_SECONDS = 30;
+    private static final double ORDERS_WARMUP_SECONDS = 45;
     private static final double RIVAL_WARMUP_SECONDS = 20;
-    private static final double CLUSTER_WARMUP_SECONDS = 50;
+    private static final double CLUSTER_WARMUP_SECONDS = 90;
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
         "--cluster", "--together", "--ipc", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
@@ -66,14 +68,15 @@ final class BenchOptions {
             + "(disk; default).")
     Durability durability;
 
-    @Option(names = "--batch", paramLabel = "N", defaultValue = "256", hidden = true,
-        description = "Commands in a batch; with --rate, the most (default ${DEFAULT-VALUE}). With 1, clients send one transfer at "
+    @Option(names = "--batch", paramLabel = "N", hidden = true,
+        description = "Commands in a batch; with --rate, the most (default 256). With 1, clients send one transfer at "
             + "a time.")
-    private int batch;
+    private Integer batch;
 
-    @Option(names = "--sessions", paramLabel = "N", defaultValue = "1", hidden = true,
-        description = "Number of clients, each with its own batches in flight (default ${DEFAULT-VALUE}).")
-    private int sessions;
+    @Option(names = "--sessions", paramLabel = "N", hidden = true,
+        description = "Number of clients, each with its own batches in flight (default 1). With --scenario orders --via http, each is "
+            + "a connection with one order in each request (default 256).")
+    private Integer sessions;
 
     @Option(names = "--in-flight", paramLabel = "N", hidden = true,
         description = "Batches that a client may send before it waits for an answer (default 32; 8 for orders; 4096 with --rate).")
@@ -133,8 +136,8 @@ final class BenchOptions {
     private Integer retained;
 
     @Option(names = "--warmup", paramLabel = "SECONDS", hidden = true,
-        description = "Longest warm-up; without --via it ends when the throughput is steady; 0 = none (default 40; for orders "
-            + "30, in a cluster 50, and with another database 20).")
+        description = "Longest warm-up; without a node's port it ends when the compiler rests; 0 = none (default 40; for orders "
+            + "45, in a cluster 90, and with another database 20).")
     private Double warmup;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "10",
@@ -193,6 +196,15 @@ final class BenchOptions {
         return scenario == Scenario.ORDERS;
     }
 
+    boolean hasTransfers() {
+        return scenario == Scenario.TRANSFER;
+    }
+
+    /** Whether orders go through the HTTP port. */
+    boolean hasHttp() {
+        return hasOrders() && "http".equals(via);
+    }
+
     /** Refuses the options that the scenario would ignore. */
     void checkScenario(final ParseResult line) {
         if (hasOrders()) {
@@ -206,6 +218,8 @@ final class BenchOptions {
     /** Gives the options that the user left out the defaults of the scenario. */
     private void complete() {
         ids = Objects.requireNonNullElse(ids, hasOrders() ? IdKind.NUMBERS : IdKind.UUIDV7);
+        batch = Objects.requireNonNullElse(batch, hasHttp() ? 1 : BATCH);
+        sessions = Objects.requireNonNullElse(sessions, hasHttp() ? HTTP_CONNECTIONS : 1);
         legs = Objects.requireNonNullElse(legs, hasOrders() ? Order.LEGS : 1);
         driverIdle = Objects.requireNonNullElse(driverIdle, hasOrders() ? IdleStrategyName.BACKOFF : IdleStrategyName.YIELD);
         retained = Objects.requireNonNullElse(retained, hasOrders() ? ORDERS_RETAINED : RETAINED);
@@ -254,12 +268,6 @@ final class BenchOptions {
         return shared;
     }
 
-    /** Checks the options, and returns the settings of a run on a number of members; 0 = no cluster. */
-    RunSettings settings(final Path directory, final int members) {
-        complete();
-        return settings(directory, members, ids);
-    }
-
     boolean isEmbedded() {
         return orders.embedded;
     }
@@ -269,8 +277,8 @@ final class BenchOptions {
         return orders.turns;
     }
 
-    /** As {@link #settings(Path, int)}, with another kind of ids. */
-    RunSettings settings(final Path directory, final int members, final IdKind kind) {
+    /** Checks the options, and returns the settings of a run on a number of members; 0 = no cluster. */
+    RunSettings settings(final Path directory, final int members) {
         complete();
         checkRanges();
         checkTraffic(members);
@@ -279,24 +287,24 @@ final class BenchOptions {
         } else {
             checkEngine(members);
         }
-        final Via port = hasOrders() && !isRival() && !isEmbedded() ? Via.TCP : port();
+        final Via port = hasOrders() && !isRival() && !isEmbedded() && !hasHttp() ? Via.TCP : port();
         final double offered = payments > 0 ? payments * commands() : rate;
         final boolean mustWait = port == Via.HTTP || isRival();
         final int closed = hasOrders() ? ORDERS_IN_FLIGHT : CLOSED_IN_FLIGHT;
         final int flights = inFlight != null ? inFlight : mustWait ? 1 : offered == 0 && search == null ? closed : OPEN_IN_FLIGHT;
         require(!mustWait || flights == 1, "--in-flight", "must be 1 here, because a connection has one request at a time");
-        final boolean haveThreads = flights == 1 && (port != null || isRival() || isEmbedded());
+        final boolean haveThreads = flights == 1 && !hasHttp() && (port != null || isRival() || isEmbedded());
         require(!haveThreads || sessions <= MOST_THREADS, "--sessions", "must be at most " + MOST_THREADS + " if each is a thread");
         require(flights >= 1 && (long) flights * sessions <= MOST_FLIGHTS, "--in-flight",
             "must be 1 or more, and at most " + MOST_FLIGHTS + " for all sessions together");
         final int holds = (int) Math.min(60_000_000L, Math.max(1_000_000L, 4L * flights * sessions * batch));
-        return new RunSettings(engine.name().toLowerCase(Locale.ROOT), scenario, new Population(accounts, hotShare, CREDIT_LIMIT), kind,
+        return new RunSettings(engine.name().toLowerCase(Locale.ROOT), scenario, new Population(accounts, hotShare, CREDIT_LIMIT), ids,
             new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, offered, driverIdle.strategy(), PATIENCE_SECONDS,
                 new Traffic(commands(), arrival, seconds, seed)),
             members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, hasOrders() && isRival() ? 1 : retained,
             holds, warmup(members), seconds, seed, yardsticks, members, hasOrders() ? !isRival() : history, port,
             Math.round(forceDelaySeconds * 1e9), Math.round(intervalSeconds * 1e9), search,
-            hasOrders() ? orders.settings(legs, members, kind) : null);
+            hasOrders() ? orders.settings(legs, members, ids) : null);
     }
 
     private void checkEngine(final int members) {
@@ -313,13 +321,15 @@ final class BenchOptions {
 
     private void checkOrders(final int members) {
         require(accounts >= 10 && batch <= MOST_ORDERS, "--scenario", "orders needs at least 10 accounts, and batches of at most 1024");
-        require(engine != Engine.HASHMAP && durability != Durability.MEMORY && (via == null || "tcp".equals(via)), "--scenario",
-            "orders needs a node with a journal, through its TCP port, or another database");
+        require(engine != Engine.HASHMAP && durability != Durability.MEMORY && (via == null || via.matches("tcp|http")), "--scenario",
+            "orders needs a node with a journal, through its TCP or HTTP port, or another database");
         require(members == 0 || durability == Durability.DISK, "--durability", "is for a standalone node; use --cluster-durability");
         require(!isRival() || (durability == Durability.DISK && members == 0 && ids == IdKind.NUMBERS && legs == Order.LEGS), "--engine",
             "redis and postgresql take only orders with numbers and 3 legs, with --durability disk and no cluster");
         require(!isEmbedded() || (!isRival() && via == null), "--embedded", "has no port; remove --engine and --via");
         final OrderSettings own = orders.settings(legs, members, ids);
+        require(!hasHttp() || (batch == 1 && own.isOrderCall() && !isRival() && !own.echo() && !own.hasCurve() && !own.feed()), "--via",
+            "http sends one pay_order in each request; remove --batch, --call, --ids, --fees, --engine, --echo, --rates and --feed");
         require(!(own.echo() || own.hasCurve()) || (rate == 0 && payments == 0 && search == null), own.echo() ? "--echo" : "--rates",
             "needs the highest rate; remove --rate, --payments and search");
         require(!hasTurns() || (rate == 0 && payments == 0 && search == null && ids == IdKind.NUMBERS && !isRival()), "--turns",

@@ -7,7 +7,6 @@ import io.suanpan.benchmarks.cluster.FailoverDrill;
 import io.suanpan.benchmarks.cluster.LocalTarget;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
-import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
 import io.suanpan.benchmarks.remote.CrossingRun;
 import io.suanpan.benchmarks.remote.EmbeddedOrders;
@@ -20,6 +19,7 @@ import io.suanpan.benchmarks.remote.SettleRun;
 import io.suanpan.benchmarks.remote.SqlRun;
 import io.suanpan.benchmarks.remote.TcpEcho;
 import io.suanpan.benchmarks.report.Comparison;
+import io.suanpan.benchmarks.report.Gains;
 import io.suanpan.benchmarks.report.Json;
 import io.suanpan.benchmarks.report.OrderSummary;
 import io.suanpan.benchmarks.report.Report;
@@ -30,6 +30,7 @@ import io.suanpan.benchmarks.run.EngineTarget;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.LogSource;
 import io.suanpan.benchmarks.run.OrderRun;
+import io.suanpan.benchmarks.run.OrderSide;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.PastRun;
 import io.suanpan.benchmarks.run.Progress;
@@ -37,7 +38,6 @@ import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.SearchGoal;
 import io.suanpan.benchmarks.run.SnapshotBench;
 import io.suanpan.benchmarks.run.Target;
-import io.suanpan.benchmarks.run.TurnsRun;
 import io.suanpan.benchmarks.statement.StatementRun;
 import io.suanpan.benchmarks.suite.ChildRuns;
 import io.suanpan.benchmarks.suite.Suite;
@@ -53,8 +53,11 @@ import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +133,13 @@ public final class BenchVerb extends Verb {
             report.once("each run needs an empty ledger; remove --keep and --cluster HOST");
         }
         try {
-            return report.against != null ? compare() : suite == null ? runOnce() : runSuite(suite);
+            if (report.side != null) {
+                return serveSide();
+            }
+            if (report.against != null && report.part == null) {
+                return against().isInTurns() ? compareInTurns() : compareRuns();
+            }
+            return suite == null ? runOnce() : runSuite(suite);
         } catch (final IOException e) {
             throw VerbException.failed(e instanceof FileSystemException ? e.toString() : e.getMessage(), e);
         } catch (final UnansweredException e) {
@@ -153,8 +162,31 @@ public final class BenchVerb extends Verb {
         return !report.suite ? null : options.history ? Suite.HISTORY : Suite.SUITE;
     }
 
-    /** Lets two builds make the same run in turns. Orders need only the nodes of the other build, which may not know the scenario. */
-    private int compare() throws IOException, InterruptedException {
+    private Against against() {
+        return new Against(spec, options, report);
+    }
+
+    private int compareInTurns() throws IOException, InterruptedException {
+        report.onceByDefault();
+        final List<Report> reports = against().compare();
+        report.keep(reports, Gains.SCENARIO, spec);
+        if (choice.format() != OutputFormat.JSON) {
+            reports.forEach(part -> out().println(part.name() + ": " + ReportText.of(part)));
+        }
+        print(reports);
+        return reports.stream().allMatch(part -> part.isValid() && !Gains.isLoss(part)) ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Members must not elect a leader after the other side's turn. */
+    private int serveSide() throws IOException, InterruptedException {
+        final RunSettings settings = options.settings(Files.createDirectories(options.data), cluster.members);
+        new OrderSide(settings, OrderNodes.start(settings, TimeoutsName.PATIENT))
+            .serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), out());
+        return ExitCode.OK;
+    }
+
+    /** Compares whole runs, for a load that cannot take turns. Orders need only the nodes of the other build. */
+    private int compareRuns() throws IOException, InterruptedException {
         final String other = ReportOptions.launcher("--against", report.against).toString();
         final List<String> turn = new ArrayList<>(options.hasOrders() ? List.of("--call", "pay") : List.of());
         turn.addAll(ReportOptions.argumentsWithout(spec, "--against"));
@@ -195,6 +227,9 @@ public final class BenchVerb extends Verb {
     }
 
     private Report run(final Progress progress) throws IOException, InterruptedException {
+        if (against().isLedger()) {
+            return against().compareLedgers(progress);
+        }
         if (parts.statements) {
             return new StatementRun(parts.postings, options.seconds, options.seed, done -> progress.onProgress("posting", done, "")).run()
                 .put("seed", options.seed);
@@ -231,10 +266,8 @@ public final class BenchVerb extends Verb {
         if (parts.merchants != null) {
             return new SettleRun(parts.merchants, directory, progress).run();
         }
-        if (options.hasTurns()) {
-            return new TurnsRun(options.settings(Files.createDirectory(directory.resolve("numbers")), cluster.members),
-                options.settings(Files.createDirectory(directory.resolve("uuidv7")), cluster.members, IdKind.UUIDV7), progress)
-                .run((settings, number) -> OrderNodes.start(settings, TimeoutsName.PATIENT, number));
+        if (options.hasTurns() || report.part != null) {
+            return against().compareNodes(options.settings(directory, cluster.members), progress);
         }
         if (options.hasOrders()) {
             final RunSettings run = options.settings(directory, cluster.members);

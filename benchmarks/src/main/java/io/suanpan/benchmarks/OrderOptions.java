@@ -22,7 +22,7 @@ final class OrderOptions {
 
     @Option(names = "--call", paramLabel = "pay_order|pay", hidden = true,
         description = "Command that pays: pay_order with a scope (default), or pay, which older builds have too. Runs with ids, "
-            + "--fees legs, --program or --against take pay by default.")
+            + "--fees legs or --program take pay by default.")
     private String call;
 
     @Option(names = "--preload", paramLabel = "N", defaultValue = "0", hidden = true,
@@ -47,7 +47,7 @@ final class OrderOptions {
     private boolean echo;
 
     @Option(names = "--turns", hidden = true,
-        description = "Compares order numbers with UUIDv7 ids. Each has nodes of its own, which get the load in turns of 2 s, for "
+        description = "Compares order numbers with UUIDv7 ids. Each has nodes of its own, which get the load in short turns, for "
             + "--seconds each. Members have patient timeouts. Needs twice the memory.")
     boolean turns;
 

@@ -39,11 +39,14 @@ final class ReportOptions {
     boolean latency;
 
     @Option(names = "--against", paramLabel = "LAUNCHER", hidden = true,
-        description = "Compares this build with another, such as ../old/suanpan. They make the same run in turns, five times each.")
+        description = "Compares this build with another, such as ../old/suanpan. Both run at once, and get the same load in short turns, "
+            + "for --seconds each. Prints the rate and each stage's CPU time as ratios. Exit code 1 = a loss of 10 %% or more. Loads "
+            + "that cannot take turns, such as --rate, are compared in five whole runs of each build.")
     Path against;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",", hidden = true,
-        description = "With --suite or --cluster: runs only these benchmarks.")
+        description = "With --suite or --cluster: runs only these benchmarks. With --against: only these parts: node, http, member, "
+            + "ledger, or one of ledger-orders, ledger-single-orders, ledger-pay and ledger-transfers.")
     List<String> only = new ArrayList<>();
 
     @Option(names = "--report", paramLabel = "DIR",
@@ -60,6 +63,14 @@ final class ReportOptions {
     /** For the JVMs of a suite. Without a description, so that no help shows it. */
     @Option(names = "--raw", hidden = true)
     private Path raw;
+
+    /** For the JVM of one part of {@link Against}. */
+    @Option(names = "--part", hidden = true)
+    String part;
+
+    /** For the JVM of one side of such a part: 0 or 1. */
+    @Option(names = "--side", hidden = true)
+    Integer side;
 
     /** Number of runs that this JVM must start or make. A repetition has the options of its parent, and makes one. */
     int repeat() {
@@ -94,6 +105,8 @@ final class ReportOptions {
             final Path folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), name == null ? defaultName : name,
                 command, Environment.of(Path.of(""))).write(reports);
             announce(spec, folder);
+            reports.stream().filter(Report::isCold).forEach(run -> spec.commandLine().getErr()
+                .println("bench: " + run.name() + " is not steady. Do not publish this report; repeat it with a longer --warmup."));
         }
     }
 

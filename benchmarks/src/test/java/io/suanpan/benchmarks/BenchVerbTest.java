@@ -100,6 +100,9 @@ class BenchVerbTest {
         "bench --scenario orders --engine redis --legs 2   | --engine: redis and postgresql take only",
         "bench --against nowhere                           | --against: nowhere is no program",
         "bench --suite --against nowhere                   | --against: compares single runs",
+        "bench --against ../suanpan --only speed           | --only: no part is called speed",
+        "bench --scenario orders --via http --batch 2      | --via: http sends one pay_order in each request",
+        "bench --scenario orders --via tls                 | through its TCP or HTTP port",
         "bench --repeat 0                                  | --repeat: must be 1 to 100",
         "bench search --p99 10                             | must be a number above 0 with a unit",
         "bench search --p99 10ms --suite                   | not possible with suites",
@@ -315,6 +318,15 @@ class BenchVerbTest {
         assertEquals(report.number("orders_per_s") / report.number("uuidv7_orders_per_s"), report.number("share_of_uuidv7"), 0.01);
         assertTrue(report.parts("checks").stream().map(check -> check.text("name")).toList()
             .containsAll(List.of("numbers, sampled orders found", "UUIDv7, sampled orders found")), out::toString);
+    }
+
+    @Test
+    void shouldSendOneOrderInEachHttpRequest() throws IOException {
+        assertEquals(0, run("bench --scenario orders --via http --accounts 500 --retained 2000 --seconds 1 --warmup 0 --format json --data "
+            + directory.resolve("data")), () -> out + "\n" + err);
+        final Report report = Report.read("run", out.toString());
+        assertEquals(List.of(256.0, 1.0, 1.0), Stream.of("sessions", "batch", "drivers").map(report::number).toList());
+        assertTrue(report.number("orders_per_s") > 0 && report.number(Report.COMPILER_SHARE) > 0, out::toString);
     }
 
     @Test

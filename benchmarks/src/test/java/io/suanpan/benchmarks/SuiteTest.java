@@ -12,8 +12,8 @@ class SuiteTest {
     @ParameterizedTest
     @EnumSource
     void shouldHaveOnlyRunsThatBenchAccepts(final Suite suite) {
-        final String scenario = suite.name().startsWith("ORDERS") ? "orders" : "transfer";
-        suite.runs(1_000, List.of("--retained", "2000", "--scenario", scenario)).forEach((name, arguments) -> assertDoesNotThrow(() -> {
+        final String option = suite.name().startsWith("ORDERS") ? "--scenario=orders" : "--seed=1";
+        suite.runs(1_000, List.of("--retained", "2000", option)).forEach((name, arguments) -> assertDoesNotThrow(() -> {
             final CommandLine line = new CommandLine(new BenchVerb()).setCaseInsensitiveEnumValuesAllowed(true);
             line.parseArgs(arguments.toArray(String[]::new));
             final BenchOptions options = (BenchOptions) line.getMixins().get("options");

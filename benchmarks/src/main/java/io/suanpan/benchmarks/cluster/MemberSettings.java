@@ -22,7 +22,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -47,22 +46,17 @@ public record MemberSettings(
     private static final int TCP_AFTER_HTTP = 10;
     private static final int PORTS = 5 * MemberAddress.PORTS;
 
-    /** Each keeps the last port of one of this program's places bound, so that no other program chooses the place. */
-    private static final List<Socket> PLACEHOLDERS = new ArrayList<>();
+    /** Keeps the last port of this program's place bound, so that no other program chooses the place. */
+    private static Socket placeholder;
 
     /** Base port of the first member, the same at each call. No other benchmark on this machine has it. */
-    public static int anyBasePort() {
-        return anyBasePort(0);
-    }
-
-    /** As {@link #anyBasePort()}, for one of several clusters that run at the same time, by its number from 0. */
-    public static synchronized int anyBasePort(final int cluster) {
-        for (int place = 0; PLACEHOLDERS.size() <= cluster; place++) {
+    public static synchronized int anyBasePort() {
+        for (int place = 0; placeholder == null; place++) {
             final Socket socket = new Socket();
             try {
                 socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(),
                     FIRST_PORT + (int) ((ProcessHandle.current().pid() + place) % PLACES + 1) * PORTS - 1));
-                PLACEHOLDERS.add(socket);
+                placeholder = socket;
             } catch (final IOException e) {
                 CloseHelper.quietClose(socket);
                 if (place >= PLACES) {
@@ -70,7 +64,7 @@ public record MemberSettings(
                 }
             }
         }
-        return PLACEHOLDERS.get(cluster).getLocalPort() + 1 - PORTS;
+        return placeholder.getLocalPort() + 1 - PORTS;
     }
 
     /** Addresses of the members. */

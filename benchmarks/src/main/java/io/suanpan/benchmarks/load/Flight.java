@@ -39,6 +39,11 @@ public final class Flight implements ResultHandler {
         return new Flight(null, new ArrayDeque<>(), 0, 0, null);
     }
 
+    /** Creates a flight for a caller who reads the answers itself, before it fills the next batch of at most a number of commands. */
+    public static Flight of(final Workload workload, final int count) {
+        return new Flight(null, new ArrayDeque<>(), workload.memoWords(count), workload.expectations(count), null);
+    }
+
     @Override
     public void onResults(final ResultBatch results) {
         answers.onAnswer(this, results);

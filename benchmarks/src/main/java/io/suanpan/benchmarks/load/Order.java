@@ -19,6 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 public record Order(UUID id, UUID original, long customer, long merchant, long amount) {
     /** Account that receives all fees. */
     public static final int FEE_ACCOUNT = Market.PLATFORM;
+    /** Name of the fee rule of all orders. */
+    public static final String RULE = "bench";
     /** Legs of an order, unless the user chooses. */
     public static final int LEGS = 3;
     /** Most legs that a fee rule makes. */

@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>The flow keeps its own books of what it has sent. Owned by one driver thread; read them while no driver runs.
  */
 public final class OrderFlow implements Workload {
+    /** Orders that all drivers together remember, to repeat or refund them. */
+    public static final int REMEMBERED = 1 << 18;
+
     private static final int EACH = 2;
     private static final int COMMANDS = 100;
     private static final int LEAST_AMOUNT = 100;
@@ -23,8 +26,6 @@ public final class OrderFlow implements Workload {
     /** Words of an order in memory: both halves of the id, both accounts, the amount. */
     private static final int WORDS = 4;
     private static final long MERCHANT = 0xFFFF_FFFFL;
-    /** Of all drivers together. */
-    private static final int REMEMBERED = 1 << 18;
     private static final int SAMPLES = 256;
 
     private final Ids ids;

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** CPU time of each thread of a node at one moment, as Linux counts it. Immutable. */
@@ -22,6 +24,9 @@ public final class ThreadTimes {
         "collector", "GC Thread|G1 |VM Thread",
         "compiler", "C[12] Compiler");
 
+    /** Stages of the names that were seen. A reading must be cheap, because it runs beside the load. */
+    private static final Map<String, String> SEEN = new ConcurrentHashMap<>();
+
     private final Map<Path, Reading> threads = new HashMap<>();
 
     private record Reading(String name, long ns) {}
@@ -33,6 +38,16 @@ public final class ThreadTimes {
         } catch (final IOException | UncheckedIOException e) {
             threads.clear();
         }
+    }
+
+    /** CPU time of a process since its start, with threads that have ended; 0 if it has ended itself. */
+    public static long cpuNs(final ProcessHandle process) {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+    }
+
+    /** CPU time of the JIT compiler of a process. */
+    public static long compilerNs(final ProcessHandle process) {
+        return new ThreadTimes(process).total().getOrDefault("compiler", 0L);
     }
 
     /** Nanoseconds of each stage since its threads began. */
@@ -62,6 +77,7 @@ public final class ThreadTimes {
     }
 
     private static String stage(final String thread) {
-        return STAGES.keySet().stream().filter(stage -> thread.matches("(" + STAGES.get(stage) + ").*")).findAny().orElse("other");
+        return SEEN.computeIfAbsent(thread,
+            name -> STAGES.keySet().stream().filter(stage -> name.matches("(" + STAGES.get(stage) + ").*")).findAny().orElse("other"));
     }
 }

@@ -6,6 +6,7 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -117,7 +118,7 @@ public final class EmbeddedOrders implements OrderTarget {
 
     private EmbeddedNode open() {
         return EmbeddedNode.open(settings.nodeDirectory(0),
-            OrderNodes.config(settings, 0, TimeoutsName.DEFAULT, 0) + "snapshot.at-shutdown = false");
+            OrderNodes.config(settings, 0, TimeoutsName.DEFAULT) + "snapshot.at-shutdown = false");
     }
 
     private static List<Command> calls(final CommandBatch batch) {

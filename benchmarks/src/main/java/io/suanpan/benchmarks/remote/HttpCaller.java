@@ -21,9 +21,10 @@ import java.util.Locale;
  * library, one write for each request, and a search for the few members that count.
  */
 final class HttpCaller implements Caller {
+    static final String LENGTH = "\r\nContent-Length: ";
+    static final String RESULT = "\"result\":\"";
+
     private static final int BYTES = 4_096;
-    private static final String LENGTH = "\r\nContent-Length: ";
-    private static final String RESULT = "\"result\":\"";
 
     private final Socket socket = new Socket();
     private final InputStream in;
@@ -57,7 +58,7 @@ final class HttpCaller implements Caller {
         return answers.results();
     }
 
-    private static ResultCode code(final String text, final int start) {
+    static ResultCode code(final String text, final int start) {
         return text.startsWith("ok\"", start) ? ResultCode.OK
             : ResultCode.valueOf(text.substring(start, text.indexOf('"', start)).toUpperCase(Locale.ROOT));
     }
@@ -103,7 +104,7 @@ final class HttpCaller implements Caller {
     }
 
     /** Length of head and body together; the largest integer = the head is not complete. */
-    private static int wholeLength(final String text) {
+    static int wholeLength(final String text) {
         final int body = text.indexOf("\r\n\r\n") + 4;
         final int length = text.indexOf(LENGTH) + LENGTH.length();
         return body < 4 ? Integer.MAX_VALUE : body + Integer.parseInt(text, length, text.indexOf("\r\n", length), 10);

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Via;
@@ -15,7 +16,6 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -146,7 +146,7 @@ final class NodeProcess implements AutoCloseable {
 
     /** CPU time since the start. */
     long cpuNs() {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+        return ThreadTimes.cpuNs(handle());
     }
 
     /** Sequence of the last command that the node has applied. */

@@ -2,6 +2,7 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.report.Report;
@@ -9,11 +10,13 @@ import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.OrderSettings;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.benchmarks.run.Via;
 import io.suanpan.client.Account;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.ring.Submitter;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.config.TimeoutsName;
@@ -32,6 +35,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
 
 /**
  * Standalone node or cluster for the scenario {@code orders}, with the settings and JVM options of a user's node. The Java
@@ -48,27 +52,25 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     private final OrderRequests requests;
     /** The leader is the first. */
     private final List<NodeProcess> nodes;
+    /** Null = the measured clients use the TCP port. The checks after a restart always use that. */
+    private final HttpOrders http;
 
     private OrderNodes(final RunSettings settings, final List<NodeProcess> nodes, final OrderRequests requests) {
         super(settings, nodes.get(0), requests);
         this.settings = settings;
         this.requests = requests;
         this.nodes = nodes;
+        this.http = settings.via() == Via.HTTP ? new HttpOrders(nodes.get(0).http()) : null;
     }
 
     /** Starts the nodes of a run, and waits until they take commands. */
     public static OrderNodes start(final RunSettings settings, final TimeoutsName patience) throws IOException {
-        return start(settings, patience, 0);
-    }
-
-    /** As {@link #start(RunSettings, TimeoutsName)}, for one of several runs at the same time, by its number from 0. */
-    public static OrderNodes start(final RunSettings settings, final TimeoutsName patience, final int run) throws IOException {
         final List<NodeProcess> nodes = new ArrayList<>();
         try {
             final Path program = settings.orders().program();
             for (int id = 0; id < Math.max(1, settings.members()); id++) {
                 final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"),
-                    config(settings, id, patience, run));
+                    config(settings, id, patience));
                 nodes.add(new NodeProcess(program == null ? JavaCommand.shipped() : List.of(program.toString()), file, null));
             }
             for (final NodeProcess node : nodes) {
@@ -86,7 +88,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     }
 
     /** Settings file of a node. */
-    static String config(final RunSettings settings, final int id, final TimeoutsName patience, final int run) {
+    static String config(final RunSettings settings, final int id, final TimeoutsName patience) {
         final OrderSettings orders = settings.orders();
         final List<String> lines = new ArrayList<>();
         if (orders.config() != null) {
@@ -107,7 +109,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
             lines.add("node.durability = " + settings.promise());
         } else {
             lines.addAll(List.of("cluster.durability = " + quoted(settings.promise()), "cluster.member-id = " + id,
-                MemberAddress.local(settings.members(), MemberSettings.anyBasePort(run)).stream().map(member -> quoted(member.ingress()))
+                MemberAddress.local(settings.members(), MemberSettings.anyBasePort()).stream().map(member -> quoted(member.ingress()))
                     .collect(Collectors.joining(", ", "cluster.members = [", "]"))));
         }
         return String.join("\n", lines) + '\n';
@@ -128,6 +130,11 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
             reports = cluster.ask().nodes();
         }
         return reports;
+    }
+
+    @Override
+    public Submitter clients(final LoadShape shape) {
+        return http == null ? super.clients(shape) : http;
     }
 
     @Override
@@ -235,7 +242,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
 
     @Override
     public void close() {
-        client.close();
+        CloseHelper.closeAll(http, client);
         stop(nodes);
     }
 

@@ -19,8 +19,6 @@ import java.util.stream.IntStream;
 
 /** Converts orders and their refunds into the requests that a gateway would send. Immutable. */
 final class OrderRequests extends ClientRequests {
-    private static final String RULE = "bench";
-
     private final OrderSettings settings;
     private final boolean hasNumbers;
 
@@ -38,20 +36,20 @@ final class OrderRequests extends ClientRequests {
         if (settings.isOrderCall()) {
             final String number = Order.number(order.id());
             return (order.original() != null ? OrderCommand.refund(Order.number(order.original()), number)
-                : OrderCommand.pay(number, order.customer(), order.merchant(), order.amount()).rule(RULE)).scope(order.scope());
+                : OrderCommand.pay(number, order.customer(), order.merchant(), order.amount()).rule(Order.RULE)).scope(order.scope());
         }
         if (!settings.byRule()) {
             return byLegs(order);
         }
         final Command command = order.original() != null ? Command.refund(ledgerId(order.original())).proportionalFees()
-            : Command.pay(RULE).debitAccountId(order.customer()).creditAccountId(order.merchant()).amount(order.amount())
+            : Command.pay(Order.RULE).debitAccountId(order.customer()).creditAccountId(order.merchant()).amount(order.amount())
                 .ledger(Population.LEDGER).code(Population.TRANSFER_CODE);
         return hasNumbers ? command.reference(Order.number(order.id())) : command.id(order.id());
     }
 
     /** Sets the fee rule of all orders. */
     Command rule() {
-        return Command.setRule(RULE, IntStream.range(1, settings.legs()).mapToObj(
+        return Command.setRule(Order.RULE, IntStream.range(1, settings.legs()).mapToObj(
             fee -> Fee.to(Order.FEE_ACCOUNT, Population.TRANSFER_CODE + fee).fixed(Order.FIXED_FEE).ratePpm(Order.ratePpm(fee)))
             .toArray(Fee[]::new));
     }

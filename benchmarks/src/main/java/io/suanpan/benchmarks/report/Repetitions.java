@@ -42,13 +42,19 @@ public final class Repetitions {
             }
         });
         all.put(VALUES, values);
+        if (all.members().containsKey(Report.COMPILER_SHARE)) {
+            all.compiled(runs.stream().mapToDouble(run -> run.number(Report.COMPILER_SHARE)).max().orElseThrow());
+        }
+        if (all.members().containsKey(Gains.GAINS)) {
+            Gains.combine(runs, all);
+        }
         final String intervals = values.containsKey("tps") && values.containsKey("p99_us")
             ? " They reached " + interval(all, "tps") + ", with p99 " + interval(all, "p99_us") + "."
             : values.containsKey(SHARE) ? " Their shares were " + interval(all, SHARE) + "." : "";
         return all.put("remarks", List.of("Medians of " + runs.size() + " runs." + intervals));
     }
 
-    private static double median(final List<Double> sorted) {
+    static double median(final List<Double> sorted) {
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 

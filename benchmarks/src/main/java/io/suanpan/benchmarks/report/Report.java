@@ -21,12 +21,19 @@ public final class Report {
     public static final String MEMORY_LOG = "memory_log";
     /** Member with the CPU time of each stage of a node, for one new order. */
     public static final String STAGES = "stage_ns_per_order";
+    /** Member with the compiler's share of the measured processes' time. */
+    public static final String COMPILER_SHARE = "compiler_share";
+    /** Largest such share of a run that is steady. */
+    public static final double STEADY_SHARE = 0.05;
 
     /** Names of what the user chose; everything else was measured. */
     static final Set<String> CONDITIONS = Set.of("engine", "scenario", "durability", "members", "threading", "idle", "accounts",
         "hot_share", "legs", "arrival", "force_delay_us", "entry_interval_us", "limit_us", "times", "history",
         "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "rows",
-        "short_postings", "seed", "via", "version", "fees", "call", "files", "preload", "merchants");
+        "short_postings", "seed", "via", "version", "fees", "call", "files", "preload", "merchants", "against");
+
+    /** End of a headline with figures that must not be published. */
+    static final String NOT_STEADY = " (NOT STEADY)";
 
     /** Share of the offered commands that must be answered in the measured period. */
     private static final double REACHED = 0.99;
@@ -79,6 +86,11 @@ public final class Report {
     public Report put(final String member, final Object value) {
         members.put(member, value);
         return this;
+    }
+
+    /** Notes the compiler's share of the measured time, and whether the run was steady. */
+    public Report compiled(final double share) {
+        return put(COMPILER_SHARE, share).put("steady", share <= STEADY_SHARE);
     }
 
     /** Adds all members and raw histograms of another report. */
@@ -231,6 +243,11 @@ public final class Report {
         return isValid() && !isRateMissed() && !(isSearch() && number("found_per_s") == 0) && !isTrue("unmet");
     }
 
+    /** Tells whether the compiler was still at work, so that the figures are too low. Older reports do not tell. */
+    public boolean isCold() {
+        return number(COMPILER_SHARE) > STEADY_SHARE;
+    }
+
     /** Answers a second. Older reports have only those that were ok. */
     private double reached() {
         return Math.max(number("tps"), number("commands_per_s"));
@@ -238,6 +255,10 @@ public final class Report {
 
     /** States the main result. */
     public String headline() {
+        return result() + (isValid() && isCold() ? NOT_STEADY : "");
+    }
+
+    private String result() {
         if (!isValid()) {
             return "INVALID: " + text("why_invalid");
         }
@@ -267,6 +288,7 @@ public final class Report {
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
             case "plan", OrderSummary.SCENARIO -> text("answer");
+            case Gains.SCENARIO -> Gains.headline(this);
             case "turns" -> Unit.NONE.text(number("orders_per_s")) + " orders/s with numbers: "
                 + Math.round(100 * number("share_of_uuidv7")) + " % of the rate with UUIDv7 ids";
             case "orders" -> throughput(number("orders_per_s")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
@@ -286,6 +308,10 @@ public final class Report {
     List<String> remarks() {
         final List<String> remarks = new ArrayList<>();
         list("remarks").forEach(remark -> remarks.add(remark.toString()));
+        if (isValid() && isCold()) {
+            remarks.add("The compiler took " + Math.round(100 * number(COMPILER_SHARE))
+                + " % of the time, so these figures are not those of a warm program. Use a longer --warmup.");
+        }
         if (isValid() && isSearch()) {
             remarks.add("A rate had to hold for " + (long) number("times") + " × " + Unit.SECONDS.text(number("seconds"))
                 + ". First to give way: " + text("gave_way") + ".");

@@ -16,6 +16,7 @@ final class ReportPage {
 
     private static Map<String, String> columns() {
         final Map<String, String> columns = new LinkedHashMap<>();
+        columns.put(Gains.GAIN, "times as fast");
         columns.put("orders_per_s", "new orders");
         columns.put("tps", "ok a second");
         columns.put("postings_per_s", "postings");
@@ -39,7 +40,7 @@ final class ReportPage {
         final String title, final String command, final Map<String, String> environment, final List<Report> reports) {
         final ReportPage page = new ReportPage();
         page.line("# " + title + "\n");
-        reports.stream().filter(report -> reports.size() == 1 || !report.isGood())
+        reports.stream().filter(report -> reports.size() == 1 || !report.isGood() || report.isCold())
             .forEach(report -> page.line("**" + report.name() + ": " + report.headline() + "**\n"));
         page.line("```\n" + command + "\n```\n");
         reports.stream().filter(report -> !Plots.orders(report).isEmpty())

@@ -10,10 +10,10 @@ import java.util.Set;
 /** Text of a report for people: the headline, one line for each group of conditions and figures, and the checks. */
 public final class ReportText {
     private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks", "remarks", "gave_way", Step.STEPS,
-        Repetitions.VALUES, Report.MEMORY_LOG);
+        Repetitions.VALUES, Report.MEMORY_LOG, Gains.GAINS, Gains.GAIN, Gains.MAIN);
     private static final String PERCENTILE = "(p\\d+|max)_us";
     private static final Map<String, String> GROUPS = Map.of(PERCENTILE, "latency", "tps|accepted|declined|.*_per_s", "rate",
-        ".*_cores", "cpu", "seconds|warmup_seconds|steady", "duration");
+        ".*_cores", "cpu", "seconds|warmup_seconds|steady|compiler_share", "duration");
     private static final int LABEL = 22;
     private static final int WIDTH = 110;
 
@@ -43,13 +43,18 @@ public final class ReportText {
                 String.format(Locale.ROOT, "  %12s for %7s   p50 %7s   p99 %7s   %s%n", step.cells(report.number("limit_us")).toArray())));
             page.text.append('\n');
         }
+        page.text.append(Gains.table(report));
         report.members().forEach((name, value) -> {
             if (value != null && !ELSEWHERE.contains(name)) {
                 page.add(Report.CONDITIONS.contains(name) ? "conditions" : group(name), name, value, Unit.NONE);
             }
         });
         page.groups.forEach(page::line);
-        for (final Report check : report.parts("checks")) {
+        final List<Report> checks = report.parts("checks");
+        if (report.isValid() && report.members().containsKey(Gains.GAINS) && checks.size() > 2) { // those of a whole run, twice
+            return page.text.append("  ok      ").append(checks.size()).append(" checks of both builds' books\n").toString();
+        }
+        for (final Report check : checks) {
             page.text.append(check.isTrue("passed") ? "  ok      " : "  FAILED  ")
                 .append(check.text("name")).append(": ").append(check.text("detail")).append('\n');
         }

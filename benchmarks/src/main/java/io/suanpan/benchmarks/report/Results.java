@@ -60,9 +60,8 @@ public record Results(String title, String command, Map<String, String> environm
     /** States the main result. A failed check or a missed rate of any run takes its place. */
     String headline() {
         final Report worst = Collections.min(runs, Comparator.comparing(Report::isValid).thenComparing(Report::isGood));
-        if (hasLead()) {
-            return (worst.isValid() ? runs.get(0) : worst).headline();
-        }
-        return worst.isGood() ? runs.size() + " runs passed their checks" : worst.headline() + " (run " + worst.name() + ")";
+        final String headline = hasLead() ? (worst.isValid() ? runs.get(0) : worst).headline()
+            : worst.isGood() ? runs.size() + " runs passed their checks" : worst.headline() + " (run " + worst.name() + ")";
+        return headline.contains(Report.NOT_STEADY) || runs.stream().noneMatch(Report::isCold) ? headline : headline + Report.NOT_STEADY;
     }
 }

@@ -45,6 +45,10 @@ final class Audit {
 
     void addLoad(final String phase, final Load load, final Tally tally) {
         addPhase(phase, load, tally.unknownCause());
+        addAnswers(tally);
+    }
+
+    void addAnswers(final Tally tally) {
         answered += tally.answered();
         amount += tally.amount();
         postings += tally.postings();
@@ -59,7 +63,7 @@ final class Audit {
         rows = allRows;
     }
 
-    private void addPhase(final String phase, final Load load, final Throwable unknownCause) {
+    void addPhase(final String phase, final Load load, final Throwable unknownCause) {
         if (load.missing() > 0) {
             losses.add(phase + ": " + load.missing() + " batches were never answered");
         }

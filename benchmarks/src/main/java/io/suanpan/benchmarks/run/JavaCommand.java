@@ -1,10 +1,12 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.node.Main;
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Command line for another JVM like this one: the same Java, class path and options.
@@ -34,13 +36,23 @@ public final class JavaCommand {
 
     /** Returns the command line of a verb, with only the options that the launcher has given to this JVM. */
     public static List<String> shipped(final String... arguments) {
+        return withFirst(List.of(), arguments);
+    }
+
+    /** As {@link #shipped}, with jars whose classes replace those of this build. */
+    public static List<String> withFirst(final List<Path> jars, final String... arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.removeAll(OF_LOAD);
-        command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
+        command.addAll(List.of("-cp", jars.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining()) + classPath()));
         command.add(Main.class.getName());
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /** Class path of this JVM. */
+    public static String classPath() {
+        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     }
 }

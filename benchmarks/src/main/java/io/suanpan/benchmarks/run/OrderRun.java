@@ -60,11 +60,11 @@ public final class OrderRun {
         return report;
     }
 
-    /** Brings a target to the state in which {@link #run} measures it, for a caller that measures by itself. */
-    Phases warmUp(final OrderTarget target) throws IOException, InterruptedException {
+    /** Brings a target to the state in which {@link #run} warms it up, for a caller that measures by itself. */
+    Phases fill(final OrderTarget target) throws IOException, InterruptedException {
         final Phases phases = open(target);
         fillMemory(phases);
-        preloadAndWarmUp(phases);
+        preload(phases);
         return phases;
     }
 
@@ -80,16 +80,16 @@ public final class OrderRun {
         phases.order(settings.retained() / settings.orders().legs() + 1L);
     }
 
-    private void preloadAndWarmUp(final Phases phases) throws IOException, InterruptedException {
+    private void preload(final Phases phases) throws IOException, InterruptedException {
         phases.order(settings.orders().preload() - sum(OrderFlow::orders));
-        phases.warmUp(report);
     }
 
     private void measure(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
         try (MemoryLog memory = new MemoryLog(target.servers(), () -> sum(OrderFlow::orders))) {
             fillMemory(phases);
             final long fullBytes = memory.read();
-            preloadAndWarmUp(phases);
+            preload(phases);
+            phases.warmUp(report);
             if (settings.search() == null) {
                 report.putAll(phases.measure().figures());
             } else {

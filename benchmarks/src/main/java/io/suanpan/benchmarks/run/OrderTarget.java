@@ -1,9 +1,9 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -37,6 +37,6 @@ public interface OrderTarget extends Target {
     /** CPU time of all servers and of their running children, since their start. */
     default long serverCpuNs() {
         return servers().stream().flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
-            .mapToLong(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos()).sum();
+            .mapToLong(ThreadTimes::cpuNs).sum();
     }
 }

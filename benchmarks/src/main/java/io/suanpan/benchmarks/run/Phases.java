@@ -6,6 +6,7 @@ import io.suanpan.benchmarks.load.Load;
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Workload;
 import io.suanpan.benchmarks.measure.BookSums;
+import io.suanpan.benchmarks.measure.CompilerShare;
 import io.suanpan.benchmarks.measure.EffortMeter;
 import io.suanpan.benchmarks.measure.GcPauses;
 import io.suanpan.benchmarks.measure.StageMeter;
@@ -13,8 +14,6 @@ import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
 import java.io.IOException;
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -125,25 +124,23 @@ final class Phases {
         final LoadShape shape = settings.search() == null ? settings.shape() : settings.shape().at(0, settings.seconds());
         final Load load = new Load(shape, target.clients(shape), workloads::get, tally);
         final SteadyState state = new SteadyState();
-        final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        final List<ProcessHandle> measured = measuredProcesses();
         final Stopwatch whole = new Stopwatch();
         if (settings.warmupSeconds() > REHEARSAL_SECONDS) {
             measure("warming up", shape, REHEARSAL_SECONDS);
         }
         load.start();
-        // The compiler of another process is not visible, and can be far from done while the throughput is steady.
+        // A node has many threads, and work that comes only now and then. Its compiler can rest long before it is done.
         while (isGoing(load) && whole.seconds() < settings.warmupSeconds() && !(state.isReached() && settings.via() == null)) {
             final long before = tally.answered();
-            final long compiledMs = compiler.getTotalCompilationTime();
+            final CompilerShare compiler = new CompilerShare(measured);
             final Stopwatch step = new Stopwatch();
             await(load, step, Math.min(STEP_SECONDS, settings.warmupSeconds()), () -> {
                 final double done = whole.seconds() / settings.warmupSeconds();
                 progress.onProgress("warming up", done, rate(tally.answered() - before, step.seconds()));
             });
             tally.log().endInterval();
-            final double compilingMs = compiler.getTotalCompilationTime() - compiledMs;
-            state.add((tally.answered() - before) / step.seconds(),
-                compilingMs / (step.seconds() * TimeUnit.SECONDS.toMillis(1)));
+            state.add(compiler.read());
         }
         report.put("warmup_seconds", whole.seconds()).put("steady", state.isReached());
         load.stop();
@@ -170,6 +167,7 @@ final class Phases {
         final Supplier<StageMeter.Use> stages = target.meterStages();
         final Supplier<Map<String, Long>> threads = meterThreads();
         final long serverNs = serverCpuNs();
+        final CompilerShare compiler = new CompilerShare(measuredProcesses());
         load.start();
         final Stopwatch watch = new Stopwatch();
         final Supplier<Map<String, Double>> processes = target.meterProcesses();
@@ -189,6 +187,7 @@ final class Phases {
         final LongSummaryStatistics pauses = GcPauses.take();
         load.stop();
         final double serverCores = (serverCpuNs() - serverNs) / watch.seconds() / 1e9; // slow enough to disturb a load
+        final double compilerShare = compiler.read();
         final StageMeter.Use use = stages.get();
         final Map<String, Long> stageNs = threads.get();
         final Histogram latencies = tally.latencies();
@@ -197,7 +196,7 @@ final class Phases {
         final Report period = Report.of(phase, Map.of()).put("seconds", seconds).put("tps", counts.accepted() / seconds)
             .put("accepted", counts.accepted()).put("postings_per_s", counts.postings() / seconds)
             .put("commands_per_s", counts.answered() / seconds).put("declined", Math.max(0, counts.answered() - counts.accepted()))
-            .put("overloads", load.overloads()).put("backlog", load.backlog());
+            .put("overloads", load.overloads()).put("backlog", load.backlog()).compiled(compilerShare);
         period.hlogs().put("latency", tally.log().hlog());
         period.members().putAll(Report.percentiles(latencies));
         period.members().putAll(effort);
@@ -215,6 +214,29 @@ final class Phases {
             period.put(Report.STAGES, stageNs);
         }
         return new Period(period, latencies);
+    }
+
+    /** Sends the load of the settings for a short time, and returns the nanoseconds until its last answer. {@link #audit} must follow. */
+    long turn(final double seconds, final Tally tally) throws InterruptedException {
+        final Load load = new Load(settings.shape(), target.clients(settings.shape()), workloads::get, tally);
+        final long startNs = System.nanoTime();
+        load.start();
+        TimeUnit.NANOSECONDS.sleep((long) (seconds * 1e9));
+        load.stop();
+        audit.addPhase("taking turns", load, tally.unknownCause());
+        return System.nanoTime() - startNs;
+    }
+
+    /** Counts the answers of all turns. */
+    void audit(final Tally turns) {
+        audit.addAnswers(turns);
+    }
+
+    /** The processes that the run has started; without any, this one has the engine. */
+    private List<ProcessHandle> measuredProcesses() {
+        final List<ProcessHandle> started = target instanceof OrderTarget nodes ? nodes.servers()
+            : ProcessHandle.current().descendants().toList();
+        return started.isEmpty() ? List.of(ProcessHandle.current()) : started;
     }
 
     /** Begins to measure the stages of a node; in a cluster, those of the leader. */

@@ -82,7 +82,7 @@ public record RunSettings(
     }
 
     /** Starts a report with these conditions. */
-    Report report(final String name) {
+    public Report report(final String name) {
         return new Report(name).put("engine", engine).put("durability", promise()).put("members", members)
             .put("threading", threading.name().toLowerCase(Locale.ROOT)).put("idle", idle.toString())
             .put("accounts", population.accounts()).put("hot_share", population.hotShare()).put("ids", ids.text())

@@ -13,7 +13,7 @@ final class Standstill implements AutoCloseable {
     Standstill(final List<ProcessHandle> processes) throws IOException {
         shell = new ProcessBuilder(
             Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), processes.stream().map(process -> Long.toString(process.pid()))).toList())
-            .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            .redirectError(ProcessBuilder.Redirect.DISCARD).start(); // the checks report a process that has ended
         if (shell.getInputStream().read() < 0) {
             throw new IOException("cannot suspend the nodes: sh has ended");
         }

@@ -60,6 +60,7 @@ public enum Suite {
         standalone
         standalone-uuidv7        --ids uuidv7
         standalone-64-threads    --in-flight 1 --batch 1 --sessions 64
+        standalone-http          --via http
         standalone-10x-accounts  --accounts TENFOLD
         cluster                  --members 3 --echo
         cluster-uuidv7           --members 3 --ids uuidv7
@@ -81,6 +82,17 @@ public enum Suite {
         embedded    --embedded
         standalone  --echo
         cluster     --echo --members 3
+        """),
+
+    /** Parts of a comparison with another build. The user's options replace these. */
+    AGAINST("""
+        ledger-orders         --scenario orders --seconds 5 --warmup 20
+        ledger-single-orders  --scenario orders --seconds 5 --warmup 20 --batch 1
+        ledger-pay            --scenario orders --seconds 5 --warmup 20 --call pay
+        ledger-transfers      --scenario transfer --seconds 5 --warmup 20 --retained 4000000
+        node                  --scenario orders --seconds 30
+        http                  --scenario orders --seconds 30 --via http
+        member                --scenario orders --seconds 30 --members 3
         """),
 
     /** Clusters on this machine, and the same load on an engine alone. */
@@ -121,7 +133,7 @@ public enum Suite {
             if (this == ORDERS_AT_RATES && shared.stream().noneMatch(word -> word.startsWith("--rates"))) {
                 arguments.add("--rates=2000,5000,20000,50000,100000");
             }
-            arguments.addAll(words.subList(1, words.size()));
+            arguments.addAll(this == AGAINST ? 0 : arguments.size(), words.subList(1, words.size()));
             runs.put(words.get(0), arguments);
         });
         return runs;

@@ -90,6 +90,17 @@ class ReportFolderTest {
     }
 
     @Test
+    void shouldMarkAReportWithOneRunThatIsNotSteady() throws Exception {
+        final Report cold = Repetitions.combine(Stream.of(0.01, 0.01, 0.2).map(share -> new Report("transfer").compiled(share)).toList());
+        final Path folder = folder("cold").write(List.of(report("memory", VALID), cold));
+
+        assertFalse(cold.isTrue("steady"));
+        assertTrue(index().contains("2 runs passed their checks (NOT STEADY)"), index());
+        assertTrue(page(folder).contains("(NOT STEADY)</h1>"));
+        assertTrue(Files.readString(folder.resolve("report.md")).contains("The compiler took 20 % of the time"));
+    }
+
+    @Test
     void shouldKeepAnotherReadme() throws IOException {
         Files.writeString(root.resolve("README.md"), "# Mine");
         folder("a").write(List.of(report("memory", VALID)));
@@ -97,9 +108,10 @@ class ReportFolderTest {
     }
 
     @Test
-    void shouldReadEveryCommittedReport() throws IOException {
+    void shouldFindEveryCommittedReportSteady() throws IOException {
         for (final Path folder : ReportIndex.folders(Path.of("../perf-reports"))) {
-            assertFalse(Results.read(folder).headline().isEmpty(), folder::toString);
+            final String headline = Results.read(folder).headline();
+            assertFalse(headline.isEmpty() || headline.contains(Report.NOT_STEADY), () -> folder + ": " + headline);
         }
     }
 

@@ -1,0 +1,142 @@
+package io.suanpan.benchmarks;
+
+import static io.suanpan.benchmarks.BenchOptions.require;
+
+import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.report.Gains;
+import io.suanpan.benchmarks.report.Repetitions;
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.run.JavaCommand;
+import io.suanpan.benchmarks.run.Progress;
+import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.benchmarks.suite.ChildRuns;
+import io.suanpan.benchmarks.suite.Suite;
+import io.suanpan.benchmarks.turns.Build;
+import io.suanpan.benchmarks.turns.LedgerTurns;
+import io.suanpan.benchmarks.turns.NodeTurns;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * {@code bench --against} and {@code --turns}: chooses the parts of a comparison in turns, and starts their processes. Each part runs in a
+ * JVM of its own, with the hidden option {@code --part}. That of nodes starts one more for each side, with {@code --side}.
+ */
+final class Against {
+    /** Options that a comparison in turns honours. With any other, whole runs follow each other. */
+    private static final Set<String> IN_TURNS = Set.of("--against", "--only", "--part", "--side", "--scenario", "--accounts", "--retained",
+        "--batch", "--warmup", "--seconds", "--seed", "--data", "--keep", "--report", "--repeat", "--name", "--raw", "--format");
+    /** More of them, with the scenario {@code orders}. */
+    private static final Set<String> OF_NODES = Set.of("--members", "--via", "--ids", "--legs", "--fees", "--call", "--sessions",
+        "--in-flight", "--drivers", "--driver-idle", "--durability", "--cluster-durability", "--entry-interval", "--preload", "--config",
+        "--program", "--timeouts");
+    private static final String LEDGER = "ledger";
+    /** JVMs that decide about a doubtful ledger. */
+    private static final int DECIDING = 3;
+
+    private final CommandSpec spec;
+    private final ParseResult line;
+    private final BenchOptions options;
+    private final ReportOptions report;
+
+    Against(final CommandSpec spec, final BenchOptions options, final ReportOptions report) {
+        this.spec = spec;
+        this.line = spec.commandLine().getParseResult();
+        this.options = options;
+        this.report = report;
+    }
+
+    /** Whether the load of the options can be given in turns. */
+    boolean isInTurns() {
+        return (options.hasOrders() || options.hasTransfers()) && line.matchedOptions().stream().map(OptionSpec::longestName)
+            .allMatch(name -> IN_TURNS.contains(name) || (options.hasOrders() && OF_NODES.contains(name)));
+    }
+
+    /** Runs the chosen parts that the other build can do, and returns their reports. */
+    List<Report> compare() throws IOException, InterruptedException {
+        final Path launcher = ReportOptions.launcher("--against", report.against);
+        final Map<String, List<String>> parts = parts();
+        final String version = Build.version(launcher);
+        final Build other = Build.of(launcher);
+        final PrintWriter log = spec.commandLine().getErr();
+        final List<Report> reports = new ArrayList<>();
+        for (final Map.Entry<String, List<String>> part : parts.entrySet()) {
+            final String name = part.getKey();
+            if ((name.matches("ledger.*orders|http") && !other.hasOrders()) || (name.equals("ledger-pay") && !other.hasFees())) {
+                log.println("bench: " + name + ": left out, because the other build lacks its command");
+                continue;
+            }
+            final List<String> arguments = part.getValue();
+            if (!name.startsWith(LEDGER) && !other.hasOrders()) {
+                arguments.addAll(0, other.hasFees() ? List.of("--call", "pay") : List.of("--fees", "legs"));
+            }
+            arguments.addAll(List.of("--part", name));
+            final Map<String, List<String>> command = ChildRuns.commands(JavaCommand.shipped(), Map.of(name, arguments));
+            final List<Report> runs = new ArrayList<>(ChildRuns.repeat(command, report.repeat(), log));
+            while (!line.hasMatchedOption("--repeat") && name.startsWith(LEDGER) && runs.size() < DECIDING
+                && Gains.isDoubtful(runs.get(0))) {
+                runs.addAll(ChildRuns.repeat(command, 1, log));
+            }
+            reports.add(Repetitions.combine(runs).put("against", version));
+        }
+        if (reports.isEmpty()) {
+            throw new IOException("nothing to compare: " + version + " can do none of the parts");
+        }
+        return reports;
+    }
+
+    /** Whether this JVM compares ledgers. */
+    boolean isLedger() {
+        return report.part != null && report.part.startsWith(LEDGER);
+    }
+
+    /** Compares two ledgers in this JVM. */
+    Report compareLedgers(final Progress progress) throws IOException, InterruptedException {
+        final RunSettings settings = options.settings(null, 0);
+        require(
+            settings.ids() != IdKind.NUMBERS ? !options.hasOrders() && settings.shape().traffic().legs() == 1 : settings.orders().byRule(),
+            "--only " + report.part, "is not possible with these --ids, --fees or --legs");
+        return new LedgerTurns(settings).run(Build.of(report.against), Build.own(), progress);
+    }
+
+    /** Compares the nodes of two builds, or with {@code --turns} two kinds of ids. Each side has its files in a folder of the directory. */
+    Report compareNodes(final RunSettings settings, final Progress progress) throws IOException, InterruptedException {
+        final List<String> own = side(1, settings, List.of());
+        if (options.hasTurns()) {
+            final List<String> ids = side(0, settings, List.of());
+            ids.addAll(List.of("--ids", IdKind.UUIDV7.text()));
+            return new NodeTurns(settings, progress).compareIds(List.of(ids, own));
+        }
+        final Build other = Build.of(report.against);
+        final List<String> base = side(0, settings, other.hasOrders() ? other.client() : List.of()); // the load needs all of today's API
+        base.addAll(List.of("--program", report.against.toString(), "--call", settings.orders().isOrderCall() ? "pay_order" : "pay"));
+        return new NodeTurns(settings, progress).compareBuilds(List.of(base, own));
+    }
+
+    /** Arguments of the parts that {@code --only} names, or else that the other options imply. */
+    private Map<String, List<String>> parts() {
+        final Map<String, List<String>> parts = Suite.AGAINST.runs(options.accounts,
+            ReportOptions.argumentsWithout(spec, "--only", "--scenario"));
+        final String ofOrders = line.hasMatchedOption("--members") ? "member" : options.hasHttp() ? "http" : "node";
+        final List<String> names = !report.only.isEmpty() ? report.only : options.hasOrders() ? List.of(ofOrders)
+            : line.hasMatchedOption("--scenario") ? List.of("ledger-transfers") : List.of(LEDGER, "node", "http", "member");
+        names.forEach(name -> require(name.equals(LEDGER) || parts.containsKey(name), "--only",
+            "no part is called " + name + ": ledger, " + String.join(", ", parts.keySet())));
+        parts.keySet().removeIf(part -> !names.contains(part) && !(part.startsWith(LEDGER) && names.contains(LEDGER)));
+        return parts;
+    }
+
+    private List<String> side(final int number, final RunSettings settings, final List<Path> client) {
+        final List<String> command = JavaCommand.withFirst(client, "bench");
+        command.addAll(ReportOptions.arguments(spec));
+        command.addAll(List.of("--side", Integer.toString(number), "--data", settings.directory().resolve("side-" + number).toString()));
+        return command;
+    }
+}

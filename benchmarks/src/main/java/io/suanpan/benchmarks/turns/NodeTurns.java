@@ -1,0 +1,117 @@
+package io.suanpan.benchmarks.turns;
+
+import io.suanpan.benchmarks.report.Gain;
+import io.suanpan.benchmarks.report.Gains;
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.run.OrderSide;
+import io.suanpan.benchmarks.run.Progress;
+import io.suanpan.benchmarks.run.RunSettings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+
+/**
+ * Comparison of two nodes or clusters. Each has an {@link OrderSide} in a process of its own, which makes its load. So each side can have
+ * the Java client of its build. For one use, by one thread.
+ */
+public final class NodeTurns implements Sides {
+    /** Long against the time of a request; short against the changes of a machine's speed, and the heartbeat timeout of members. */
+    private static final double TURN_SECONDS = 0.25;
+
+    private final List<Process> sides = new ArrayList<>();
+    private final RunSettings settings;
+    private final Progress progress;
+    private boolean hasFailed;
+
+    /** Prepares a comparison with the times of some settings. */
+    public NodeTurns(final RunSettings settings, final Progress progress) {
+        this.settings = settings;
+        this.progress = progress;
+    }
+
+    /**
+     * Compares the nodes of two builds.
+     *
+     * @param commands command lines of the sides; the first is that of the other build
+     */
+    public Report compareBuilds(final List<List<String>> commands) throws IOException, InterruptedException {
+        final Report report = settings.report(Gains.SCENARIO).put("legs", settings.orders().legs())
+            .put("call", settings.orders().isOrderCall() ? "pay_order" : "pay");
+        Gains.put(report, Gains.RATE, compare(commands, List.of("the other build", "this build"), report));
+        return report;
+    }
+
+    /**
+     * Compares order numbers with UUIDv7 ids.
+     *
+     * @param commands command lines of the sides; the first has the ids
+     */
+    public Report compareIds(final List<List<String>> commands) throws IOException, InterruptedException {
+        final Report report = settings.report("turns").put("legs", settings.orders().legs()).put("preload", settings.orders().preload());
+        final List<List<Map<String, Double>>> readings = compare(commands, List.of("UUIDv7", "numbers"), report);
+        final Gain rate = Gains.of(Gains.RATE, readings);
+        return report.put("orders_per_s", rate.own()).put("uuidv7_orders_per_s", rate.base()).put("share_of_uuidv7", rate.times())
+            .put("share_in_quarters", IntStream.range(0, 4)
+                .mapToObj(part -> Gains.of(Gains.RATE, readings.subList(part * PARTS / 4, (part + 1) * PARTS / 4 + 1)).times()).toList());
+    }
+
+    @Override
+    public void run(final double seconds) throws IOException {
+        final int turns = (int) Math.ceil(seconds / TURN_SECONDS);
+        for (int turn = 0; turn < sides.size() * turns && !hasFailed; turn++) {
+            hasFailed = !ask(sides.get(turn % sides.size()), Double.toString(seconds / turns)).isTrue(OrderSide.RUNS);
+        }
+    }
+
+    @Override
+    public List<Map<String, Double>> read() throws IOException {
+        return List.of(ask(sides.get(0), OrderSide.READ).numbers(OrderSide.READ),
+            ask(sides.get(1), OrderSide.READ).numbers(OrderSide.READ));
+    }
+
+    private List<List<Map<String, Double>>> compare(final List<List<String>> commands, final List<String> names, final Report report)
+        throws IOException, InterruptedException {
+        try {
+            progress.onProgress("filling the tables", 0, "");
+            for (final List<String> command : commands) {
+                sides.add(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+                answer(sides.get(sides.size() - 1));
+            }
+            for (double done = 0; done < settings.warmupSeconds(); done += TURN_SECONDS) {
+                progress.onProgress("warming up", done / settings.warmupSeconds(), "");
+                run(TURN_SECONDS);
+            }
+            final List<List<Map<String, Double>>> readings = measure(settings.seconds(), progress);
+            report.put("warmup_seconds", settings.warmupSeconds()).put("seconds", settings.seconds());
+            progress.onProgress("checking the books", 0, "");
+            for (int side = 0; side < sides.size(); side++) {
+                final Report checked = ask(sides.get(side), OrderSide.CHECK);
+                report.compiled(Math.max(report.number(Report.COMPILER_SHARE), checked.number(Report.COMPILER_SHARE)));
+                for (final Report check : checked.parts("checks")) {
+                    report.check(names.get(side) + ", " + check.text("name"), check.isTrue("passed"), check.text("detail"));
+                }
+            }
+            return readings;
+        } finally {
+            sides.forEach(side -> CloseHelper.quietClose(side.getOutputStream()));
+            sides.forEach(side -> side.onExit().join());
+        }
+    }
+
+    private static Report ask(final Process side, final String line) throws IOException {
+        side.outputWriter(StandardCharsets.UTF_8).append(line).append('\n').flush();
+        return answer(side);
+    }
+
+    private static Report answer(final Process side) throws IOException {
+        final String line = side.inputReader(StandardCharsets.UTF_8).readLine();
+        if (line == null) {
+            throw new IOException("one side of the comparison has ended; it has printed the reason");
+        }
+        return Report.read("side", line);
+    }
+}
