@@ -41,7 +41,6 @@ public final class OrderIds {
     private final long[] los = new long[calculated.length * ATTEMPTS];
     private final long[] his = new long[los.length];
 
-    private boolean hasText;
     private boolean isScoped;
     private boolean hasRefund;
 
@@ -55,7 +54,6 @@ public final class OrderIds {
         final UnsafeBuffer buffer = frames.buffer();
         final int operation = CommandFrame.operation(buffer, frames.offset(command));
         Arrays.fill(calculated, 0);
-        hasText = true;
         ofOrder.text(buffer, frames.offset(number) + ReferenceFrames.TEXT);
         isScoped = Operations.isOnOrder(operation) && buffer.getByte(frames.offset(command) + OrderFrames.SCOPE) != 0;
         hasRefund = !isScoped && operation == Operation.REFUND_ORDER.number() && number + 1 < frames.count();
@@ -67,14 +65,11 @@ public final class OrderIds {
         return this;
     }
 
-    /** Turns to the payment of an order whose key another calculator has made. Only the key and the notes can be asked for then. */
-    public void key(final long lo, final long hi) {
-        Arrays.fill(calculated, 0);
-        hasText = false;
-        hasRefund = false;
-        los[1] = lo;
-        his[1] = hi;
-        calculated[Form.ORDER.ordinal()] = 1L << 1;
+    /** Takes the id of a first attempt from another calculator that has hashed the same number. */
+    public void know(final Form form, final long lo, final long hi) {
+        los[form.ordinal() * ATTEMPTS + 1] = lo;
+        his[form.ordinal() * ATTEMPTS + 1] = hi;
+        calculated[form.ordinal()] |= 1L << 1;
     }
 
     public boolean isScoped() {
@@ -132,9 +127,6 @@ public final class OrderIds {
     private int place(final Form form, final int attempt) {
         final int place = form.ordinal() * ATTEMPTS + attempt;
         if ((calculated[form.ordinal()] & 1L << attempt) == 0) {
-            if (!hasText) {
-                throw new IllegalStateException("order: only its key is known");
-            }
             final ReferenceHasher hasher = form == Form.REFUND ? ofRefund : ofOrder;
             hasher.calculate(isScoped ? ReferenceHasher.SCOPED : form.operation, attempt);
             los[place] = hasher.lo;

@@ -51,13 +51,15 @@ final class Judge {
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int HOLD = Operation.HOLD.number();
     private static final int RELEASE = Operation.RELEASE.number();
+    private static final int PAY_ORDER = Operation.PAY_ORDER.number();
+    private static final int REFERENCE = Operation.REFERENCE.number();
     private static final int SET_RULE = Operation.SET_RULE.number();
     private static final int OPEN_ACCOUNT = Operation.OPEN_ACCOUNT.number();
     private static final int SET_NAME = Operation.SET_NAME.number();
 
     final RecentActs acts = new RecentActs();
     private final Books books;
-    private final Lookahead lookahead;
+    final Lookahead lookahead;
     private final Idempotency idempotency;
     private final Confinement confinement;
     private final AccountRules accountRules;
@@ -89,9 +91,10 @@ final class Judge {
     /** Whether this entry has had a command of an operator. */
     private boolean hasAct;
 
-    Judge(final Books books, final Lookahead lookahead, final RowMemory rows, final long toleratedDivergence) {
+    Judge(final Books books, final RowMemory rows, final long toleratedDivergence) {
         this.books = books;
-        this.lookahead = lookahead;
+        recalls = new Recalls(books);
+        lookahead = new Lookahead(books, batch, recalls);
         this.rows = rows;
         idempotency = new Idempotency(books, ruling);
         confinement = new Confinement(books, idempotency, lookahead, batch);
@@ -99,7 +102,6 @@ final class Judge {
         final VelocityRules velocityRules = new VelocityRules(books, ruling);
         final PostingChecks checks = new PostingChecks(books.accounts, velocityRules, ruling);
         final RecordWriter recordWriter = new RecordWriter(books, lookahead);
-        recalls = new Recalls(books);
         releases = new Releases(books, velocityRules);
         bareRecords = new BareRecords(books, idempotency, recordWriter, ruling);
         final TransferRules transferRules = new TransferRules(books, lookahead, checks, velocityRules, recordWriter, ruling);
@@ -111,15 +113,14 @@ final class Judge {
             new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling));
         legRules = new LegRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, confinement, ruling);
         feeRuleRules = new FeeRuleRules(books, batch, ruling);
-        attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, confinement, ruling);
+        attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, confinement, lookahead, ruling);
         walk = new LegWalk(books, idempotency);
         references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
         nameRules = new NameRules(books);
         writer = new ResultWriter(books, ruling);
         legRows = new LegRows(books, writer, recalls, confinement);
-        orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, attempts.firstPayments(),
-            ruling);
+        orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, lookahead, ruling);
         reads = new Reads(books, walk, writer, legRows, confinement, orders);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
         timeline = new Timeline(books);
@@ -130,7 +131,6 @@ final class Judge {
     void startEntry(final FrameWindow commands, final FrameWindow results) {
         batch.startEntry(commands);
         hasAct = false;
-        attempts.startEntry();
         references.startEntry(commands, results);
     }
 
@@ -185,12 +185,25 @@ final class Judge {
         if (isExpiryDue(commands, command)) {
             expire(CommandFrame.timestamp(commands, command));
         }
+        final int operation = CommandFrame.operation(commands, command);
+        if (operation == REFERENCE) {
+            nodeCommands.takeReference(commands, command, results, result);
+            return;
+        }
+        if (operation == PAY_ORDER && payNew(commands, command, results, result)) {
+            return;
+        }
         final ResultCode code = execute(commands, command, results, result);
         if (code == ResultCode.OK) {
             onDone(commands, command);
-        } else if (!Operations.isOnOrder(CommandFrame.operation(commands, command))) {
+        } else if (!Operations.isOnOrder(operation)) {
             onDeclined(commands, command, command, 0, code);
         }
+    }
+
+    private boolean payNew(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        confinement.enter(commands, command);
+        return confinement.allows(commands, command) && orders.payNew(commands, command, results, result);
     }
 
     /** Ends a chain that was done. */

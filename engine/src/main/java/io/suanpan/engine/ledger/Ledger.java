@@ -62,9 +62,9 @@ public final class Ledger {
     public Ledger(final LedgerContext context, final PostingListener postings) {
         remembersAll = context.remembersAll();
         books = new Books(context.sizes(), context.sizesWithoutHistory(), postings);
-        lookahead = new Lookahead(books);
         rows = new RowMemory(context.pageRows());
-        judge = new Judge(books, lookahead, rows, context.toleratedDivergence());
+        judge = new Judge(books, rows, context.toleratedDivergence());
+        lookahead = judge.lookahead;
         chains = new Chains(books, lookahead, judge, rows);
         checkpoints = judge.checkpoints();
         state = new LedgerState(books, checkpoints, judge.timeline);
@@ -354,6 +354,11 @@ public final class Ledger {
     /** Commands applied by this object that answered neither ok nor exists; reads count as ok. */
     public long declined() {
         return judge.declined();
+    }
+
+    /** Orders that this object has paid by the quick path. */
+    public long paidQuickly() {
+        return judge.orders.paidQuickly();
     }
 
     /** References and details applied by this object. Each has a sequence, but is only a part of its command. */

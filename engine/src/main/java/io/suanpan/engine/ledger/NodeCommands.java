@@ -48,11 +48,10 @@ final class NodeCommands {
             return checkpoints.apply(commands, command, results, result);
         }
         if (operation == REFERENCE) {
-            references.take(commands, command);
-            if (!references.isAnswered(commands, command)) {
-                return ResultCode.OK;
-            }
-        } else if (operation == RECORD) {
+            takeReference(commands, command, results, result);
+            return ResultCode.OK;
+        }
+        if (operation == RECORD) {
             recalls.take(commands, command);
         } else if (operation == GROW) {
             books.grow(TableRows.decode(commands, command));
@@ -67,6 +66,14 @@ final class NodeCommands {
         }
         writer.plain(commands, command, results, result, ResultCode.OK);
         return ResultCode.OK;
+    }
+
+    /** Applies an extension. Its command was applied before. */
+    void takeReference(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        references.take(commands, command);
+        if (references.isAnswered(commands, command)) {
+            writer.plain(commands, command, results, result, ResultCode.OK);
+        }
     }
 
     private void noteNight(final UnsafeBuffer commands, final int command) {

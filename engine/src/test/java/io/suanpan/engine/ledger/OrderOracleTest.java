@@ -65,7 +65,7 @@ class OrderOracleTest {
         forSeeds(WORLDS / 4, seed -> {
             final OrderRig quick = new OrderRig(OrderOracle.withHistory(), null, seed, 256);
             final OrderRig general = new OrderRig(OrderOracle.withHistory(), null, seed, 256);
-            general.ledger().judge.attempts.firstPayments().turnOff();
+            general.ledger().judge.lookahead.numbers().turnOff();
             final OrderStream stream = new OrderStream(seed).withCalls().wild();
             assertEquals(general.apply(OrderStream.opening()), quick.apply(OrderStream.opening()));
             for (int done = 0; done < BATCHES; done++) {

@@ -249,19 +249,38 @@ public final class Books {
         final int row, final long debitsPending, final long debitsPosted, final long creditsPending,
         final long creditsPosted) {
         final long[] rows = accounts.rows;
+        touch(row);
+        groups.move(accounts.group(row), debitsPending, debitsPosted, creditsPending, creditsPosted);
+        digest.accountMoved(terms(row), StateDigest.ofMove(debitsPending, debitsPosted, creditsPending, creditsPosted));
+        rows[row + AccountTable.DEBITS_PENDING] += debitsPending;
+        rows[row + AccountTable.DEBITS_POSTED] += debitsPosted;
+        rows[row + AccountTable.CREDITS_PENDING] += creditsPending;
+        rows[row + AccountTable.CREDITS_POSTED] += creditsPosted;
+        rows[row + AccountTable.VERSION]++;
+    }
+
+    /** Applies both sides of a posting that changes only the posted balances, by an amount that is not negative. */
+    public void transfer(final int debit, final int credit, final long amount) {
+        add(debit, AccountTable.DEBITS_POSTED, amount, StateDigest.ofMove(0, amount, 0, 0));
+        add(credit, AccountTable.CREDITS_POSTED, amount, StateDigest.ofMove(0, 0, 0, amount));
+    }
+
+    private void add(final int row, final int balance, final long amount, final long change) {
+        touch(row);
+        groups.add(accounts.group(row), balance - AccountTable.DEBITS_PENDING, amount);
+        digest.accountMoved(terms(row), change);
+        accounts.rows[row + balance] += amount;
+        accounts.rows[row + AccountTable.VERSION]++;
+    }
+
+    /** Prepares a change of an account's balances. */
+    private void touch(final int row) {
         if (undo.isWanted()) {
             undo.push(UndoLog.ACCOUNT_ROW, row, accounts.rowsState, row, AccountTable.ROW);
         }
         if (accounts.touchedOn(row) != dates.current()) {
             close(row);
         }
-        groups.move(accounts.group(row), debitsPending, debitsPosted, creditsPending, creditsPosted);
-        digest.accountMoved(terms(row), debitsPending, debitsPosted, creditsPending, creditsPosted);
-        rows[row + AccountTable.DEBITS_PENDING] += debitsPending;
-        rows[row + AccountTable.DEBITS_POSTED] += debitsPosted;
-        rows[row + AccountTable.CREDITS_PENDING] += creditsPending;
-        rows[row + AccountTable.CREDITS_POSTED] += creditsPosted;
-        rows[row + AccountTable.VERSION]++;
     }
 
     /** The group of an account that was touched or opened since the last cut was touched then, too. */

@@ -170,6 +170,15 @@ public final class GroupTable {
         add(at + 6, creditsPosted);
     }
 
+    /** Changes one of the four sums, by its index. */
+    void add(final int group, final int sum, final long amount) {
+        final int at = at(group) + SUMS;
+        if (undo.isWanted()) {
+            undo.keep(state, at, SUM_WORDS);
+        }
+        add(at + 2 * sum, amount);
+    }
+
     /** Keeps the sums of the last book date. Call it before a group's sums change, or an account is added to it. */
     public void touch(final int group, final int bookDate) {
         final int at = at(group);

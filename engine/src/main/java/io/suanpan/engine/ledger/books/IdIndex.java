@@ -240,15 +240,13 @@ public final class IdIndex {
     }
 
     private boolean placed(final int bucket, final long entry) {
-        int free = NONE;
-        for (int i = 0; i < ENTRIES; i++) {
-            free = isLive(words[bucket + i]) ? free : i;
+        for (int i = ENTRIES - 1; i >= 0; i--) {
+            if (!isLive(words[bucket + i])) {
+                put(bucket + i, entry);
+                return true;
+            }
         }
-        if (free == NONE) {
-            return false;
-        }
-        put(bucket + free, entry);
-        return true;
+        return false;
     }
 
     private void put(final int at, final long word) {

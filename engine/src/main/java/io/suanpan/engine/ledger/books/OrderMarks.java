@@ -13,9 +13,14 @@ public final class OrderMarks {
 
     private OrderMarks() {}
 
+    /** Bits of a step in the word {@link RecordTable#KIND}. */
+    public static long step(final OrderEvent.Kind step) {
+        return (long) step.number() << STEP_SHIFT;
+    }
+
     /** Marks a record whose other words are written. */
     public static void put(final RecordTable records, final int at, final OrderEvent.Kind step, final long[] scope) {
-        records.words[at + RecordTable.KIND] |= (long) step.number() << STEP_SHIFT;
+        records.words[at + RecordTable.KIND] |= step(step);
         for (int word = 0; word < SCOPE_WORDS && OrderFrames.hasScope(step.number()); word++) {
             records.words[place(records, at, word)] = scope[word];
         }

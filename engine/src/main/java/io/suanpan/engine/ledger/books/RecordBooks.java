@@ -106,13 +106,14 @@ public final class RecordBooks {
 
     /** Allocates a new record. If the ring is full, this overwrites the oldest one. The caller must write all words. */
     public int newRecord() {
-        final int record = takeRow();
+        final int record = newPosting();
         final int balances = records.balancesAt(record);
         Arrays.fill(records.balances, balances, balances + RecordTable.BALANCES, 0);
         return record;
     }
 
-    private int takeRow() {
+    /** As {@link #newRecord}, for a caller that writes the balances too. */
+    public int newPosting() {
         while (records.isFull() && !pushOut(records.rowOf(records.inserted() - records.size() + 1))) {
             insertAgain(records.head());
         }
@@ -265,7 +266,7 @@ public final class RecordBooks {
      */
     private void insert(final long[] source, final int sourceAt, final long[] figures, final int figuresAt) {
         final long time = records.youngestInsertion();
-        final int record = takeRow();
+        final int record = newPosting();
         final int at = records.at(record);
         System.arraycopy(source, sourceAt, records.words, at, RecordTable.ROW);
         System.arraycopy(figures, figuresAt, records.balances, records.balancesAt(record), RecordTable.BALANCES);

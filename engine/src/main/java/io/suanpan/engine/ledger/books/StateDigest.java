@@ -89,12 +89,14 @@ public final class StateDigest {
             + words[at + 4] * K5 + words[at + 5] * K6 + (terms | (long) flags << 48) * K7;
     }
 
-    /** Replaces an account's hash after its four balances moved and its version rose by one. */
-    public void accountMoved(
-        final long terms, final long debitsPending, final long debitsPosted, final long creditsPending,
-        final long creditsPosted) {
-        final long now = terms + debitsPending * K2 + debitsPosted * K3 + creditsPending * K4 + creditsPosted * K5 + K6;
-        sum += Mixing.mix(now) - Mixing.mix(terms);
+    /** Change of that sum when the four balances move and the version rises by one. */
+    static long ofMove(final long debitsPending, final long debitsPosted, final long creditsPending, final long creditsPosted) {
+        return debitsPending * K2 + debitsPosted * K3 + creditsPending * K4 + creditsPosted * K5 + K6;
+    }
+
+    /** Replaces an account's hash after a {@linkplain #ofMove change} of its inner sum. */
+    void accountMoved(final long terms, final long change) {
+        sum += Mixing.mix(terms + change) - Mixing.mix(terms);
     }
 
     /** Hash of what postings never change in an account. */

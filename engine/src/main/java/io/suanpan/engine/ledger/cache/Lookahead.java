@@ -5,12 +5,16 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ids.AttemptIds;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.HoldTable;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.recall.Recalls;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -31,13 +35,15 @@ public final class Lookahead {
     private static final int PAY_ORDER = Operation.PAY_ORDER.number();
     private static final int REFERENCE = Operation.REFERENCE.number();
 
-    /** Most legs of a {@code pay}, after the first, whose ids are read ahead. */
-    private static final int FEES = 4;
+    /** Most legs of a payment, after the first, whose ids are read ahead. */
+    private static final int FEES = NewNumbers.LEGS - 1;
 
+    private final Books books;
     private final AccountTable accounts;
     private final RecordTable records;
     private final HoldTable holds;
     private final IdIndex ids;
+    private final NewNumbers numbers;
     /** Place of each frame of the group among its commands. References read nothing, and have {@link #RUN}. */
     private final int[] places = new int[RUN];
     private final long[] idHashes = new long[RUN];
@@ -48,7 +54,7 @@ public final class Lookahead {
     private final long[] accountHashes = new long[2 * RUN];
     /** As {@link #accountHashes}; two more at the end for commands that were not read ahead of. */
     private final int[] accountRows = new int[2 * RUN + 2];
-    /** Fees of the last {@code pay}. The next ones probably have as many. */
+    /** Fees of the last payment. The next ones probably have as many. */
     private int usualFees;
     private int fees;
     /** Postings that the orders of the group probably have beside their first. */
@@ -60,7 +66,9 @@ public final class Lookahead {
     /** Receives the values of the reads, so that the compiler does not remove them. */
     private long sink;
 
-    public Lookahead(final Books books) {
+    public Lookahead(final Books books, final OpenBatch batch, final Recalls recalls) {
+        this.books = books;
+        numbers = new NewNumbers(books, batch, recalls);
         accounts = books.accounts;
         records = books.records;
         holds = books.holds;
@@ -74,6 +82,9 @@ public final class Lookahead {
         first = from;
         end = to;
         final int named = hash(commands, from, to);
+        if (count == 0) {
+            return;
+        }
         touchIndexes(named);
         resolve(named);
         touchRows();
@@ -86,6 +97,16 @@ public final class Lookahead {
     /** Names the command that is about to be applied. */
     public void at(final int index) {
         current = index >= first && index < end ? places[index - first] : RUN;
+    }
+
+    /** Place of that command in the group; {@link #RUN} = it was not read ahead of. */
+    public int place() {
+        return current;
+    }
+
+    /** Ids that follow from the numbers of the group. */
+    public NewNumbers numbers() {
+        return numbers;
     }
 
     /** Names the leg of the current command that is about to be applied. Only a first leg that comes first was read ahead. */
@@ -127,6 +148,7 @@ public final class Lookahead {
         orderFees = 0;
         fees = 0;
         count = 0;
+        numbers.begin(1 + usualFees);
         for (int i = from; i < to; i++) {
             final int offset = commands.offset(i);
             final int operation = CommandFrame.operation(buffer, offset);
@@ -136,15 +158,22 @@ public final class Lookahead {
             }
             places[i - from] = count;
             final int at = 2 * count;
+            if (Operations.isOnOrder(operation)) {
+                named = hashCall(buffer, offset, i, named);
+                continue;
+            }
+            if (hasNumber(buffer, offset)) {
+                numbers.take(count, i, false);
+            } else {
+                numbers.skip(count);
+            }
             final long idLo = CommandFrame.idLo(buffer, offset);
             final long idHi = CommandFrame.idHi(buffer, offset);
             idHashes[count++] = Mixing.mix(idLo, idHi);
             if (operation == PAY) {
                 hashFees(idLo, idHi);
-            } else if (operation == PAY_ORDER) {
-                orderFees += FirstPayments.FEES;
             }
-            if (Operations.isPayment(operation) || operation == PAY_ORDER) {
+            if (Operations.isPayment(operation)) {
                 accountHashes[at] = Mixing.mix(CommandFrame.debitAccountId(buffer, offset));
                 accountHashes[at + 1] = Mixing.mix(CommandFrame.creditAccountId(buffer, offset));
             } else {
@@ -158,6 +187,26 @@ public final class Lookahead {
             }
         }
         return named;
+    }
+
+    /** The later calls on an order refer to its first record. Returns the number of such references. */
+    private int hashCall(final UnsafeBuffer buffer, final int offset, final int index, final int named) {
+        final int place = count++;
+        final boolean hasKey = numbers.take(place, index, true);
+        idHashes[place] = 0;
+        accountHashes[2 * place] = Mixing.mix(CommandFrame.debitAccountId(buffer, offset));
+        accountHashes[2 * place + 1] = Mixing.mix(CommandFrame.creditAccountId(buffer, offset));
+        orderFees += usualFees;
+        if (!hasKey || CommandFrame.operation(buffer, offset) == PAY_ORDER) {
+            return named;
+        }
+        referenceHashes[named] = numbers.hash(place, 1);
+        return named + 1;
+    }
+
+    private boolean hasNumber(final UnsafeBuffer buffer, final int offset) {
+        return (CommandFrame.flags(buffer, offset) & TransferFlags.HAS_REFERENCE) != 0 && AttemptIds.isGuessed(buffer, offset)
+            && books.rules().has(RuleChange.ONE_ATTEMPT_SUCCEEDS);
     }
 
     private void hashFees(final long idLo, final long idHi) {
@@ -180,7 +229,7 @@ public final class Lookahead {
         for (int i = 0; i < named; i++) {
             seen += ids.touch(referenceHashes[i]);
         }
-        sink += seen;
+        sink += seen + numbers.touch();
     }
 
     private void resolve(final int named) {

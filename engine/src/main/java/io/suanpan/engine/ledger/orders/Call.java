@@ -44,21 +44,16 @@ final class Call {
     int timeoutS;
     boolean hasAccountTwice;
 
+    /** Code of the postings of a payment that names one, or 0. */
+    static int code(final int named) {
+        return named == 0 ? DEFAULT_CODE : named;
+    }
+
     /** Reads the command of an order's number. A command with that number as its reference is read as a cancellation. */
     void read(final FrameWindow frames, final int numberIndex) {
-        readTerms(frames, numberIndex);
-        readNumber(frames);
-    }
-
-    /** Gives {@link #ids} the scope and the number. */
-    void readNumber(final FrameWindow frames) {
-        ids.of(frames, number - ReferenceFrames.distance(frames.buffer(), frames.offset(number)), number);
-    }
-
-    /** Reads all but these two. */
-    void readTerms(final FrameWindow frames, final int numberIndex) {
         final UnsafeBuffer buffer = frames.buffer();
         final int index = numberIndex - ReferenceFrames.distance(buffer, frames.offset(numberIndex));
+        ids.of(frames, index, numberIndex);
         number = numberIndex;
         offset = frames.offset(index);
         operation = Operation.ofNumber(CommandFrame.operation(buffer, offset));
@@ -84,7 +79,7 @@ final class Call {
 
     /** Code of the postings of a payment. */
     int code() {
-        return namedCode == 0 ? DEFAULT_CODE : namedCode;
+        return code(namedCode);
     }
 
     boolean has(final int flag) {

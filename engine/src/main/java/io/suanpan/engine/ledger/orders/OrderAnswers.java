@@ -1,6 +1,5 @@
 package io.suanpan.engine.ledger.orders;
 
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.ResultCode;
@@ -18,7 +17,6 @@ import io.suanpan.engine.sbe.OrderResultEncoder;
 import io.suanpan.engine.sbe.OrderTermsRowEncoder;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
-import io.suanpan.engine.wire.ResultDraft;
 import io.suanpan.engine.wire.Zeros;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,10 +31,6 @@ final class OrderAnswers {
     private final Call call;
     private final Order order;
     private final FeeAmounts fees;
-    private final ResultDraft paid = new ResultDraft(OrderResultEncoder.TEMPLATE_ID)
-        .putByte(OrderResultEncoder.operationEncodingOffset(), Operation.PAY_ORDER.number())
-        .putByte(OrderResultEncoder.stateEncodingOffset(), OrderState.PAID.number())
-        .putLong(OrderResultEncoder.availableEncodingOffset(), ResultFrame.NONE);
     private final Step expiry = new Step();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderResultEncoder answer = new OrderResultEncoder();
@@ -84,37 +78,6 @@ final class OrderAnswers {
             }
         }
         return answer.fee(fee).net(order.captured() - (fee - onTop)).feeRefunded(fee - kept);
-    }
-
-    /** As {@link #write}, for an order that was just paid. Its plan has all figures, so its records need not be read. */
-    void writePaid(final UnsafeBuffer results, final int result, final Plan plan) {
-        final Step step = call.step;
-        long fee = 0;
-        long net = step.amount;
-        for (int i = 0; i < plan.count(); i++) {
-            final Move move = plan.get(i);
-            if (Roles.isFee(move.role) && fees.base(move.role - Roles.SALE) == 0) {
-                fee += move.amount;
-                net -= fees.isOnTop(move.role - Roles.SALE) ? 0 : move.amount;
-            }
-        }
-        paid.putLong(OrderResultEncoder.sequenceEncodingOffset(), call.sequence)
-            .putLong(OrderResultEncoder.timestampEncodingOffset(), call.now)
-            .putLong(OrderResultEncoder.idLoEncodingOffset(), step.idLo)
-            .putLong(OrderResultEncoder.idHiEncodingOffset(), step.idHi)
-            .putLong(OrderResultEncoder.amountEncodingOffset(), step.amount)
-            .putLong(OrderResultEncoder.capturedEncodingOffset(), step.amount)
-            .putLong(OrderResultEncoder.stepAmountEncodingOffset(), step.amount)
-            .putLong(OrderResultEncoder.payerEncodingOffset(), call.payers.accounts[0])
-            .putLong(OrderResultEncoder.payeeEncodingOffset(), call.payees.accounts[0])
-            .putLong(OrderResultEncoder.feeEncodingOffset(), fee)
-            .putLong(OrderResultEncoder.netEncodingOffset(), net)
-            .putInt(OrderResultEncoder.ledgerEncodingOffset(), order.ledger)
-            .putShort(OrderResultEncoder.codeEncodingOffset(), call.code())
-            .putShort(OrderResultEncoder.attemptEncodingOffset(), step.attempt)
-            .putByte(OrderResultEncoder.postingsEncodingOffset(), plan.count())
-            .putInt(OrderResultEncoder.ruleVersionEncodingOffset(), order.rule == FeeRules.NONE ? 0 : books.feeRules.version(order.rule))
-            .copyTo(results, result);
     }
 
     /** Returns true if a payer or a payee pays a leg as a fee. */

@@ -83,6 +83,11 @@ final class OrderWriter {
         follow(order.openPayments);
         plan.countDebits();
         postings();
+        metadata();
+    }
+
+    /** Writes the metadata of a payment, after its postings. */
+    void metadata() {
         text(call.metadata, call.now);
     }
 
@@ -194,7 +199,7 @@ final class OrderWriter {
                 books.holdBooks.end(move.leg.slot, HoldStatus.CAPTURED, books.rules());
             }
             case RELEASE -> releases.end(move.leg.slot, HoldStatus.RELEASED);
-            default -> post(move, 0, move.amount);
+            default -> books.transfer(move.debit, move.credit, move.amount);
         }
     }
 

@@ -16,7 +16,7 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.Roles;
-import io.suanpan.engine.ledger.cache.FirstPayments;
+import io.suanpan.engine.ledger.cache.Lookahead;
 import io.suanpan.engine.ledger.cache.OpenBatch;
 import io.suanpan.engine.ledger.recall.NumberUse;
 import io.suanpan.engine.ledger.recall.Recalls;
@@ -31,6 +31,7 @@ import io.suanpan.engine.ledger.rules.Releases;
 import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.wire.Extension;
 import java.util.List;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -40,7 +41,7 @@ public final class Orders {
     private final Books books;
     private final OpenBatch batch;
     private final Recalls recalls;
-    private final FirstPayments firstPayments;
+    private final Lookahead lookahead;
     private final Ruling ruling;
     private final Call call = new Call();
     private final Order order = new Order();
@@ -51,16 +52,18 @@ public final class Orders {
     private final OrderWriter writer;
     private final OrderAnswers answers;
     private final NumberRules numbers;
+    private final NewOrders newOrders;
 
     /** Event that the call repeats; null = none. */
     private Step repeated;
     private boolean isAnswered;
+    private long paidQuickly;
 
     public Orders(
         final Books books, final Idempotency idempotency, final Confinement confinement, final PostingChecks checks,
         final VelocityRules velocities, final Releases releases, final OpenBatch batch, final Recalls recalls,
-        final FirstPayments firstPayments, final Ruling ruling) {
-        this.firstPayments = firstPayments;
+        final Lookahead lookahead, final Ruling ruling) {
+        this.lookahead = lookahead;
         this.books = books;
         this.batch = batch;
         this.recalls = recalls;
@@ -75,6 +78,7 @@ public final class Orders {
         writer = new OrderWriter(books, idempotency, releases, velocities, call, order, plan);
         answers = new OrderAnswers(books, call, order, fees);
         numbers = new NumberRules(books, idempotency, batch, recalls, call, order, plan, reader, writer);
+        newOrders = new NewOrders(books, lookahead, batch, confinement, checks, velocities);
     }
 
     /** Rules for the commands with ids whose reference is the number of an order. */
@@ -87,6 +91,33 @@ public final class Orders {
         return isAnswered;
     }
 
+    /** Number of orders that {@link #payNew} has paid. */
+    public long paidQuickly() {
+        return paidQuickly;
+    }
+
+    /** Pays a {@code pay_order} that is in no chain by the {@linkplain NewOrders quick path}. Returns false if nothing has changed. */
+    public boolean payNew(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        final int number = batch.orderNumber(command);
+        if (CommandFrame.flags(commands, command) != 0 || recalls.areLegsMissing() || !newOrders.plan(commands, command, number)) {
+            return false;
+        }
+        final boolean hasMetadata = number + 1 < batch.entry().count()
+            && Extension.METADATA.isAt(commands, batch.entry().offset(number + 1));
+        if (hasMetadata) {
+            read(number);
+            order.clear();
+        }
+        if ((hasMetadata && !writer.areNotesFree()) || !newOrders.pay(commands, command, number, results, result)) {
+            return false;
+        }
+        if (hasMetadata) {
+            writer.metadata();
+        }
+        paidQuickly++;
+        return true;
+    }
+
     /** Judges a call of the open batch that changes an order, and applies it if no rule forbids it. */
     public ResultCode apply(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         isAnswered = false;
@@ -96,15 +127,8 @@ public final class Orders {
         if (recalls.areLegsMissing()) {
             return ResultCode.LEGS_EXHAUSTED;
         }
-        call.readTerms(batch.entry(), batch.orderNumber(command));
-        final boolean isNew = call.operation == Operation.PAY_ORDER && firstPayments.isAlone(call.number);
-        if (isNew) {
-            firstPayments.giveKey(call.number, call.ids);
-            order.clear();
-        } else {
-            call.readNumber(batch.entry());
-            reader.read(NumberUse.NONE, null);
-        }
+        read(batch.orderNumber(command));
+        reader.read(NumberUse.NONE, null);
         if (!order.isVisible || !order.isChangeable) {
             return ResultCode.OUT_OF_BOUNDS;
         }
@@ -114,14 +138,6 @@ public final class Orders {
         ResultCode code = judgeKnown();
         if (code == null) {
             code = applyNew();
-            if (isNew && code == ResultCode.OK && call.step.kind == OrderEvent.Kind.PAYMENT) {
-                isAnswered = true;
-                answers.writePaid(results, result, plan);
-                return code;
-            }
-            if (isNew) {
-                call.readNumber(batch.entry());
-            }
             reader.read(NumberUse.NONE, null);
         }
         isAnswered = order.state() != null;
@@ -186,6 +202,11 @@ public final class Orders {
             }
         }
         return true;
+    }
+
+    private void read(final int number) {
+        call.read(batch.entry(), number);
+        lookahead.numbers().giveTo(lookahead.place(), number, call.ids);
     }
 
     /** Result that follows from the state and the earlier events alone; null = the call must be judged. */

@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.recall;
 
 import io.suanpan.engine.ids.AttemptIds;
+import io.suanpan.engine.ids.OrderIds;
 import java.util.Arrays;
 
 /**
@@ -14,8 +15,9 @@ public final class FrameGuesses {
     public static final int IDS = 3;
     /** Id of the first hold with the same reference. */
     public static final int HOLD = 2;
-    /** At the number of a {@code pay_order}: the key of the order. The other two are its first transfer and hold, or the key again. */
+    /** At the number of an order: its key. For a first payment, the other two are its first transfer and hold, or the key again. */
     public static final int KEY = 0;
+    static final int TRANSFER = 1;
 
     private static final int WORDS = 2 * IDS;
 
@@ -45,14 +47,35 @@ public final class FrameGuesses {
         }
     }
 
-    /** Whether a place has ids. */
+    /** Replaces one place. */
+    public void copy(final int place, final FrameGuesses source, final int from) {
+        System.arraycopy(source.words, WORDS * from, words, WORDS * place, WORDS);
+    }
+
+    /** Whether a place has the ids of a first payment. Its number is new if none of them is known. */
     public boolean has(final int place) {
-        return words[WORDS * place] != 0; // a derived id has the bits of its variant there
+        return lo(place, HOLD) != 0; // a derived id has the bits of its variant there
+    }
+
+    /** Whether a place has these ids, or at least the {@link #KEY} of an order. */
+    public boolean hasKey(final int place) {
+        return lo(place, KEY) != 0;
     }
 
     /** Number of different ids at a place that has some. */
-    int count(final int place) {
-        return lo(place, KEY) == lo(place, HOLD) && hi(place, KEY) == hi(place, HOLD) ? 1 : IDS;
+    public int count(final int place) {
+        return !has(place) || (lo(place, KEY) == lo(place, HOLD) && hi(place, KEY) == hi(place, HOLD)) ? 1 : IDS;
+    }
+
+    /** Gives the ids at the number of an order to the calculator that has just turned to that order. */
+    public void giveTo(final int place, final OrderIds order) {
+        if (hasKey(place)) {
+            order.know(OrderIds.Form.ORDER, lo(place, KEY), hi(place, KEY));
+        }
+        if (count(place) == IDS) {
+            order.know(OrderIds.Form.TRANSFER, lo(place, TRANSFER), hi(place, TRANSFER));
+            order.know(OrderIds.Form.HOLD, lo(place, HOLD), hi(place, HOLD));
+        }
     }
 
     /** Low half of one of a place's ids. */

@@ -17,33 +17,47 @@ public final class GuessedIds {
 
     /** Gives each of some frames its place, from the first one on. The frames need not be checked yet. */
     public void guess(final FrameWindow commands, final int from, final int to, final boolean hasOlderRecords, final FrameGuesses target) {
-        final UnsafeBuffer buffer = commands.buffer();
-        target.replace(0, to - from, null, 0);
         for (int i = from; i < to; i++) {
-            final int offset = commands.offset(i);
-            final Extension type = Extension.of(buffer, offset);
-            final int command = i - ReferenceFrames.distance(buffer, offset);
-            if (type == Extension.ORDER_NUMBER && command >= 0
-                && CommandFrame.operation(buffer, commands.offset(command)) == Operation.PAY_ORDER.number()
-                && OrderFrames.attempt(buffer, commands.offset(command)) == 1) {
-                guessOrder(orderIds.of(commands, command, i), hasOlderRecords, target, i - from);
-            } else if (type == Extension.REFERENCE && command >= 0 && AttemptIds.isGuessed(buffer, commands.offset(command))) {
-                ids.guess(buffer, commands.offset(command), offset);
-                for (int which = 0; which <= AttemptIds.NEXT; which++) {
-                    target.put(i - from, which, ids.lo(which), ids.hi(which));
-                }
-                ids.firstHold();
-                target.put(i - from, FrameGuesses.HOLD, ids.lo(AttemptIds.EARLIER), ids.hi(AttemptIds.EARLIER));
-            }
+            guessOne(commands, i, hasOlderRecords, target, i - from);
         }
     }
 
-    /** An order is new if none of these ids is known. Among older records, a number without a scope needs more. */
-    private static void guessOrder(final OrderIds order, final boolean hasOlderRecords, final FrameGuesses target, final int place) {
-        for (int which = 0; which < FrameGuesses.IDS && (order.isScoped() || !hasOlderRecords); which++) {
-            final OrderIds.Form form = which == FrameGuesses.KEY || order.isScoped() ? OrderIds.Form.ORDER
-                : which == FrameGuesses.HOLD ? OrderIds.Form.HOLD : OrderIds.Form.TRANSFER;
-            target.put(place, which, order.lo(form, 1), order.hi(form, 1));
+    /** Gives the frame at an index a place. Returns false if that is empty. */
+    public boolean guessOne(
+        final FrameWindow commands, final int index, final boolean hasOlderRecords, final FrameGuesses target, final int place) {
+        final UnsafeBuffer buffer = commands.buffer();
+        final int offset = commands.offset(index);
+        final Extension type = Extension.of(buffer, offset);
+        final int command = index - ReferenceFrames.distance(buffer, offset);
+        target.put(place, FrameGuesses.KEY, 0, 0);
+        target.put(place, FrameGuesses.HOLD, 0, 0);
+        if (type == Extension.ORDER_NUMBER && command >= 0) {
+            final boolean isFirst = CommandFrame.operation(buffer, commands.offset(command)) == Operation.PAY_ORDER.number()
+                && OrderFrames.attempt(buffer, commands.offset(command)) == 1;
+            guessOrder(orderIds.of(commands, command, index), isFirst, hasOlderRecords, target, place);
+        } else if (type == Extension.REFERENCE && command >= 0 && AttemptIds.isGuessed(buffer, commands.offset(command))) {
+            ids.guess(buffer, commands.offset(command), offset);
+            for (int which = 0; which <= AttemptIds.NEXT; which++) {
+                target.put(place, which, ids.lo(which), ids.hi(which));
+            }
+            ids.firstHold();
+            target.put(place, FrameGuesses.HOLD, ids.lo(AttemptIds.EARLIER), ids.hi(AttemptIds.EARLIER));
+        }
+        return target.hasKey(place);
+    }
+
+    /** A first payment is new if none of these ids is known. Among older records, a number without a scope needs more. */
+    private static void guessOrder(
+        final OrderIds order, final boolean isFirst, final boolean hasOlderRecords, final FrameGuesses target, final int place) {
+        final long lo = order.lo(OrderIds.Form.ORDER, 1);
+        final long hi = order.hi(OrderIds.Form.ORDER, 1);
+        target.put(place, FrameGuesses.KEY, lo, hi);
+        if (isFirst && order.isScoped()) {
+            target.put(place, FrameGuesses.TRANSFER, lo, hi);
+            target.put(place, FrameGuesses.HOLD, lo, hi);
+        } else if (isFirst && !hasOlderRecords) {
+            target.put(place, FrameGuesses.TRANSFER, order.lo(OrderIds.Form.TRANSFER, 1), order.hi(OrderIds.Form.TRANSFER, 1));
+            target.put(place, FrameGuesses.HOLD, order.lo(OrderIds.Form.HOLD, 1), order.hi(OrderIds.Form.HOLD, 1));
         }
     }
 }

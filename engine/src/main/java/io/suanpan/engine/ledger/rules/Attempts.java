@@ -12,7 +12,7 @@ import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
-import io.suanpan.engine.ledger.cache.FirstPayments;
+import io.suanpan.engine.ledger.cache.Lookahead;
 import io.suanpan.engine.ledger.cache.OpenBatch;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.wire.KeptOutcomes;
@@ -38,7 +38,7 @@ public final class Attempts {
     private final Confinement confinement;
     private final Ruling ruling;
     private final AttemptIds derived = new AttemptIds();
-    private final FirstPayments firstPayments;
+    private final Lookahead lookahead;
 
     private long[] claims = new long[CLAIM * 2 * Payment.MAX_LEGS];
     private int claimed;
@@ -48,7 +48,7 @@ public final class Attempts {
 
     public Attempts(
         final Books books, final Idempotency idempotency, final BareRecords bareRecords, final OpenBatch batch, final Recalls recalls,
-        final Confinement confinement, final Ruling ruling) {
+        final Confinement confinement, final Lookahead lookahead, final Ruling ruling) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
@@ -57,17 +57,7 @@ public final class Attempts {
         this.recalls = recalls;
         this.confinement = confinement;
         this.ruling = ruling;
-        this.firstPayments = new FirstPayments(books.ids, batch, recalls);
-    }
-
-    /** Quick test for new numbers, which the calls on orders share. */
-    public FirstPayments firstPayments() {
-        return firstPayments;
-    }
-
-    /** Begins an entry. */
-    public void startEntry() {
-        firstPayments.clear();
+        this.lookahead = lookahead;
     }
 
     /** Judges a transfer-like command with a new id by the other attempts of its order. */
@@ -92,7 +82,7 @@ public final class Attempts {
         }
         if (reference == OpenBatch.NONE || kept != KeptOutcomes.NONE) {
             derived.clear();
-        } else if (AttemptIds.isGuessed(buffer, offset) && firstPayments.isAlone(reference)) {
+        } else if (lookahead.numbers().isNew(lookahead.place(), reference)) {
             isAlone = true;
             return ResultCode.OK;
         } else {

@@ -88,6 +88,11 @@ public final class Confinement {
         }
     }
 
+    /** Whether the key of the current command has bounds. */
+    public boolean isConfined() {
+        return key != 0;
+    }
+
     /** Whether the key may send a read, a command about an account, a transfer-like command with a new id, or a leg. */
     public boolean allows(final UnsafeBuffer buffer, final int offset) {
         return key == 0 || (!bounds.isNone() && isInside(buffer, offset));

@@ -85,8 +85,7 @@ public final class RefundRules {
         final ResultCode code = checks.judgeReturn(debit, credit, amount);
         if (code == ResultCode.OK) {
             books.recordBooks.refund(original, amount);
-            books.post(debit, 0, amount, 0, 0);
-            books.post(credit, 0, 0, 0, amount);
+            books.transfer(debit, credit, amount);
             final int record = recordWriter.write(buffer, offset,
                 RecordTable.pair(records.creditOrdinal(at), records.debitOrdinal(at)), amount, records.ledger(at),
                 records.code(at), reversed, marks);

@@ -175,8 +175,7 @@ public final class TransferRules {
 
     private void transfer(
         final UnsafeBuffer buffer, final int offset, final int debit, final int credit, final long amount) {
-        books.post(debit, 0, amount, 0, 0);
-        books.post(credit, 0, 0, 0, amount);
+        books.transfer(debit, credit, amount);
         recordWriter.enter(buffer, offset, newRecord(buffer, offset, debit, credit, amount, 0));
     }
 

@@ -1,0 +1,154 @@
+package io.suanpan.engine.ledger.cache;
+
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.ids.OrderIds;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.Mixing;
+import io.suanpan.engine.ledger.recall.FrameGuesses;
+import io.suanpan.engine.ledger.recall.GuessedIds;
+import io.suanpan.engine.ledger.recall.Recalls;
+
+/**
+ * Ids that follow from the numbers of the {@link Lookahead}'s group, and the ledger's one test for a new number. The ids come with the
+ * batch if the node has prepared it. Otherwise, as in a replay, they are hashed here.
+ *
+ * <p>A <em>place</em> is that of a command in the group.
+ */
+public final class NewNumbers {
+    /** Most legs of an order whose ids are calculated and read ahead. */
+    static final int LEGS = 5;
+
+    private static final int PLACES = Lookahead.RUN;
+    /** Most hashes of one command. */
+    private static final int HASHES = LEGS + FrameGuesses.IDS;
+
+    private final Books books;
+    private final IdIndex index;
+    private final OpenBatch batch;
+    private final Recalls recalls;
+    private final GuessedIds guesser = new GuessedIds();
+    private final FrameGuesses ids = new FrameGuesses(PLACES);
+    /** Index in the entry of each command's number; one more, for the commands outside the group. */
+    private final int[] numbers = new int[PLACES + 1];
+    /** Hashes of each command: first those of its legs, then those that show whether its number is new. */
+    private final long[] hashes = new long[HASHES * PLACES];
+    private final int[] firstHashes = new int[PLACES];
+    private final int[] firstTested = new int[PLACES];
+    private final int[] endTested = new int[PLACES];
+    /** Halves of the ids of the legs, at the places of their hashes. */
+    private final long[] los = new long[hashes.length];
+    private final long[] his = new long[hashes.length];
+    private final int[] buckets = new int[hashes.length];
+    private FrameGuesses prepared;
+    private int count;
+    /** Legs of each order of this group that are read ahead. */
+    private int legs;
+    private boolean isOff;
+
+    NewNumbers(final Books books, final OpenBatch batch, final Recalls recalls) {
+        this.books = books;
+        this.index = books.ids;
+        this.batch = batch;
+        this.recalls = recalls;
+        numbers[PLACES] = OpenBatch.NONE;
+    }
+
+    /** Leaves all commands to the general rules, so that a test can compare the two ways. */
+    public void turnOff() {
+        isOff = true;
+    }
+
+    /** Returns true if the number of a first payment certainly has no record: in no form, and as no attempt and no hold. */
+    public boolean isNew(final int place, final int number) {
+        if (numbers[place] != number || !ids.has(place)) {
+            return false;
+        }
+        for (int i = firstTested[place]; i < endTested[place]; i++) {
+            if (index.mayHave(hashes[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Saves the calculator of an order the hashes that are known here. */
+    public void giveTo(final int place, final int number, final OrderIds target) {
+        if (numbers[place] == number) {
+            ids.giveTo(place, target);
+        }
+    }
+
+    /** Low half of the id of an order's leg, from 1. */
+    public long lo(final int place, final int leg) {
+        return leg == 1 ? ids.lo(place, FrameGuesses.KEY)
+            : leg <= legs ? los[firstHashes[place] + leg - 2] : LegIds.legLo(hi(place, 1), lo(place, 1), leg);
+    }
+
+    /** Its high half. */
+    public long hi(final int place, final int leg) {
+        return leg == 1 ? ids.hi(place, FrameGuesses.KEY)
+            : leg <= legs ? his[firstHashes[place] + leg - 2] : LegIds.legHi(hi(place, 1), lo(place, 1), leg);
+    }
+
+    /** Its hash in the index. */
+    public long hash(final int place, final int leg) {
+        return leg == 1 ? hashes[firstTested[place]]
+            : leg <= legs ? hashes[firstHashes[place] + leg - 2] : Mixing.mix(lo(place, leg), hi(place, leg));
+    }
+
+    /** Begins a group whose orders probably have a number of legs. */
+    void begin(final int usualLegs) {
+        prepared = recalls.guessesOf(batch.entry().buffer());
+        legs = usualLegs;
+        count = 0;
+    }
+
+    /** Takes a command whose number is of no interest. */
+    void skip(final int place) {
+        numbers[place] = OpenBatch.NONE;
+    }
+
+    /** Takes a call on an order, or a first payment, by its index in the entry. Returns false if it has no ids. */
+    boolean take(final int place, final int command, final boolean isCall) {
+        final int number = isOff ? OpenBatch.NONE : batch.number(command, isCall);
+        if (number == OpenBatch.NONE || !guess(place, number)) {
+            skip(place);
+            return false;
+        }
+        numbers[place] = number;
+        firstHashes[place] = count;
+        final long lo = ids.lo(place, FrameGuesses.KEY);
+        final long hi = ids.hi(place, FrameGuesses.KEY);
+        for (int leg = 2; isCall && leg <= legs; leg++) {
+            add(LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg));
+        }
+        firstTested[place] = count;
+        for (int which = 0, all = ids.count(place); which < all; which++) {
+            hashes[count++] = Mixing.mix(ids.lo(place, which), ids.hi(place, which));
+        }
+        endTested[place] = count;
+        return true;
+    }
+
+    /** Reads the lines of the index that the group needs. */
+    long touch() {
+        return index.touch(hashes, 0, count, buckets);
+    }
+
+    private boolean guess(final int place, final int number) {
+        final int from = batch.entry().offset(number) >> CommandFrame.SHIFT;
+        if (prepared != null && prepared.hasKey(from)) {
+            ids.copy(place, prepared, from);
+            return true;
+        }
+        return guesser.guessOne(batch.entry(), number, books.hasOlderRecords(), ids, place);
+    }
+
+    private void add(final long lo, final long hi) {
+        los[count] = lo;
+        his[count] = hi;
+        hashes[count++] = Mixing.mix(lo, hi);
+    }
+}
