@@ -41,13 +41,14 @@ public final class BatchCheck {
         int offset = behind;
         while (offset < end) {
             final int command = offset - ReferenceFrames.distance(buffer, offset) * CommandFrame.BYTES;
-            if (CommandFrame.operation(buffer, offset) != Operation.REFERENCE.number() || command >= behind) {
+            final Extension type = Extension.of(buffer, offset);
+            if (type == null || command >= behind) {
                 return false;
             }
-            if (Extension.REFERENCE.isAt(buffer, offset)) {
+            if (type == Extension.REFERENCE) {
                 offset = command > lastWithText && expectsReference(buffer, command) ? offset + CommandFrame.BYTES : -1;
                 lastWithText = command;
-            } else if (Extension.ORDER_NUMBER.isAt(buffer, offset)) {
+            } else if (type == Extension.ORDER_NUMBER) {
                 offset = command > lastWithText ? OrderCheck.end(buffer, command, offset, end) : -1;
                 lastWithText = command;
                 orders++;

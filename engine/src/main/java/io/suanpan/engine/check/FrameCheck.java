@@ -34,8 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class FrameCheck {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
     private static final FrameCheck[] BY_ORDINAL = Stream.of(Operation.values()).map(FrameCheck::new).toArray(FrameCheck[]::new);
-    private static final long TRANSFER_HEADER = TransferCommandEncoder.BLOCK_LENGTH | TransferCommandEncoder.TEMPLATE_ID << 16
-        | (long) TransferCommandEncoder.SCHEMA_ID << 32 | (long) TransferCommandEncoder.SCHEMA_VERSION << 48;
+    private static final long TRANSFER_HEADER = header(TransferCommandEncoder.TEMPLATE_ID);
     private static final int TRANSFER = Operation.TRANSFER.number();
     /** Bits of the first word that most transfers may have: the code, and the flags of legs and order numbers. */
     private static final long FREE_BITS = 0xFFFFL << 32 | (TransferFlags.LINKED | TransferFlags.HAS_REFERENCE) << 16;
@@ -99,6 +98,11 @@ public final class FrameCheck {
             && CommandFrame.amount(buffer, offset) >= 0 && CommandFrame.bookDate(buffer, offset) == 0) {
             return null;
         }
+        return OrderCheck.isUsual(header, buffer, offset) ? null : firstFault(header, buffer, offset);
+    }
+
+    /** Makes all checks, in their order. */
+    static FrameFault firstFault(final long header, final UnsafeBuffer buffer, final int offset) {
         if ((char) header != TransferCommandEncoder.BLOCK_LENGTH) {
             return FrameFault.WRONG_BLOCK_LENGTH;
         }
@@ -121,6 +125,12 @@ public final class FrameCheck {
         }
         return extension != null ? ExtensionCheck.fault(extension, buffer, offset)
             : BY_ORDINAL[operation.ordinal()].fieldFault(buffer, offset, operation);
+    }
+
+    /** First word of the frames of a template. */
+    static long header(final int template) {
+        return TransferCommandEncoder.BLOCK_LENGTH | template << 16 | (long) TransferCommandEncoder.SCHEMA_ID << 32
+            | (long) TransferCommandEncoder.SCHEMA_VERSION << 48;
     }
 
     private FrameFault fieldFault(final UnsafeBuffer buffer, final int offset, final Operation operation) {

@@ -4,6 +4,8 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.sbe.OrderCommandEncoder;
+import io.suanpan.engine.sbe.OrderNumberExtensionEncoder;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
@@ -16,7 +18,30 @@ final class OrderCheck {
     private static final ThreadLocal<UnsafeBuffer> JOINED = ThreadLocal
         .withInitial(() -> new UnsafeBuffer(new byte[OrderFrames.METADATA_BYTES]));
 
+    private static final long CALL_HEADER = FrameCheck.header(OrderCommandEncoder.TEMPLATE_ID);
+    private static final long NUMBER_HEADER = FrameCheck.header(OrderNumberExtensionEncoder.TEMPLATE_ID);
+    /** Bits of the second word that a first payment may have: the code, and the attempt 1. */
+    private static final long FREE_BITS = 0x1_FFFFL << 32;
+    /** Bits of that word of an extension that are neither its distance nor its text. */
+    private static final long BEFORE_DISTANCE = 0x1_FFFF;
+
     private OrderCheck() {}
+
+    /** Returns true for the well-formed frames of most orders, with few reads. False says nothing. */
+    static boolean isUsual(final long header, final UnsafeBuffer buffer, final int offset) {
+        if (header == NUMBER_HEADER) {
+            final int head = FrameMemory.getInt(buffer, offset, CommandFrame.OPERATION);
+            return (head & BEFORE_DISTANCE) == Extension.OPERATION && head != Extension.OPERATION
+                && ReferenceFrames.hasText(buffer, offset);
+        }
+        return header == CALL_HEADER
+            && (FrameMemory.getLong(buffer, offset, CommandFrame.OPERATION) & ~FREE_BITS) == Operation.PAY_ORDER.number()
+            && (CommandFrame.idLo(buffer, offset) | CommandFrame.idHi(buffer, offset)) == 0
+            && CommandFrame.debitAccountId(buffer, offset) > 0 && CommandFrame.creditAccountId(buffer, offset) > 0
+            && CommandFrame.amount(buffer, offset) >= 0
+            && FrameMemory.isEmptyFrom(buffer, offset, OrderFrames.SCOPE + OrderFrames.SCOPE_BYTES)
+            && ReferenceFrames.isAscii(buffer, offset + OrderFrames.SCOPE, OrderFrames.SCOPE_BYTES);
+    }
 
     /** First fault of a call whose foreign fields are 0; null = it is well-formed. */
     static FrameFault fault(final Operation operation, final UnsafeBuffer buffer, final int offset) {
@@ -76,7 +101,7 @@ final class OrderCheck {
     static int end(final UnsafeBuffer buffer, final int command, final int number, final int end) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, command));
         int offset = number + CommandFrame.BYTES;
-        if (Fields.of(operation).has(Field.ORDER_NUMBER)) {
+        if (operation != Operation.PAY_ORDER && Fields.of(operation).has(Field.ORDER_NUMBER)) {
             return isNext(Extension.STEP_NUMBER, buffer, command, offset, end) ? offset + CommandFrame.BYTES : -1;
         }
         if (operation != Operation.PAY_ORDER) {

@@ -1,20 +1,13 @@
 package io.suanpan.engine.host;
 
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
-import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.books.Retention;
-import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.past.PastStatements;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
-import io.suanpan.engine.wire.Extension;
-import io.suanpan.engine.wire.ReferenceFrames;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -26,7 +19,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reader of a ledger's history, with the only threads of a node that wait for it. They search old ids for event loops, complete
@@ -37,8 +29,6 @@ public final class HistoryReader {
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CATCH_UP_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final int STATEMENTS = 1 << Operation.ACCOUNT_TRANSFERS.number() | 1 << Operation.ACCOUNT_BALANCES.number();
-    private static final ThreadLocal<OrderIds> ORDER_IDS = ThreadLocal.withInitial(OrderIds::new);
-    private static final ThreadLocal<FrameWindow> WINDOW = ThreadLocal.withInitial(() -> new FrameWindow(CommandFrame.BYTES));
 
     private final Gate users;
     private final LedgerProgress progress;
@@ -54,13 +44,6 @@ public final class HistoryReader {
             return thread;
         }, new ThreadPoolExecutor.DiscardPolicy());
 
-    /** Step for an id that may have left memory. */
-    @FunctionalInterface
-    private interface IdStep {
-        /** Returns true to end the visit. */
-        boolean take(RecordHistory past, long idLo, long idHi, long upTo);
-    }
-
     HistoryReader(
         final Gate users, final LedgerProgress progress, final Supplier<RecordHistory> history, final Consumer<Consumer<Ledger>> onLedger) {
         this.users = users;
@@ -71,33 +54,7 @@ public final class HistoryReader {
 
     /** Whether the submission of a batch may wait for the disk. Reads only memory, and allocates nothing. */
     public boolean mayWait(final CommandBatch batch) {
-        return visitOldIds(batch, RecordHistory::mayHave) || mayNameOldOrder(batch);
-    }
-
-    /** The payment of an order nearly always has a new number. The other calls name one that exists. */
-    private boolean mayNameOldOrder(final CommandBatch batch) {
-        final RecordHistory past = history.get();
-        if (past == null || progress.pastNs() < 0) {
-            return false;
-        }
-        final UnsafeBuffer buffer = batch.buffer();
-        for (int number = batch.count() - batch.references(); number < batch.count(); number++) {
-            final int call = number - ReferenceFrames.distance(buffer, number << CommandFrame.SHIFT);
-            if (call >= 0 && Extension.ORDER_NUMBER.isAt(buffer, number << CommandFrame.SHIFT)
-                && CommandFrame.operation(buffer, call << CommandFrame.SHIFT) != Operation.PAY_ORDER.number()
-                && mayBeOld(past, batch, call, number)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The oldest record of an order with a scope has its key. Without a scope, it can have one of many ids. */
-    private boolean mayBeOld(final RecordHistory past, final CommandBatch batch, final int call, final int number) {
-        final FrameWindow frames = WINDOW.get().wrap(batch.buffer(), batch.count());
-        final OrderIds ids = ORDER_IDS.get().of(frames, call, number);
-        frames.wrap(null, 0);
-        return !ids.isScoped() || past.mayHave(ids.lo(OrderIds.Form.ORDER, 1), ids.hi(OrderIds.Form.ORDER, 1), progress.lastToSearch());
+        return PreparedBatch.mayWait(batch, history.get(), progress);
     }
 
     /** Brings the old records of a batch into the history's cache, so that the ledger's thread need not wait for the disk. */
@@ -105,49 +62,13 @@ public final class HistoryReader {
         if (!mayWait(batch) || !users.enter()) {
             return;
         }
-        final long[] row = new long[RecordHistory.ROW];
-        try {
-            visitOldIds(batch, (past, idLo, idHi, upTo) -> past.find(idLo, idHi, upTo, row) == RecordHistory.LOST);
-            if (mayNameOldOrder(batch)) {
-                try (FoundRecords found = FoundRecords.guess(batch, progress.hasOlderRecords())) {
-                    found.search(history.get(), progress.lastToSearch());
-                }
-            }
+        try (PreparedBatch prepared = PreparedBatch.of(batch, progress.hasOlderRecords())) {
+            prepared.search(history.get(), progress.lastToSearch());
         } catch (final RuntimeException ignored) {
             // The ledger's thread gets the same error, and reports it.
         } finally {
             users.leave();
         }
-    }
-
-    private boolean visitOldIds(final CommandBatch batch, final IdStep step) {
-        final RecordHistory past = history.get();
-        final long pastNs = past == null ? -1 : progress.pastNs();
-        if (pastNs < 0) {
-            return false;
-        }
-        final FrameWindow commands = WINDOW.get().wrap(batch.buffer(), batch.count() - batch.references());
-        final IdSieve sieve = FoundRecords.SIEVE.get();
-        boolean isOver = false;
-        for (int group = 0; group < commands.count() && !isOver; group += IdSieve.GROUP) {
-            int rest = sieve.take(commands, group, commands.count(), null, pastNs).inHistory(past, progress.lastToSearch());
-            for (; rest != 0 && !isOver; rest &= rest - 1) {
-                isOver = visitFrame(past, batch.buffer(), commands.offset(group + Integer.numberOfTrailingZeros(rest)), pastNs, step);
-            }
-        }
-        commands.wrap(null, 0); // the thread must not keep the batch
-        return isOver;
-    }
-
-    private boolean visitFrame(final RecordHistory past, final UnsafeBuffer buffer, final int at, final long pastNs, final IdStep step) {
-        return Operation.namesRecord(CommandFrame.operation(buffer, at))
-            && (visit(past, CommandFrame.idLo(buffer, at), CommandFrame.idHi(buffer, at), pastNs, step)
-                || (CommandFrame.namesOther(buffer, at)
-                    && visit(past, CommandFrame.referenceLo(buffer, at), CommandFrame.referenceHi(buffer, at), pastNs, step)));
-    }
-
-    private boolean visit(final RecordHistory past, final long idLo, final long idHi, final long pastNs, final IdStep step) {
-        return Retention.mayBePast(idLo, idHi, pastNs) && step.take(past, idLo, idHi, progress.lastToSearch());
     }
 
     /**

@@ -159,6 +159,11 @@ public final class Ledger {
         judge.recalls().guessesOf(ring, places);
     }
 
+    /** Writes no results for references and details from now on, because the caller reads none. Between two entries. */
+    public void omitResultsOfExtensions() {
+        judge.references().omitResults();
+    }
+
     /** Last record that has left the memory; 0 = none. A history must have all up to it. */
     public long memoryAfter() {
         return books.records.inserted() - books.records.size();

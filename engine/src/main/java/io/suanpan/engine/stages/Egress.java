@@ -26,7 +26,6 @@ final class Egress {
     private final ResultCounts counts;
     private long next;
 
-    /** Creates the egress; {@code recaller} is null without a history. */
     Egress(final RingMemory memory, final RowMemory rows, final Recaller recaller, final LedgerHost host) {
         this.reader = host.reader();
         this.counts = host.results();
@@ -45,7 +44,7 @@ final class Egress {
             if (handler == null) {
                 return; // the ring is abandoned, and no result may follow an unknown
             }
-            if (recaller != null && Recaller.isNeeded(results, handler)) {
+            if (recaller.isNeeded(results, handler)) {
                 recaller.repeat(memory, first, (int) (next - first), handler);
                 continue;
             }

@@ -5,11 +5,8 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.host.FoundRecords;
 import io.suanpan.engine.host.HistoryReader;
-import io.suanpan.engine.ids.AttemptIds;
-import io.suanpan.engine.ledger.books.Retention;
-import io.suanpan.engine.ledger.recall.NamedRecords;
+import io.suanpan.engine.host.PreparedBatch;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
@@ -17,10 +14,9 @@ import io.suanpan.engine.ring.Submission;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads the history for batches that may need records which have left memory. Usually the submitting thread does it, so
+ * Submits {@linkplain PreparedBatch prepared} batches. Reads the history for batches that may need records which have left memory. Usually the submitting thread does it, so
  * that batches keep their order. If the ledger nevertheless refuses a batch, a thread of the host reads the history
  * and submits the batch again. The client gets only the last answer.
  *
@@ -31,9 +27,10 @@ final class Recaller {
     private static final int NEEDED = ResultCode.RECALL_NEEDED.number();
     private static final int RECALL = Operation.RECALL.number();
     private static final int RECORD = Operation.RECORD.number();
-    private static final int FRAMES_A_RECORD = FoundRecords.FRAMES_A_RECORD;
+    private static final int FRAMES_A_RECORD = PreparedBatch.FRAMES_A_RECORD;
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
+    /** Null = the ledger has none. */
     private final RecordHistory history;
     private final LedgerProgress progress;
     private final Ingress ring;
@@ -61,11 +58,11 @@ final class Recaller {
 
     /** Submits a batch after the records that it needs. Hashes its numbers, which the ledger's thread would do otherwise. */
     Submission submit(final CommandBatch commands, final ResultHandler handler) {
-        final boolean searches = mayNeedHistory(commands);
+        final boolean searches = history != null && PreparedBatch.needsSearch(commands, progress.pastNs());
         if (!searches && commands.references() == 0) {
             return ring.submit(commands, handler);
         }
-        try (FoundRecords found = FoundRecords.guess(commands, progress.hasOlderRecords())) {
+        try (PreparedBatch found = PreparedBatch.of(commands, progress.hasOlderRecords())) {
             if (searches) {
                 found.search(history, progress.lastToSearch());
             }
@@ -75,31 +72,9 @@ final class Recaller {
         }
     }
 
-    private boolean mayNeedHistory(final CommandBatch commands) {
-        final long pastNs = progress.pastNs();
-        if (pastNs < 0) {
-            return false; // all records are in memory
-        }
-        final UnsafeBuffer buffer = commands.buffer();
-        for (int i = 0; i < commands.count(); i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            final int operation = CommandFrame.operation(buffer, offset);
-            if (AttemptIds.mayNameAttempts(buffer, offset) || NamedRecords.mayNameOrder(buffer, offset)) {
-                return true;
-            }
-            if (Operation.namesRecord(operation) && (Retention.mayBePast(
-                CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), pastNs)
-                || (CommandFrame.namesOther(buffer, offset)
-                    && Retention.mayBePast(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), pastNs)))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Whether the ledger refused a batch because it needs the history, and the batch must be submitted again. */
-    static boolean isNeeded(final ResultBatch results, final ResultHandler handler) {
-        return results.resultCode(0) == NEEDED && !(handler instanceof Last);
+    boolean isNeeded(final ResultBatch results, final ResultHandler handler) {
+        return results.resultCode(0) == NEEDED && history != null && !(handler instanceof Last);
     }
 
     /** Reads the history for a refused batch, and submits the batch again. Copies the commands. Egress thread. */
@@ -119,7 +94,7 @@ final class Recaller {
     }
 
     private void repeat(final CommandBatch commands, final ResultHandler handler) {
-        try (FoundRecords found = FoundRecords.guess(commands, progress.hasOlderRecords())) {
+        try (PreparedBatch found = PreparedBatch.of(commands, progress.hasOlderRecords())) {
             found.search(history, Long.MAX_VALUE);
             final List<long[]> records = found.records();
             final int most = found.isWhole() ? (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD : 0;

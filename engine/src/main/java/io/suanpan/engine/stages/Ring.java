@@ -62,8 +62,9 @@ public final class Ring implements CommandSource, AutoCloseable {
         final Runnable ringFirst = () -> threads.get(0).wake();
         this.memory = new RingMemory(settings.commands(), ringFirst);
         ledger.guessesOf(memory.commands, memory.guesses);
+        ledger.omitResultsOfExtensions();
         this.ingress = new Ingress(memory, gate, progress::rules, settings.claimTimeoutNs());
-        this.recaller = settings.history() == null ? null : new Recaller(settings.history(), progress, ingress, host.reader());
+        this.recaller = new Recaller(settings.history(), progress, ingress, host.reader());
         this.egress = new Egress(memory, ledger.rows(), recaller, host);
         final EntryIntake intake = new EntryIntake(
             memory, settings.clock(), settings.entryCommands(), settings.intervalNs(), ledger.sequence(), ledger.timestamp(),
@@ -118,7 +119,7 @@ public final class Ring implements CommandSource, AutoCloseable {
      */
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return recaller == null || gate.isClosed() ? ingress.submit(batch, handler) : recaller.submit(batch, handler);
+        return gate.isClosed() ? ingress.submit(batch, handler) : recaller.submit(batch, handler);
     }
 
     /**

@@ -90,11 +90,11 @@ public final class ReferenceFrames {
         long word = (long) FrameMemory.getInt(buffer, offset, TEXT) << Integer.SIZE | (EACH_BYTE * ' ') >>> Integer.SIZE;
         int next = TEXT + Integer.BYTES;
         for (; controls(word) == 0 && next < TEXT + MAX_BYTES; next += Long.BYTES) {
-            word = FrameMemory.getLong(buffer, offset, next);
+            word = buffer.getLong(offset + next, ByteOrder.LITTLE_ENDIAN);
         }
         long rest = word & -(Long.lowestOneBit(controls(word)) >>> 7);
         for (; next < TEXT + MAX_BYTES; next += Long.BYTES) {
-            rest |= FrameMemory.getLong(buffer, offset, next);
+            rest |= buffer.getLong(offset + next, ByteOrder.LITTLE_ENDIAN);
         }
         return rest == 0 && FrameMemory.getByte(buffer, offset, TEXT) != 0;
     }
@@ -115,6 +115,19 @@ public final class ReferenceFrames {
             rest |= buffer.getByte(text + i);
         }
         return rest == 0;
+    }
+
+    /** As {@link #isText}, for a field of whole words, but false for other characters than ASCII. */
+    public static boolean isAscii(final UnsafeBuffer buffer, final int text, final int most) {
+        long faults = 0;
+        long behind = 0;
+        for (int i = 0; i < most; i += Long.BYTES) {
+            final long word = buffer.getLong(text + i, ByteOrder.LITTLE_ENDIAN);
+            final long end = Long.lowestOneBit(controls(word) | (word & EACH_BYTE << 7)) >>> 7;
+            faults |= word & (behind | -end);
+            behind |= end == 0 ? 0 : -1;
+        }
+        return faults == 0;
     }
 
     /** Number of bytes at the start of a text that are UTF-8 without control characters. */

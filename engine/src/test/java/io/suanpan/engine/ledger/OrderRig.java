@@ -15,7 +15,7 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
-import io.suanpan.engine.host.FoundRecords;
+import io.suanpan.engine.host.PreparedBatch;
 import io.suanpan.engine.ledger.books.PostingListener;
 import io.suanpan.engine.log.Numbering;
 import io.suanpan.engine.past.PastStatements;
@@ -77,7 +77,7 @@ final class OrderRig {
         List<Result> results = applyAfter(null);
         while (results.get(0).code() == ResultCode.RECALL_NEEDED) {
             history.write(history.written() + random.nextInt(128));
-            try (FoundRecords found = FoundRecords.guess(sent, ledger.hasOlderRecords())) {
+            try (PreparedBatch found = PreparedBatch.of(sent, ledger.hasOlderRecords())) {
                 found.search(history, ledger.lastToSearch());
                 results = applyAfter(found.recall(0));
             }

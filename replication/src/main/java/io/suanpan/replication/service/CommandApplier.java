@@ -234,7 +234,7 @@ public final class CommandApplier {
     }
 
     /**
-     * Checks the frames, and notes the batches. The marks for the end of a batch are cleared meanwhile, because the check allows none.
+     * Checks the frames, and notes the batches.
      *
      * @return one bit for each operation that occurs; 0 = malformed
      */
@@ -249,11 +249,9 @@ public final class CommandApplier {
             if ((control & ~CommandFrame.END_OF_BATCH) != 0) {
                 return 0;
             }
-            CommandFrame.control(commands, offset, 0);
-            if (FrameCheck.fault(commands, offset, CommandFrame.BYTES) != null || !VersionCheck.isKnown(ledger.rules(), commands, offset)) {
+            if (control == 0 ? !isWellFormed(offset) : !isWellFormedAsLast(offset)) {
                 return 0;
             }
-            CommandFrame.control(commands, offset, control);
             final int operation = CommandFrame.operation(commands, offset);
             seen |= Operations.bit(operation);
             references += operation == REFERENCE ? 1 : 0;
@@ -267,6 +265,18 @@ public final class CommandApplier {
             }
         }
         return control == CommandFrame.END_OF_BATCH ? seen : 0;
+    }
+
+    private boolean isWellFormed(final int offset) {
+        return FrameCheck.fault(commands, offset, CommandFrame.BYTES) == null && VersionCheck.isKnown(ledger.rules(), commands, offset);
+    }
+
+    /** Clears the mark for the end of a batch meanwhile, because the check allows none. */
+    private boolean isWellFormedAsLast(final int offset) {
+        CommandFrame.control(commands, offset, 0);
+        final boolean isWellFormed = isWellFormed(offset);
+        CommandFrame.control(commands, offset, CommandFrame.END_OF_BATCH);
+        return isWellFormed;
     }
 
     private void apply(final long timestampNs, final long logPosition, final MessageSender caller) {

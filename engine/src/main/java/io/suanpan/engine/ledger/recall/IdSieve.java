@@ -7,6 +7,7 @@ import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.wire.Extension;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -80,10 +81,14 @@ public final class IdSieve {
     }
 
     private void addOwn(final UnsafeBuffer buffer, final int offset, final int frame, final long pastNs) {
+        final int operation = CommandFrame.operation(buffer, offset);
+        if (!Operation.namesRecord(operation)) {
+            untested |= operation == Extension.OPERATION ? frame : 0;
+            return;
+        }
         final long idLo = CommandFrame.idLo(buffer, offset);
         final long idHi = CommandFrame.idHi(buffer, offset);
-        if (Retention.mayBePast(idLo, idHi, pastNs) && Operation.namesRecord(CommandFrame.operation(buffer, offset))
-            && !CommandFrame.namesOther(buffer, offset)) {
+        if (Retention.mayBePast(idLo, idHi, pastNs) && !CommandFrame.namesOther(buffer, offset)) {
             add(idLo, idHi, frame);
         } else {
             untested |= frame;

@@ -69,8 +69,12 @@ public final class NamedRecords {
 
     /** As {@link #visit(FrameWindow, int)}, with the ids that were guessed for the frame at a place, if it has some. */
     public void visit(final FrameWindow commands, final int index, final FrameGuesses guesses, final int place) {
-        if (!guesses.has(place) || Extension.ORDER_NUMBER.isAt(commands.buffer(), commands.offset(index))) {
+        if (!guesses.hasKey(place)) {
             visit(commands, index);
+        } else if (hasOrders && Extension.ORDER_NUMBER.isAt(commands.buffer(), commands.offset(index))) {
+            final int call = index - ReferenceFrames.distance(commands.buffer(), commands.offset(index));
+            guesses.giveTo(place, orderIds.of(commands, call, index));
+            visitCall(commands.buffer(), commands.offset(call));
         } else if (hasOrders) {
             visitor.visit(guesses.lo(place, AttemptIds.OTHER_FORM), guesses.hi(place, AttemptIds.OTHER_FORM));
             visitor.visit(guesses.lo(place, AttemptIds.NEXT), guesses.hi(place, AttemptIds.NEXT));
@@ -95,8 +99,7 @@ public final class NamedRecords {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), Integer.MAX_VALUE);
         } else if (type == Extension.ORDER_NUMBER && command >= 0) {
             orderIds.of(commands, command, index);
-            walk.all(hasOlderRecords);
-            visitOwnAttempt(buffer, commands.offset(command));
+            visitCall(buffer, commands.offset(command));
         } else if (type == Extension.REFERENCE && command >= 0) { // the batch may not be checked yet
             if (heedsOrders) {
                 visitOrder(commands, command, index);
@@ -112,8 +115,9 @@ public final class NamedRecords {
         }
     }
 
-    /** An attempt can have been reversed long before the decline that leads to it. */
-    private void visitOwnAttempt(final UnsafeBuffer buffer, final int call) {
+    /** Lists the order, and the call's own attempt. That can have been reversed long before the decline that leads to it. */
+    private void visitCall(final UnsafeBuffer buffer, final int call) {
+        walk.all(hasOlderRecords);
         final int attempt = OrderFrames.attempt(buffer, call);
         if (attempt > 1 && attempt <= OrderFrames.MOST_ATTEMPTS && CommandFrame.operation(buffer, call) == Operation.PAY_ORDER.number()) {
             visitCounted(orderIds.lo(OrderIds.Form.ORDER, attempt), orderIds.hi(OrderIds.Form.ORDER, attempt));

@@ -34,6 +34,7 @@ public final class References {
     private FrameWindow results;
     private ReferenceLog log;
     private long frames;
+    private boolean omitsResults;
 
     public References(final LegWalk walk) {
         this.walk = walk;
@@ -42,6 +43,11 @@ public final class References {
     /** Sets the history that gets the references. */
     public void history(final RecordHistory history) {
         log = history.references();
+    }
+
+    /** Answers no extension from now on. */
+    public void omitResults() {
+        omitsResults = true;
     }
 
     /** Sets the entry that is applied now. */
@@ -58,12 +64,15 @@ public final class References {
     /** Takes a reference, whose command was applied before. */
     public void take(final UnsafeBuffer buffer, final int offset) {
         frames++;
-        if (log != null && Extension.ORDER_NUMBER.isAt(buffer, offset)) {
+        final Extension type = log == null ? null : Extension.of(buffer, offset);
+        if (type == Extension.ORDER_NUMBER) {
             takeCall(buffer, offset);
+        } else if (type == Extension.REFERENCE) {
+            takeText(buffer, offset);
         }
-        if (log == null || !Extension.REFERENCE.isAt(buffer, offset)) {
-            return;
-        }
+    }
+
+    private void takeText(final UnsafeBuffer buffer, final int offset) {
         final int first = index(buffer, offset) - ReferenceFrames.distance(buffer, offset);
         final int end = first + PaymentFrames.commands(commands, first);
         for (int i = first; i < end; i++) {
@@ -89,7 +98,7 @@ public final class References {
 
     /** Returns true if the caller wants a result for this reference. */
     public boolean isAnswered(final UnsafeBuffer buffer, final int offset) {
-        return results.count() == commands.count() || index(buffer, offset) < results.count();
+        return !omitsResults && (results.count() == commands.count() || index(buffer, offset) < results.count());
     }
 
     private int index(final UnsafeBuffer buffer, final int offset) {

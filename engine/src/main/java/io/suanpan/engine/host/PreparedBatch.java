@@ -6,34 +6,45 @@ import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ids.AttemptIds;
+import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.ledger.recall.FrameGuesses;
 import io.suanpan.engine.ledger.recall.GuessedIds;
 import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.ledger.recall.NamedRecords;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.wire.Extension;
+import io.suanpan.engine.wire.ReferenceFrames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records that a history has for the ids of one batch. It searches what the newest rules need, because an {@code upgrade} can pass
- * the batch on its way to the ledger. Each thread has one. It reads the disk, and allocates only for records that it finds.
+ * The one step that prepares a batch for the ledger, on the thread that submits it: hashes its numbers, and finds the records that its ids
+ * have in the history. It decides nothing. The ledger's guard, {@link Recalls}, refuses a batch whose preparation was not enough.
+ *
+ * <p>It searches what the newest rules need, because an {@code upgrade} can pass the batch on its way to the ledger. The batch need not be
+ * checked yet. Each thread has one object. It allocates only for records that it finds.
  */
-public final class FoundRecords implements AutoCloseable {
+public final class PreparedBatch implements AutoCloseable {
     public static final int FRAMES_A_RECORD = 2;
-    static final ThreadLocal<IdSieve> SIEVE = ThreadLocal.withInitial(IdSieve::new);
 
     private static final int REFERENCE = Operation.REFERENCE.number();
+    private static final int PAY_ORDER = Operation.PAY_ORDER.number();
     private static final int FIRST_LEG_AFTER = Recalls.FIRST_LEG_AFTER;
-    private static final ThreadLocal<FoundRecords> OF_THREAD = ThreadLocal.withInitial(FoundRecords::new);
+    private static final ThreadLocal<PreparedBatch> OF_THREAD = ThreadLocal.withInitial(PreparedBatch::new);
 
     private final NamedRecords named = new NamedRecords();
     private final NamedRecords.Visitor finder = this::find;
     private final GuessedIds guesser = new GuessedIds();
-    private final IdSieve sieve = SIEVE.get();
+    private final IdSieve sieve = new IdSieve();
+    private final OrderIds order = new OrderIds();
     private final FrameWindow commands = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow places = new FrameWindow(CommandFrame.BYTES);
     private final CommandBatch emptyRecall = CommandBatch.recall(0, 0);
@@ -50,11 +61,40 @@ public final class FoundRecords implements AutoCloseable {
     private boolean areLegsMissing;
     private boolean isWhole;
 
-    private FoundRecords() {}
+    private PreparedBatch() {}
+
+    /**
+     * Returns true if a batch names a record that is probably on disk, so that an event loop should not submit it. The payment of an order
+     * nearly always has a new number, and does not count. Reads only memory.
+     */
+    static boolean mayWait(final CommandBatch batch, final RecordHistory history, final LedgerProgress progress) {
+        final long pastNs = history == null ? -1 : progress.pastNs();
+        if (pastNs < 0) {
+            return false;
+        }
+        try (PreparedBatch own = OF_THREAD.get()) {
+            own.history = history;
+            own.upTo = progress.lastToSearch();
+            return own.namesOldId(batch, pastNs) || own.namesOldOrder(batch);
+        }
+    }
+
+    /** Returns true if a batch needs a {@link #search}, because one of its ids may have left the memory; see {@link Retention#pastNs}. */
+    public static boolean needsSearch(final CommandBatch batch, final long pastNs) {
+        final UnsafeBuffer buffer = batch.buffer();
+        for (int offset = (batch.count() - 1) << CommandFrame.SHIFT; offset >= 0 && pastNs >= 0; offset -= CommandFrame.BYTES) {
+            final int operation = CommandFrame.operation(buffer, offset);
+            if (operation == REFERENCE ? NamedRecords.mayNameOrder(buffer, offset) || AttemptIds.mayNameAttempts(buffer, offset)
+                : Operation.namesRecord(operation) && mayBePast(buffer, offset, pastNs)) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /** Only derives the {@link #guesses} of a batch. The caller must close the result before it asks for another. */
-    public static FoundRecords guess(final CommandBatch batch, final boolean hasOlderRecords) {
-        final FoundRecords own = OF_THREAD.get();
+    public static PreparedBatch of(final CommandBatch batch, final boolean hasOlderRecords) {
+        final PreparedBatch own = OF_THREAD.get();
         if (batch.references() > own.guessesRoom) {
             own.guessesRoom = Integer.highestOneBit(batch.references()) << 1;
             own.guesses = new FrameGuesses(own.guessesRoom);
@@ -125,6 +165,49 @@ public final class FoundRecords implements AutoCloseable {
             records = new ArrayList<>();
             ordinals = new HashSet<>();
         }
+    }
+
+    private static boolean mayBePast(final UnsafeBuffer buffer, final int offset, final long pastNs) {
+        return Retention.mayBePast(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), pastNs)
+            || (CommandFrame.namesOther(buffer, offset)
+                && Retention.mayBePast(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), pastNs));
+    }
+
+    private boolean namesOldId(final CommandBatch batch, final long pastNs) {
+        commands.wrap(batch.buffer(), batch.count() - batch.references());
+        for (int group = 0; group < commands.count(); group += IdSieve.GROUP) {
+            for (int rest = sieve.take(commands, group, commands.count(), null, pastNs).inHistory(history, upTo); rest != 0; rest &= rest - 1) {
+                if (namesOldId(batch.buffer(), commands.offset(group + Integer.numberOfTrailingZeros(rest)), pastNs)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean namesOldId(final UnsafeBuffer buffer, final int at, final long pastNs) {
+        return Operation.namesRecord(CommandFrame.operation(buffer, at))
+            && (isOld(CommandFrame.idLo(buffer, at), CommandFrame.idHi(buffer, at), pastNs) || (CommandFrame.namesOther(buffer, at)
+                && isOld(CommandFrame.referenceLo(buffer, at), CommandFrame.referenceHi(buffer, at), pastNs)));
+    }
+
+    private boolean isOld(final long idLo, final long idHi, final long pastNs) {
+        return Retention.mayBePast(idLo, idHi, pastNs) && history.mayHave(idLo, idHi, upTo);
+    }
+
+    /** The oldest record of an order with a scope has its key. Without a scope, it can have one of many ids. */
+    private boolean namesOldOrder(final CommandBatch batch) {
+        final UnsafeBuffer buffer = batch.buffer();
+        commands.wrap(buffer, batch.count());
+        for (int number = batch.count() - batch.references(); number < batch.count(); number++) {
+            final int call = number - ReferenceFrames.distance(buffer, commands.offset(number));
+            if (call >= 0 && CommandFrame.operation(buffer, commands.offset(call)) != PAY_ORDER
+                && Extension.ORDER_NUMBER.isAt(buffer, commands.offset(number)) && (!order.of(commands, call, number).isScoped()
+                    || history.mayHave(order.lo(OrderIds.Form.ORDER, 1), order.hi(OrderIds.Form.ORDER, 1), upTo))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void findAttempts(final int firstReference) {
