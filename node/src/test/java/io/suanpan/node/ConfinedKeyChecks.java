@@ -278,6 +278,17 @@ abstract class ConfinedKeyChecks {
     }
 
     @Test
+    @Order(6)
+    void shouldPayTheOrdersOfConfinedKeysByTheQuickPath() {
+        awaitFollowers();
+        final long before = ports.get(0).node.host().progress().paidQuickly();
+        assertEquals("ok", send("scoped", "pay_order scope=a number=QUICK-1 payer=101 payee=102 amount=9"));
+        assertEquals("ok", overTcp(ports.get(0), new String[] {"shop", "pay_order number=QUICK-2 payer=101 payee=102 amount=9"}, 0));
+        Await.until("all have paid both quickly",
+            () -> nodes.stream().allMatch(node -> node.host().progress().paidQuickly() == before + 2));
+    }
+
+    @Test
     @Order(5)
     void shouldKnowTheKeysOfOldRecords() {
         final CommandBatch fillers = CommandBatch.onHeap(BATCH);

@@ -176,7 +176,8 @@ public final class PreparedBatch implements AutoCloseable {
     private boolean namesOldId(final CommandBatch batch, final long pastNs) {
         commands.wrap(batch.buffer(), batch.count() - batch.references());
         for (int group = 0; group < commands.count(); group += IdSieve.GROUP) {
-            for (int rest = sieve.take(commands, group, commands.count(), null, pastNs).inHistory(history, upTo); rest != 0; rest &= rest - 1) {
+            for (int rest = sieve.take(commands, group, commands.count(), null, pastNs).inHistory(history, upTo); rest
+                != 0; rest &= rest - 1) {
                 if (namesOldId(batch.buffer(), commands.offset(group + Integer.numberOfTrailingZeros(rest)), pastNs)) {
                     return true;
                 }

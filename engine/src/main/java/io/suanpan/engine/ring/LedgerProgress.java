@@ -62,6 +62,7 @@ public final class LedgerProgress {
     private final long[] values = new long[VALUES];
     private final AtomicLong lastToSearch = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong commands = new AtomicLong();
+    private final AtomicLong paidQuickly = new AtomicLong();
     private volatile LedgerMemory memory;
     /** Changes only when tables grow, so it need not belong to the other values. */
     private volatile TableRows sizes = TableRows.NONE;
@@ -153,6 +154,7 @@ public final class LedgerProgress {
         if (rules != ledger.rules()) { // first, so that no reader sees a later sequence with earlier rules
             rules = ledger.rules();
         }
+        paidQuickly.lazySet(ledger.paidQuickly());
         final long before = (long) VERSION.getOpaque(this);
         VERSION.setOpaque(this, before + 1);
         VarHandle.storeStoreFence();
@@ -228,6 +230,12 @@ public final class LedgerProgress {
     @Internal
     public long commands() {
         return commands.get();
+    }
+
+    /** {@link Ledger#paidQuickly}, as it was a moment ago. Any thread. */
+    @Internal
+    public long paidQuickly() {
+        return paidQuickly.get();
     }
 
     /** Version of the rules, as it was a moment ago. Any thread; allocates nothing. */

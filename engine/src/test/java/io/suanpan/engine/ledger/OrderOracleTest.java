@@ -31,13 +31,14 @@ class OrderOracleTest {
     private final Coverage coverage = new Coverage();
     private long recalled;
     private long cancelled;
+    private long paidQuickly;
 
     @Test
     void shouldAgreeWithModelAndPayEachOrderOnce() {
         forSeeds(WORLDS, this::run);
 
         System.out.println(coverage + "recalled " + recalled + ", cancelled " + cancelled);
-        assertTrue(recalled > 1_000 && cancelled > 100, "the streams are too tame");
+        assertTrue(recalled > 1_000 && cancelled > 100 && paidQuickly > 20, "the streams are too tame");
         assertSeen(Operation.PAY, ResultCode.EXISTS_WITH_DIFFERENT_FLAGS, ResultCode.EXISTS_WITH_DIFFERENT_RULE,
             ResultCode.ID_ALREADY_FAILED, ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED, ResultCode.RULE_NOT_FOUND);
         assertSeen(Operation.REVERSE);
@@ -57,24 +58,6 @@ class OrderOracleTest {
             oracle.age();
             send(oracle, stream, BATCHES);
             oracle.requireSameState();
-        });
-    }
-
-    @Test
-    void shouldAnswerAlikeWithoutTheQuickTestForNewOrders() {
-        forSeeds(WORLDS / 4, seed -> {
-            final OrderRig quick = new OrderRig(OrderOracle.withHistory(), null, seed, 256);
-            final OrderRig general = new OrderRig(OrderOracle.withHistory(), null, seed, 256);
-            general.ledger().judge.lookahead.numbers().turnOff();
-            final OrderStream stream = new OrderStream(seed).withCalls().wild();
-            assertEquals(general.apply(OrderStream.opening()), quick.apply(OrderStream.opening()));
-            for (int done = 0; done < BATCHES; done++) {
-                final List<Command> batch = stream.batch(RulesVersion.NEWEST);
-                final List<Result> results = general.apply(batch);
-                assertEquals(results, quick.apply(batch));
-                assertEquals(general.ledger().digest(), quick.ledger().digest());
-                stream.onResults(results);
-            }
         });
     }
 
@@ -109,6 +92,7 @@ class OrderOracleTest {
         }
         recalled += oracle.rig().recalled();
         cancelled += oracle.cancelled();
+        paidQuickly += oracle.rig().ledger().paidQuickly();
     }
 
     private void send(final OrderOracle oracle, final OrderStream stream, final int batches) {
@@ -130,7 +114,11 @@ class OrderOracleTest {
     }
 
     private static void forSeeds(final int count, final LongConsumer world) {
-        final long first = Seeds.next(OrderOracleTest.class);
+        forSeeds(OrderOracleTest.class, count, world);
+    }
+
+    static void forSeeds(final Class<?> test, final int count, final LongConsumer world) {
+        final long first = Seeds.next(test);
         for (long seed = first; seed < first + count; seed++) {
             try {
                 world.accept(seed);

@@ -16,7 +16,11 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.host.PreparedBatch;
+import io.suanpan.engine.keys.Bounds;
+import io.suanpan.engine.keys.Signatures;
 import io.suanpan.engine.ledger.books.PostingListener;
+import io.suanpan.engine.ledger.recall.FrameGuesses;
+import io.suanpan.engine.ledger.recall.GuessedIds;
 import io.suanpan.engine.log.Numbering;
 import io.suanpan.engine.past.PastStatements;
 import io.suanpan.engine.state.ImageMemory;
@@ -36,6 +40,8 @@ final class OrderRig {
     private final FrameWindow window = new FrameWindow(CommandFrame.BYTES);
 
     private Ledger ledger;
+    private Bounds bounds = Bounds.NONE;
+    private boolean prepares;
     private long clockNs = 1_000_000_000L;
 
     OrderRig(final LedgerContext context, final PostingListener postings, final long seed, final int mostFrames) {
@@ -53,6 +59,16 @@ final class OrderRig {
         return ledger;
     }
 
+    /** Sends the next batches with a key that has bounds, or without a key. */
+    void confine(final Bounds value) {
+        bounds = value;
+    }
+
+    /** Lets the ids of the numbers come with the batches, as in a node, or lets the ledger hash them, as in a replay. */
+    void prepare(final boolean value) {
+        prepares = value;
+    }
+
     /** Number of records that were found in the history. */
     long recalled() {
         return history.found();
@@ -68,6 +84,7 @@ final class OrderRig {
         sent.clear();
         commands.forEach(command -> command.encode(sent));
         sent.references(commands);
+        Signatures.sign(sent, bounds.isNone() ? 0 : 1_234, bounds);
         for (int i = 0; i < sent.count(); i++) {
             assertNull(FrameCheck.fault(sent.buffer(), i << CommandFrame.SHIFT, CommandFrame.BYTES), commands::toString);
             assertTrue(VersionCheck.isKnown(ledger.rules(), sent.buffer(), i << CommandFrame.SHIFT));
@@ -111,6 +128,11 @@ final class OrderRig {
         }
         buffer.putBytes(before << CommandFrame.SHIFT, sent.buffer(), 0, sent.count() << CommandFrame.SHIFT);
         Numbering.number(window.wrap(buffer, count), clockNs, ledger.sequence(), ledger.timestamp(), ledger.rules());
+        if (prepares) {
+            final FrameGuesses guesses = new FrameGuesses(count);
+            new GuessedIds().guess(window, 0, count, ledger.hasOlderRecords(), guesses);
+            ledger.guessesOf(buffer, guesses);
+        }
         final ResultBatch results = new ResultBatch(ledger.rows());
         ledger.apply(window, results.frames().wrap(new UnsafeBuffer(new byte[count * ResultFrame.BYTES]), count));
         final List<Result> decoded = new PastStatements(history, task -> task.accept(ledger)).continued(results).toList();

@@ -42,6 +42,8 @@ final class NodeMeters {
      */
     void common(final WatchedNode node, final LongSupplier recoveryNs, final LongSupplier snapshotMs) throws IOException {
         role(node::role).results(node.status(), node.host().reads().results()).history(node::history);
+        add(Meter.counter("suanpan_quick_orders_total", "New orders that the ledger has paid by its quick path.",
+            () -> (double) node.host().progress().paidQuickly()));
         add(Meter.gauge("suanpan_account_names", "Names and owners of accounts. The size of the table accounts is their limit.",
             node.host()::accountNames));
         add(Meter.gauge("suanpan_day_cut_late_seconds", "Time since the oldest scheduled day-cut that is not made; 0 = there is none.",

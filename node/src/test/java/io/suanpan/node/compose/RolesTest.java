@@ -225,6 +225,21 @@ class RolesTest {
         assertEquals(FIRST, nodes.get(role).reference(found.timestamp()));
     }
 
+    @Order(1)
+    @ParameterizedTest
+    @EnumSource
+    void shouldPayNewOrdersByTheQuickPath(final Role role) {
+        final long before = paidQuickly(role);
+        send(writer(role), OrderCall.pay("QUICK-" + role, 3, 4, 100).build());
+        assertTrue(before >= Role.values().length, "those before the memory was full");
+        assertEquals(before + 1, paidQuickly(role));
+    }
+
+    private long paidQuickly(final Role role) {
+        paid(role);
+        return nodes.get(role).host().progress().paidQuickly();
+    }
+
     @Order(2)
     @ParameterizedTest
     @EnumSource
