@@ -301,8 +301,8 @@ final class RowStore implements AutoCloseable {
         final CommonFilter common = commonFilters.add(ids, range);
         try (SegmentWriter rows = segment; RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, null, block)) {
             segment = null;
-            ids.write(run, after);
             groups.add(ids, after, isFull && hasGroups(), run);
+            ids.write(run, after);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
             final Run written = run.run(after, after + ids.size(), range, Math.max(clockMs.getAsLong(), rows.newestMs()));

@@ -141,7 +141,7 @@ class IndexTest {
     void shouldFilterAlmostAllUnknownIdsAndNoKnownOne() {
         final int ids = 600_000;
         final IdFilter filter = new IdFilter(ids);
-        LongStream.range(0, ids).forEach(id -> filter.add(HASH.of(0, id)));
+        filter.add(LongStream.range(0, ids).map(id -> HASH.of(0, id)).toArray(), ids);
         assertEquals(ids, LongStream.range(0, ids).filter(id -> filter.mayHave(HASH.of(0, id))).count());
         final long passed = LongStream.range(0, ids).filter(id -> filter.mayHave(HASH.of(1, id))).count();
         assertTrue(passed < ids * 3 / 1_000, passed + " unknown ids passed");

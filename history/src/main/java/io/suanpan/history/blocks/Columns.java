@@ -1,8 +1,10 @@
 package io.suanpan.history.blocks;
 
 import io.suanpan.engine.ledger.books.RecordKeys;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.nio.ByteOrder;
 
 /**
  * Packs rows of words column by column. Each half of a word is a column, because many words hold two numbers. A column stores
@@ -18,26 +20,30 @@ import java.util.Arrays;
  * from the key's first bit. Only rules that know keys lead to such a column.
  */
 public final class Columns {
-    private static final int BITS = 63;
-    private static final int KEY_SHIFT = RecordKeys.SHIFT - Integer.SIZE;
-    private static final int HAS_BASE = 64;
-    private static final int HAS_STEP = 128;
+    static final int KEY_SHIFT = RecordKeys.SHIFT - Integer.SIZE;
+    static final int HAS_BASE = 64;
+    static final int HAS_STEP = 128;
+    static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
     private static final int MOST_HEADER_BYTES = 1 + 2 * Integer.BYTES;
+    /** Two values with this number of bits fit into a word, behind the bits of an open byte. */
+    private static final int MOST_PAIRED_BITS = (Long.SIZE - Byte.SIZE) / 2;
     private static final long HALF = 0xFFFF_FFFFL;
 
     private final ByteBuffer block;
-    private final int width;
-    private final long[] differences;
+    /** The open table. Small writes are quicker to an array than to a buffer. */
+    private final byte[] table;
     private final int[] distances;
 
+    private int offset;
     private int rows;
     private int end;
 
     /** Packs rows with a number of words into a little-endian block. One thread. */
     public Columns(final ByteBuffer block, final int mostRows, final int width) {
         this.block = block;
-        this.width = width;
-        this.differences = new long[width];
+        this.table = new byte[mostBytes(mostRows, width)];
         this.distances = new int[mostRows];
     }
 
@@ -52,90 +58,68 @@ public final class Columns {
     }
 
     /** Begins a table of its own at an offset of the block. */
-    public Columns begin(final int offset, final int count) {
+    public Columns begin(final int tableOffset, final int count) {
+        offset = tableOffset;
         rows = count;
-        block.clear().limit(offset + mostBytes(rows, width)).putInt(offset, rows); // the limit checks the size
-        end = offset + Integer.BYTES;
+        INTS.set(table, 0, rows);
+        end = Integer.BYTES;
         return this;
     }
 
-    /** Adds the next words of all rows, from a table that has only these. */
-    public Columns add(final long[] words, final int stride) {
-        return add(words, stride, -1);
-    }
-
-    /** As {@link #add(long[], int)}, for rows that have a key in one word. */
-    public Columns add(final long[] words, final int stride, final int keyWord) {
-        compare(words, stride);
-        for (int word = 0; word < stride; word++) {
-            for (int shift = 0; shift < Long.SIZE; shift += Integer.SIZE) {
-                final int differing = (int) (differences[word] >>> shift);
-                if (differing == 0) {
-                    header(0, (int) (words[word] >>> shift), 0);
-                } else if (word == keyWord && shift > 0 && Integer.numberOfTrailingZeros(differing) >= KEY_SHIFT) {
-                    addKeys(words, word, stride);
-                } else {
-                    addColumn(words, word, stride, shift);
-                }
+    /** Adds the next column. */
+    public Columns add(final int[] values) {
+        final int step = rows > 1 ? step(values) : 0;
+        if (step == 0) {
+            addAround(values, 0);
+        } else {
+            for (int row = 0, line = 0; row < rows; row++, line += step) {
+                distances[row] = values[row] - line;
             }
+            addAround(distances, step);
         }
         return this;
     }
 
-    /** Finds the bits in which the rows differ. Reads row by row, so that the processor can load ahead. */
-    private void compare(final long[] words, final int stride) {
-        Arrays.fill(differences, 0);
-        final int last = (rows - 1) * stride;
-        for (int a = 0; a <= last; a += 4 * stride) {
-            final int b = Math.min(a + stride, last);
-            final int c = Math.min(b + stride, last);
-            final int d = Math.min(c + stride, last);
-            for (int i = 0; i < stride; i++) {
-                final long first = words[i];
-                differences[i] |= (words[a + i] ^ first) | (words[b + i] ^ first) | (words[c + i] ^ first) | (words[d + i] ^ first);
-            }
-        }
+    /** Adds a column whose values are all equal. */
+    void addConstant(final int value) {
+        header(0, value, 0);
     }
 
-    private void addColumn(final long[] words, final int word, final int stride, final int shift) {
-        final int first = (int) (words[word] >>> shift);
-        final int step = step(words, word, stride, shift);
+    /** Adds a column from whose values the steps are subtracted already. They can lie on both sides of the first, modulo 2^32. */
+    private void addAround(final int[] values, final int step) {
+        final int first = values[0];
         int least = 0;
         int most = 0;
-        for (int row = 0, at = word, line = first; row < rows; row++, at += stride, line += step) {
-            final int distance = (int) (words[at] >>> shift) - line;
-            distances[row] = distance;
-            least = Math.min(least, distance);
-            most = Math.max(most, distance);
+        for (int row = 0; row < rows; row++) {
+            least = Math.min(least, values[row] - first);
+            most = Math.max(most, values[row] - first);
         }
         final int bits = Integer.SIZE - Integer.numberOfLeadingZeros(most - least);
         header(bits, first + least, step);
-        if (bits > 0) {
-            write(bits, least);
-        }
+        write(values, bits, first + least);
     }
 
-    private void addKeys(final long[] words, final int word, final int stride) {
+    /** Adds a column whose values differ only in their keys. */
+    void addKeys(final int[] values) {
         int least = Integer.MAX_VALUE;
         int most = 0;
         for (int row = 0; row < rows; row++) {
-            distances[row] = (int) (words[word + row * stride] >>> RecordKeys.SHIFT);
+            distances[row] = values[row] >>> KEY_SHIFT;
             least = Math.min(least, distances[row]);
             most = Math.max(most, distances[row]);
         }
         final int bits = Integer.SIZE - Integer.numberOfLeadingZeros(most - least);
-        header(Integer.SIZE + bits, (int) (words[word] >>> Integer.SIZE) + ((least - distances[0]) << KEY_SHIFT), 0);
-        write(bits, least);
+        header(Integer.SIZE + bits, values[0] + ((least - distances[0]) << KEY_SHIFT), 0);
+        write(distances, bits, least);
     }
 
     /** Step of the line from a column's first value to its last; 0 = the values in between are not near that line. */
-    private int step(final long[] words, final int word, final int stride, final int shift) {
-        final int first = (int) (words[word] >>> shift);
-        final int rise = (int) (words[word + (rows - 1) * stride] >>> shift) - first;
+    private int step(final int[] values) {
+        final int rise = values[rows - 1] - values[0];
         final int step = rise / (rows - 1);
         for (int quarter = 1; quarter < 4; quarter++) {
             final int row = rows * quarter / 4;
-            final int distance = (int) (words[word + row * stride] >>> shift) - first - row * step;
+            final int distance = values[row] - values[0] - row * step;
             if (Math.abs((long) distance) > Math.abs(rise / 8)) {
                 return 0;
             }
@@ -144,73 +128,66 @@ public final class Columns {
     }
 
     private void header(final int bits, final int base, final int step) {
-        block.put(end++, (byte) (bits | (base == 0 ? 0 : HAS_BASE) | (step == 0 ? 0 : HAS_STEP)));
+        table[end++] = (byte) (bits | (base == 0 ? 0 : HAS_BASE) | (step == 0 ? 0 : HAS_STEP));
         if (base != 0) {
-            block.putInt(end, base);
+            INTS.set(table, end, base);
             end += Integer.BYTES;
         }
         if (step != 0) {
-            block.putInt(end, step);
+            INTS.set(table, end, step);
             end += Integer.BYTES;
         }
     }
 
-    private void write(final int bits, final int least) {
-        long open = 0;
-        int openBits = 0;
-        int at = end;
-        for (int row = 0; row < rows; row++) {
-            final long value = (distances[row] - least) & HALF;
-            open |= value << openBits;
-            openBits += bits;
-            if (openBits >= Long.SIZE) {
-                block.putLong(at, open);
-                at += Long.BYTES;
-                openBits -= Long.SIZE;
-                open = value >>> (bits - openBits);
+    private void write(final int[] values, final int bits, final int base) {
+        if (bits == Integer.SIZE) {
+            for (int row = 0; row < rows; row++) {
+                INTS.set(table, end + row * Integer.BYTES, values[row] - base);
             }
+        } else if (bits > MOST_PAIRED_BITS) {
+            writeSingles(values, 0, bits, base, 0);
+        } else if (bits > 0) {
+            writeSingles(values, rows & ~1, bits, base, writePairs(values, bits, base));
         }
-        block.putLong(at, open);
         end += bytes(rows, bits);
+    }
+
+    /** Writes a whole word for each pair, because a processor cannot predict when one is full. Returns the bits of the open byte. */
+    private long writePairs(final int[] values, final int bits, final int base) {
+        final long second = 1L << bits;
+        long open = 0;
+        for (int row = 1, bit = end * Byte.SIZE; row < rows; row += 2, bit += 2 * bits) {
+            open = put(open, bit, 2 * bits, ((values[row - 1] - base) & HALF) + ((values[row] - base) & HALF) * second);
+        }
+        return open;
+    }
+
+    private void writeSingles(final int[] values, final int first, final int bits, final int base, final long openBefore) {
+        long open = openBefore;
+        for (int row = first; row < rows; row++) {
+            open = put(open, end * Byte.SIZE + row * bits, bits, (values[row] - base) & HALF);
+        }
+    }
+
+    /** Writes up to 56 bits behind those of an open byte. Returns the bits of the byte that is open then. */
+    private long put(final long open, final int bit, final int bits, final long value) {
+        final long word = open | value << (bit & 7);
+        WORDS.set(table, bit >>> 3, word);
+        return word >>> (((bit & 7) + bits) & ~7);
     }
 
     /** The block, from 0 to its limit. */
     public ByteBuffer finish() {
-        return block.putLong(end, 0).position(0).limit(end + Long.BYTES);
+        WORDS.set(table, end, 0L);
+        return block.clear().put(offset, table, 0, end + Long.BYTES).limit(offset + end + Long.BYTES);
     }
 
-    private static int bytes(final int rows, final int bits) {
+    static int bytes(final int rows, final int bits) {
         return (rows * bits + 7) / Byte.SIZE;
     }
 
     /** Rows of a block. */
     public static int rows(final ByteBuffer block) {
         return block.getInt(0);
-    }
-
-    /** Unpacks some rows of a block. */
-    public static void unpack(final ByteBuffer block, final int first, final int rows, final int width, final long[] words) {
-        unpack(block, 0, first, rows, width, words);
-    }
-
-    /** The same for the table at an offset. */
-    static void unpack(final ByteBuffer block, final int offset, final int first, final int rows, final int width, final long[] words) {
-        int at = offset + Integer.BYTES;
-        for (int column = 0; column < 2 * width; column++) {
-            final int header = block.get(at++);
-            final int base = (header & HAS_BASE) == 0 ? 0 : block.getInt(at);
-            at += (header & HAS_BASE) == 0 ? 0 : Integer.BYTES;
-            final int step = (header & HAS_STEP) == 0 ? 0 : block.getInt(at);
-            at += (header & HAS_STEP) == 0 ? 0 : Integer.BYTES;
-            final int shift = (header & BITS) > Integer.SIZE ? KEY_SHIFT : 0;
-            final int bits = (header & BITS) - (shift > 0 ? Integer.SIZE : 0);
-            final long mask = (1L << bits) - 1;
-            for (int row = first, i = column / 2; row < first + rows; row++, i += width) {
-                final int bit = row * bits;
-                final long value = (base + row * step + (((block.getLong(at + (bit >>> 3)) >>> (bit & 7)) & mask) << shift)) & HALF;
-                words[i] = column % 2 == 0 ? value : words[i] | value << Integer.SIZE;
-            }
-            at += bytes(block.getInt(offset), bits);
-        }
     }
 }

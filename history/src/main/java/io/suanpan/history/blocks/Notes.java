@@ -4,7 +4,6 @@ import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
@@ -23,7 +22,6 @@ public final class Notes {
     public static final long REFERENCE_BLOCKS = 1L << 62;
     /** Chain whose only note, at time 0, is the catalog of the references. */
     public static final long REFERENCE_CATALOG = REFERENCE_BLOCKS + 1;
-    private static final int SIDES = 2;
     private static final int AT_ONCE = 64;
     /** One row of this many is counted. A hash selects them, so that no regular pattern of payments can avoid it. */
     private static final int SAMPLED = 8;
@@ -34,6 +32,10 @@ public final class Notes {
     private final List<Note> notes = new ArrayList<>();
     /** Counted postings until each chain's next note; 0 = none came since the start. Chains with the same place share a counter. */
     private final byte[] left = new byte[COUNTERS];
+    private final int[] selected = new int[RowBlock.MOST_ROWS];
+
+    /** Receives the values of reads, so that the compiler does not remove them. */
+    long sink;
 
     /** Chain of an account's debits or credits. */
     public static long chain(final int account, final int side) {
@@ -44,23 +46,60 @@ public final class Notes {
         return ByteBuffer.allocate(2 * Long.BYTES).putLong(chain).putLong(timestamp).array();
     }
 
-    /** Takes the notes about a row. */
-    public void add(final long[] words, final int at, final long ordinal) {
-        if (RecordTable.isAgain(words, at)) {
-            notes.add(new Note(CHANGED, words[at + RecordTable.TIMESTAMP], ordinal));
+    /** Takes the notes about the rows of a block, whose first has an ordinal. */
+    public void add(final RowView rows, final long ordinal) {
+        final int count = select(rows, ordinal);
+        int seen = 0;
+        for (int i = 0; i < count; i++) { // so that the processor waits for all counters at once
+            final long accounts = rows.word(selected[i], RecordTable.ACCOUNTS);
+            seen += left[counter(chain((int) accounts, 0))] + left[counter(chain((int) (accounts >>> Integer.SIZE), 1))];
+        }
+        sink += seen;
+        for (int i = 0; i < count; i++) {
+            add(rows, selected[i], ordinal + selected[i]);
+        }
+    }
+
+    /** Lists the few rows that can change a counter or need a note. Without a branch, because a processor cannot predict them. */
+    private int select(final RowView rows, final long ordinal) {
+        int count = 0;
+        for (int row = 0; row < rows.count(); row++) {
+            final long links = rows.word(row, RecordTable.LINKS);
+            // Only 0 becomes negative.
+            final long any = ((Mixing.mix(ordinal + row) & (SAMPLED - 1)) - 1) | (Integer.toUnsignedLong((int) links) - 1)
+                | ((links >>> Integer.SIZE) - 1);
+            selected[count] = row;
+            count += rows.isAgain(row) ? 1 : (int) (any >>> (Long.SIZE - 1));
+        }
+        return count;
+    }
+
+    private void add(final RowView rows, final int row, final long ordinal) {
+        if (rows.isAgain(row)) {
+            notes.add(new Note(CHANGED, rows.word(row, RecordTable.TIMESTAMP), ordinal));
             return;
         }
         final long random = Mixing.mix(ordinal);
-        for (int side = 0; side < SIDES; side++) {
-            final int account = (int) (words[at + RecordTable.ACCOUNTS] >>> (side * Integer.SIZE));
-            final long chain = chain(account, side);
-            final int counter = (int) chain & (COUNTERS - 1);
-            if ((int) (words[at + RecordTable.LINKS] >>> (side * Integer.SIZE)) == 0) {
-                left[counter] = DISTANCE; // the chain begins here
-            } else if (random % SAMPLED == 0 && count(counter, random)) {
-                notes.add(new Note(chain, words[at + RecordTable.TIMESTAMP], ordinal));
-            }
+        final long accounts = rows.word(row, RecordTable.ACCOUNTS);
+        final long links = rows.word(row, RecordTable.LINKS);
+        if (needsNote(chain((int) accounts, 0), (int) links, random)) {
+            notes.add(new Note(chain((int) accounts, 0), rows.word(row, RecordTable.TIMESTAMP), ordinal));
         }
+        if (needsNote(chain((int) (accounts >>> Integer.SIZE), 1), (int) (links >>> Integer.SIZE), random)) {
+            notes.add(new Note(chain((int) (accounts >>> Integer.SIZE), 1), rows.word(row, RecordTable.TIMESTAMP), ordinal));
+        }
+    }
+
+    private boolean needsNote(final long chain, final int link, final long random) {
+        if (link == 0) {
+            left[counter(chain)] = DISTANCE; // the chain begins here
+            return false;
+        }
+        return (random & (SAMPLED - 1)) == 0 && count(counter(chain), random);
+    }
+
+    private static int counter(final long chain) {
+        return (int) chain & (COUNTERS - 1);
     }
 
     /**
@@ -75,7 +114,7 @@ public final class Notes {
 
     /** Writes what was taken, in the order of the keys: so RocksDB finds the place of each note next to the last. */
     public void write(final BlockFiles files) throws RocksDBException {
-        notes.sort(Comparator.comparingLong(Note::chain).thenComparingLong(Note::timestamp));
+        notes.sort((a, b) -> a.chain == b.chain ? Long.compare(a.timestamp, b.timestamp) : Long.compare(a.chain, b.chain));
         for (int from = 0; from < notes.size(); from += AT_ONCE) {
             files.writeNotes(notes.subList(from, Math.min(notes.size(), from + AT_ONCE)));
         }

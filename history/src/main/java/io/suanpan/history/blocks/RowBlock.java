@@ -8,6 +8,8 @@ import static io.suanpan.engine.ledger.books.RecordTable.REFERENCE_HI;
 import static io.suanpan.engine.ledger.books.RecordTable.ROW;
 import static io.suanpan.engine.ledger.books.RecordTable.SEQUENCE;
 import static io.suanpan.engine.ledger.books.RecordTable.TIMESTAMP;
+import static io.suanpan.engine.ledger.books.RecordTable.USER_DATA_128_HI;
+import static io.suanpan.engine.ledger.books.RecordTable.USER_DATA_128_LO;
 import static io.suanpan.engine.ledger.books.RecordTable.USER_DATA_64;
 
 import io.suanpan.engine.command.LegIds;
@@ -36,14 +38,18 @@ public final class RowBlock {
     private static final int ROWS_A_BYTE = Byte.SIZE / TABLE_BITS;
     private static final int MAP = Integer.BYTES * (1 + TABLES);
     private static final int WIDTH = ROW + BALANCES;
-    private static final int SIDE = BALANCES / 2;
+    /** First of the four balances of the credited account. Those of the debited one begin at {@code ROW}. */
+    private static final int CREDITED = ROW + BALANCES / 2;
     /** Fewer later legs save less than their tables cost. */
     private static final int LEAST_LEGS = 16;
 
     private final ByteBuffer block;
     private final Columns columns;
+    private final RowColumns rowColumns = new RowColumns(MOST_ROWS, WIDTH);
     private final byte[] tables = new byte[MOST_ROWS];
-    private final long[] table = new long[MOST_ROWS * WIDTH];
+    /** For each table: its rows, and how many they are. */
+    private final long[][] gathered = new long[TABLES][MOST_ROWS * WIDTH];
+    private final int[] sizes = new int[TABLES];
 
     /** Packs into little-endian memory of {@link #mostBytes}. */
     public RowBlock(final ByteBuffer block) {
@@ -57,19 +63,24 @@ public final class RowBlock {
     }
 
     /** Packs rows. The block is valid from 0 to its limit, until its memory is used again. */
-    public ByteBuffer pack(final long[] words, final long[] balances, final int rows, final boolean withLegs) {
-        if (!withLegs || findLegs(words, rows) < LEAST_LEGS) {
-            return columns.begin(rows).add(words, ROW, SEQUENCE).add(balances, BALANCES).finish();
+    public ByteBuffer pack(final RowView rows, final boolean withLegs) {
+        final int count = rows.count();
+        if (!withLegs || gather(rows) < LEAST_LEGS) {
+            if (!withLegs || sizes[0] < count) { // otherwise table 0 has all rows already
+                gatherPlain(rows);
+            }
+            return packTable(0, gathered[0], count);
         }
-        block.clear().putInt(0, -rows);
+        block.clear().putInt(0, -count);
         int end = MAP;
-        for (int row = 0; row < rows; row += ROWS_A_BYTE) {
+        for (int row = 0; row < count; row += ROWS_A_BYTE) {
             block.put(end++, (byte) (tables[row] | tables[row + 1] << TABLE_BITS));
         }
         for (int number = 0; number < TABLES; number++) {
-            final int count = gather(number, words, balances, rows);
-            block.putInt(Integer.BYTES * (1 + number), count == 0 ? 0 : end);
-            end = count == 0 ? end : columns.begin(end, count).add(table, WIDTH, SEQUENCE).finish().limit();
+            block.putInt(Integer.BYTES * (1 + number), sizes[number] == 0 ? 0 : end);
+            if (sizes[number] > 0) {
+                end = packTable(end, gathered[number], sizes[number]).limit();
+            }
         }
         return block;
     }
@@ -82,7 +93,7 @@ public final class RowBlock {
     /** Reads the row at a place, from 0. Any thread. */
     public static void read(final ByteBuffer block, final int place, final long[] row) {
         if (block.getInt(0) >= 0) {
-            Columns.unpack(block, place, 1, WIDTH, row);
+            new ColumnReader(block, 0).readRow(place, WIDTH, row);
             return;
         }
         final int number = tableOf(block, place);
@@ -90,66 +101,81 @@ public final class RowBlock {
         for (int other = 0; other < place; other++) {
             before += tableOf(block, other) == number ? 1 : 0;
         }
-        Columns.unpack(block, block.getInt(Integer.BYTES * (1 + number)), before, 1, WIDTH, row);
+        new ColumnReader(block, block.getInt(Integer.BYTES * (1 + number))).readRow(before, WIDTH, row);
         if (number > 1) {
             final long[] first = new long[WIDTH];
             read(block, place - number + 1, first);
             row[ID_LO] = LegIds.legLo(first[ID_HI], first[ID_LO], number);
             row[ID_HI] = LegIds.legHi(first[ID_HI], first[ID_LO], number);
-            addFirst(1, row, 0, first, 0, first, ROW);
+            addFirst(1, row, 0, first, 0);
         }
     }
 
-    /** Gives each row its table. Returns the number of later legs. */
-    private int findLegs(final long[] words, final int rows) {
+    private ByteBuffer packTable(final int offset, final long[] table, final int count) {
+        return rowColumns.addTo(columns.begin(offset, count), table, count, SEQUENCE).finish();
+    }
+
+    private void gatherPlain(final RowView rows) {
+        for (int row = 0; row < rows.count(); row++) {
+            rows.copy(row, gathered[0], row * WIDTH);
+        }
+    }
+
+    /** Copies each row to its table. Returns the number of later legs. It reads the rows in order, so the processor can load ahead. */
+    private int gather(final RowView rows) {
         Arrays.fill(tables, (byte) 0);
-        int legs = 0;
-        for (int row = 1; row < rows; row++) {
-            final int number = Math.max(1, tables[row - 1]) + 1;
-            final long lo = words[(row - number + 1) * ROW + ID_LO];
-            final long hi = words[(row - number + 1) * ROW + ID_HI];
-            if (number < TABLES && LegIds.mayBeLaterLeg(hi, words[row * ROW + ID_HI])
-                && words[row * ROW + ID_LO] == LegIds.legLo(hi, lo, number)
-                && words[row * ROW + ID_HI] == LegIds.legHi(hi, lo, number)) {
-                tables[row - 1] = (byte) (number - 1);
-                tables[row] = (byte) number;
-                legs++;
+        Arrays.fill(sizes, 0);
+        int row = 0;
+        while (row < rows.count()) {
+            final int legs = legsFrom(rows, row);
+            final int firstAt = copy(rows, row++, legs > 1 ? 1 : 0);
+            for (int leg = 2; leg <= legs; leg++) {
+                final int at = copy(rows, row++, leg);
+                gathered[leg][at + ID_LO] = 0;
+                gathered[leg][at + ID_HI] = 0;
+                addFirst(-1, gathered[leg], at, gathered[1], firstAt);
             }
+        }
+        return rows.count() - sizes[0] - sizes[1];
+    }
+
+    /** Returns the index of the row in its table. */
+    private int copy(final RowView rows, final int row, final int number) {
+        final int at = sizes[number]++ * WIDTH;
+        tables[row] = (byte) number;
+        rows.copy(row, gathered[number], at);
+        return at;
+    }
+
+    /** Number of the legs that begin at a row and have a table; 1 = no later leg follows it. */
+    private static int legsFrom(final RowView rows, final int first) {
+        final long lo = rows.word(first, ID_LO);
+        final long hi = rows.word(first, ID_HI);
+        final int most = Math.min(TABLES - 1, rows.count() - first);
+        int legs = 1;
+        while (legs < most && isLeg(rows.word(first + legs, ID_HI), rows.word(first + legs, ID_LO), hi, lo, legs + 1)) {
+            legs++;
         }
         return legs;
     }
 
-    /** Collects the rows of one table. Returns their number. */
-    private int gather(final int number, final long[] words, final long[] balances, final int rows) {
-        int at = 0;
-        for (int row = 0; row < rows; row++) {
-            if (tables[row] == number) {
-                System.arraycopy(words, row * ROW, table, at, ROW);
-                System.arraycopy(balances, row * BALANCES, table, at + ROW, BALANCES);
-                if (number > 1) {
-                    table[at + ID_LO] = 0;
-                    table[at + ID_HI] = 0;
-                    addFirst(-1, table, at, words, (row - number + 1) * ROW, balances, (row - number + 1) * BALANCES);
-                }
-                at += WIDTH;
-            }
-        }
-        return at / WIDTH;
+    private static boolean isLeg(final long hi, final long lo, final long firstHi, final long firstLo, final int leg) {
+        return LegIds.mayBeLaterLeg(firstHi, hi) && lo == LegIds.legLo(firstHi, firstLo, leg) && hi == LegIds.legHi(firstHi, firstLo, leg);
     }
 
-    /** Adds the words of a first leg to those of a later one, or subtracts them. */
-    private static void addFirst(
-        final int sign, final long[] leg, final int at, final long[] first, final int firstAt, final long[] balances,
-        final int balancesAt) {
-        leg[at + TIMESTAMP] += sign * first[firstAt + TIMESTAMP];
-        leg[at + SEQUENCE] += sign * first[firstAt + SEQUENCE];
+    /** Adds the words of a first leg to those of a later one, or subtracts them. Loops would cost more than their few steps. */
+    private static void addFirst(final int sign, final long[] leg, final int at, final long[] first, final int firstAt) {
         leg[at + ACCOUNTS] += sign * (first[firstAt + ACCOUNTS] >>> Integer.SIZE);
-        for (int word = REFERENCE_HI; word <= USER_DATA_64; word++) {
-            leg[at + word] += sign * first[firstAt + word];
-        }
-        for (int i = 0; i < SIDE; i++) {
-            leg[at + ROW + i] += sign * balances[balancesAt + SIDE + i];
-        }
+        leg[at + ROW + 3] += sign * first[firstAt + CREDITED + 3];
+        leg[at + ROW + 2] += sign * first[firstAt + CREDITED + 2];
+        leg[at + ROW + 1] += sign * first[firstAt + CREDITED + 1];
+        leg[at + ROW] += sign * first[firstAt + CREDITED];
+        leg[at + SEQUENCE] += sign * first[firstAt + SEQUENCE];
+        leg[at + TIMESTAMP] += sign * first[firstAt + TIMESTAMP];
+        leg[at + USER_DATA_64] += sign * first[firstAt + USER_DATA_64];
+        leg[at + USER_DATA_128_HI] += sign * first[firstAt + USER_DATA_128_HI];
+        leg[at + USER_DATA_128_LO] += sign * first[firstAt + USER_DATA_128_LO];
+        leg[at + REFERENCE_HI] += sign * first[firstAt + REFERENCE_HI];
     }
 
     private static int tableOf(final ByteBuffer block, final int place) {

@@ -1,7 +1,5 @@
 package io.suanpan.history.filters;
 
-import java.util.function.IntToLongFunction;
-
 /**
  * Filter of the ids of many runs, for ids that are in no order. Such an id may be in every run. This filter answers for
  * all of them with one access to memory. An id that passes it, up to three of a hundred, is then searched in each run.
@@ -47,12 +45,12 @@ public final class CommonFilter {
         return isOfPayments ? hash.ofPayment(hi, lo) : hash.of(hi, lo);
     }
 
-    /** Adds a number of keys, which a function gives by their places. A loop either calculates or reads. */
-    public void add(final int count, final IntToLongFunction keys) {
+    /** Adds the first keys of an array. A loop either calculates or reads. */
+    public void add(final long[] keys, final int count) {
         for (int from = 0; from < count; from += TOGETHER) {
             final int size = Math.min(count - from, TOGETHER);
             for (int i = 0; i < size; i++) {
-                lines[i] = line(keys.applyAsLong(from + i));
+                lines[i] = line(keys[from + i]);
             }
             long seen = 0;
             for (int i = 0; i < size; i++) {
@@ -60,7 +58,7 @@ public final class CommonFilter {
             }
             touched += seen;
             for (int i = 0; i < size; i++) {
-                IdFilter.add(words, lines[i], scrambled(keys.applyAsLong(from + i)));
+                IdFilter.add(words, lines[i], scrambled(keys[from + i]));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.suanpan.history.filters;
 
 import java.nio.ByteBuffer;
+import java.util.stream.LongStream;
 
 /**
  * Bloom filter of a run's hashes. Each sets two bits in each of 4 neighbouring words. With 16 bits per id, about two of
@@ -19,6 +20,8 @@ public final class IdFilter implements RunFilter {
     private static final int IDS_PER_LINE = LINE * Long.BYTES / BYTES_PER_ID;
     /** Most bytes of a part. */
     public static final int PART_BYTES = PART_IDS * BYTES_PER_ID;
+    /** Each {@link #mask}. Only the writer uses it often enough to keep it in the processor's cache. */
+    private static final long[] MASKS = LongStream.range(0, 1 << 12).map(IdFilter::mask).toArray();
 
     private final long[][] parts;
     private final int partWords;
@@ -62,9 +65,26 @@ public final class IdFilter implements RunFilter {
         return (long) parts.length * partWords * Long.BYTES;
     }
 
-    public void add(final long hash) {
-        final long place = place(hash, parts.length);
-        add(part((int) (place >>> Integer.SIZE)), line(place, partWords), hash);
+    /** Adds the first hashes of an array. It is quickest if they are in order. */
+    public void add(final long[] hashes, final int count) {
+        int next = 0;
+        while (next < count) {
+            next = addToOnePart(hashes, next, count);
+        }
+    }
+
+    /** Returns the index of the first hash that belongs to another part. */
+    private int addToOnePart(final long[] hashes, final int from, final int to) {
+        final long part = place(hashes[from], parts.length) >>> Integer.SIZE;
+        final long[] words = part((int) part);
+        for (int i = from; i < to; i++) {
+            final long place = place(hashes[i], parts.length);
+            if (place >>> Integer.SIZE != part) {
+                return i;
+            }
+            add(words, line(place, words.length), hashes[i]);
+        }
+        return to;
     }
 
     /** Only after all parts were stored or loaded. */
@@ -92,18 +112,26 @@ public final class IdFilter implements RunFilter {
 
     static void add(final long[] words, final int line, final long hash) {
         final long bits = bits(hash);
-        for (int i = 0; i < LINE; i++) {
-            words[line + i] |= mask(bits >>> (12 * i));
-        }
+        words[line] |= storedMask(bits);
+        words[line + 3] |= storedMask(bits >>> 36);
+        words[line + 2] |= storedMask(bits >>> 24);
+        words[line + 1] |= storedMask(bits >>> 12);
     }
 
+    private static long storedMask(final long bits) {
+        return MASKS[(int) bits & (MASKS.length - 1)];
+    }
+
+    /** Has no branch, because a processor cannot predict which word lacks a bit. */
     static boolean mayHave(final long[] words, final int line, final long hash) {
         final long bits = bits(hash);
-        long missing = 0;
-        for (int i = 0; i < LINE; i++) { // no branch, because a processor cannot predict which word lacks a bit
-            missing |= ~words[line + i] & mask(bits >>> (12 * i));
-        }
-        return missing == 0;
+        return (both(words[line], bits) & both(words[line + 3], bits >>> 36) & both(words[line + 2], bits >>> 24)
+            & both(words[line + 1], bits >>> 12) & 1) != 0;
+    }
+
+    /** The lowest bit says whether a word has both bits of a {@link #mask}. */
+    private static long both(final long word, final long bits) {
+        return word >>> bits & word >>> (bits >>> 6);
     }
 
     /** Whether a word has the bits that a hash sets at an index of its line. */

@@ -40,11 +40,16 @@ public record IdHash(long salt) {
 
     /** Hash of a text: FNV-1a from the salt, mixed. It has fewer bits, because searches for texts are rare. */
     public int of(final byte[] text, final int at, final int length) {
-        long hash = salt;
-        for (int i = at; i < at + length; i++) {
+        return finish(continued(salt, text, at, at + length));
+    }
+
+    /** State of that hash after further bytes. It begins as the salt. Texts with the same beginning can share it. */
+    public static long continued(final long state, final byte[] text, final int from, final int to) {
+        long hash = state;
+        for (int i = from; i < to; i++) {
             hash = (hash ^ Byte.toUnsignedInt(text[i])) * FNV_PRIME;
         }
-        return finish(hash);
+        return hash;
     }
 
     /** Another hash of a text, which takes 8 bytes at a time: a sum of their {@linkplain #term terms}, mixed. No file contains it. */

@@ -108,13 +108,18 @@ public final class ReferenceBlock {
         return true;
     }
 
-    /** Moves on to a place, and reads its reference. */
-    public Referenced read(final int place) {
+    /** Moves on to a place. */
+    ReferenceBlock moveTo(final int place) {
         boolean goesOn = true;
         while (goesOn && passed < place) {
             goesOn = next();
         }
-        final String text = text();
+        return this;
+    }
+
+    /** Moves on to a place, and reads its reference. */
+    public Referenced read(final int place) {
+        final String text = moveTo(place).text();
         final Id128 id = operation == ReferenceHasher.NOT_DERIVED ? new Id128(ownHi, ownLo)
             : ReferenceIds.id(Operation.ofNumber((int) operation).text(), text, 1);
         return new Referenced(timestamp, stepNs(), legs(), id, text);

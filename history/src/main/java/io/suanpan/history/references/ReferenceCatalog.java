@@ -41,10 +41,12 @@ public record ReferenceCatalog(Catalog files, IdHash hash, long covered, long la
         /** Hash of each text, as a run has it. */
         public int[] fullHashes(final IdHash hash) {
             final ReferenceBlock block = references();
-            final int[] all = new int[hashes.length];
-            while (block.next()) {
-                final byte[] text = block.bytes();
-                all[block.place() - 1] = hash.of(text, 0, text.length);
+            final int[] all = hashes.clone();
+            for (int i = 0; i < all.length; i++) {
+                if (isFoundById[i]) {
+                    final byte[] text = block.moveTo(i + 1).bytes();
+                    all[i] = hash.of(text, 0, text.length);
+                }
             }
             return all;
         }

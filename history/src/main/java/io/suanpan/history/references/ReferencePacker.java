@@ -8,6 +8,7 @@ import io.suanpan.engine.wire.ReferenceFrames;
 import io.suanpan.history.filters.IdHash;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /** Packs references of the ring into a {@link ReferenceBlock}, which describes the layout. One thread at a time. */
 public final class ReferencePacker {
@@ -19,7 +20,7 @@ public final class ReferencePacker {
     private final TextColumns texts = new TextColumns();
     private final long[] block = new long[MOST_BYTES / Long.BYTES];
 
-    /** Number of bits in the block. */
+    /** Number of bits in the block. Only zeros follow them. */
     private int end;
 
     public ReferencePacker(final ReferenceRing ring) {
@@ -44,7 +45,7 @@ public final class ReferencePacker {
             // A timestamp leads only to the first reference of a record.
             isFoundById[i] = operations[i] != ReferenceHasher.NOT_DERIVED && !ring.outlastsRow(number)
                 && Referenced.firstNs(ring.timestamp(number), ring.stepNs(number), ring.legs(number)) > Math.max(beforeNs, lastNs);
-            hashes[i] = isFoundById[i] ? texts.quickHash(i) : hash.of(ring.texts(), ring.textAt(number), texts.length(i));
+            hashes[i] = isFoundById[i] ? texts.quickHash(i) : texts.hash(i);
             lastNs = Math.max(lastNs, Referenced.lastNs(ring.timestamp(number), ring.stepNs(number), ring.legs(number)));
         }
         putHeader(count, ring.timestamp(first));
@@ -55,8 +56,8 @@ public final class ReferencePacker {
     }
 
     private void putHeader(final int count, final long timestamp) {
+        Arrays.fill(block, 0, end / Long.SIZE + 1, 0);
         end = 0;
-        block[0] = 0;
         put(count, Short.SIZE);
         put(timestamp, Long.SIZE);
         put(texts.shortest(), Byte.SIZE);
@@ -98,7 +99,7 @@ public final class ReferencePacker {
 
     private long putChanged(final long value, final long before) {
         if (value == before) {
-            put(0, 1);
+            end++;
         } else {
             final int width = Math.max(1, ReferenceBlock.width(value));
             put(1 | (width - 1) << 1, 1 + WIDTH_BITS);

@@ -221,6 +221,17 @@ public final class ReferenceRing {
         return (long) WORDS.get(texts, textAt(number) + index * Long.BYTES);
     }
 
+    /** Copies one {@link #word} of some texts. Returns the bits in which they differ. */
+    long copyWords(final long first, final int count, final int index, final long[] words) {
+        final long common = word(first, index);
+        long differing = 0;
+        for (int i = 0; i < count; i++) {
+            words[i] = word(first + i, index);
+            differing |= words[i] ^ common;
+        }
+        return differing;
+    }
+
     private static int at(final long number) {
         return slot(number) * FIELDS;
     }

@@ -19,7 +19,8 @@ final class TextColumns {
     /** By column and text: its bytes with zeros behind them, and after {@link #encode} their bits. */
     private final long[][] columns = new long[POSITIONS / Long.BYTES][ReferenceBlock.MOST];
     private final int[] lengths = new int[ReferenceBlock.MOST];
-    private final long[] sums = new long[ReferenceBlock.MOST];
+    /** {@link IdHash#factor} of each column. */
+    private final long[] factors = new long[columns.length];
     /** By place in the current column and byte: its bits, at their place among those of the column. */
     private final long[] codes = new long[Long.BYTES * BYTE_VALUES];
     /** For each byte: 1 = it occurs at the current position. */
@@ -32,17 +33,25 @@ final class TextColumns {
     private final int[] largest = new int[POSITIONS];
     private final int[] bitsBefore = new int[POSITIONS + 1];
 
+    private ReferenceRing ring;
+    private long number;
     private int count;
+    /** Number of the first bytes that are equal in all texts, and the state of their hash. */
+    private int prefix;
+    private long prefixState;
     private int shortest;
     private int longest;
     private int first;
     private int end;
 
-    /** Takes a number of texts from a ring, hashes them, and encodes them. */
-    void take(final ReferenceRing ring, final long number, final int texts, final IdHash hash) {
+    /** Takes a number of texts from a ring, and encodes them. */
+    void take(final ReferenceRing source, final long firstNumber, final int texts, final IdHash hash) {
+        ring = source;
+        number = firstNumber;
         count = texts;
         Arrays.fill(isUsed, false);
-        load(ring, number, hash);
+        load(hash);
+        prefixState = IdHash.continued(hash.salt(), ring.texts(), ring.textAt(number), ring.textAt(number) + prefix);
         rank();
         for (int column = first; column < end; column++) {
             encode(column);
@@ -51,7 +60,17 @@ final class TextColumns {
 
     /** {@linkplain IdHash#quick Quick hash} of a text. */
     int quickHash(final int text) {
-        return IdHash.finish(sums[text]);
+        long sum = 0;
+        for (int column = 0; column < end; column++) {
+            sum += IdHash.term(ring.word(number + text, column), factors[column]);
+        }
+        return IdHash.finish(sum);
+    }
+
+    /** {@linkplain IdHash#of(byte[], int, int) Hash} of a text. */
+    int hash(final int text) {
+        final int at = ring.textAt(number + text);
+        return IdHash.finish(IdHash.continued(prefixState, ring.texts(), at + prefix, at + lengths[text]));
     }
 
     int length(final int text) {
@@ -95,24 +114,18 @@ final class TextColumns {
         return columns[column][text];
     }
 
-    private void load(final ReferenceRing ring, final long number, final IdHash hash) {
+    private void load(final IdHash hash) {
         Arrays.fill(lengths, 0, count, 0);
-        Arrays.fill(sums, 0, count, 0);
         first = 0;
         end = 0;
+        prefix = 0;
         int lastBytes;
         do {
-            final long[] words = columns[end];
             final long common = ring.word(number, end);
-            final long factor = hash.factor(end);
-            long differing = 0;
-            for (int text = 0; text < count; text++) {
-                final long word = ring.word(number + text, end);
-                words[text] = word;
-                differing |= word ^ common;
-                sums[text] += IdHash.term(word, factor);
-                lengths[text] += Long.BYTES - (Long.numberOfLeadingZeros(word) >> 3);
-            }
+            final long differing = ring.copyWords(number, count, end, columns[end]);
+            factors[end] = hash.factor(end);
+            addLengths(columns[end], differing == 0);
+            prefix += first == end ? Long.numberOfTrailingZeros(differing) / Byte.SIZE : 0;
             for (int place = 0; place < Long.BYTES; place++) {
                 survey(end * Long.BYTES + place, byteOf(differing, place) == 0 ? 1 : count);
             }
@@ -126,6 +139,24 @@ final class TextColumns {
             shortest = Math.min(shortest, lengths[text]);
             longest = Math.max(longest, lengths[text]);
         }
+        prefix = Math.min(prefix, shortest);
+    }
+
+    private void addLengths(final long[] words, final boolean areEqual) {
+        if (areEqual) {
+            final int length = bytes(words[0]);
+            for (int text = 0; text < count; text++) {
+                lengths[text] += length;
+            }
+        } else {
+            for (int text = 0; text < count; text++) {
+                lengths[text] += bytes(words[text]);
+            }
+        }
+    }
+
+    private static int bytes(final long word) {
+        return Long.BYTES - (Long.numberOfLeadingZeros(word) >> 3);
     }
 
     /** Notes the bytes that the first texts have at a position. */

@@ -30,7 +30,7 @@ public final class CommonFilters {
             return null;
         }
         final CommonFilter filter = segment.payments() > ids / 2 ? new CommonFilter(segment.payments(), true) : reserve(segment.payments());
-        filter.add(segment.payments(), segment::payment);
+        filter.add(segment.paymentKeys(), segment.payments());
         return filter;
     }
 

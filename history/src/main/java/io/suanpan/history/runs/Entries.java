@@ -1,5 +1,6 @@
 package io.suanpan.history.runs;
 
+import io.suanpan.history.blocks.ColumnReader;
 import io.suanpan.history.blocks.Columns;
 import io.suanpan.history.filters.IdHash;
 import java.nio.ByteBuffer;
@@ -14,11 +15,18 @@ public final class Entries {
     /** Bits of a hash that have a column of their own. The other 32 rise evenly in a block, so they pack well. */
     private static final int LOW_BITS = IdHash.BITS - Integer.SIZE;
 
-    private final long[] words;
+    // The columns of a block, in their order.
+    private final int[] hashLows;
+    private final int[] hashHighs;
+    private final int[] ordinalLows;
+    private final int[] ordinalHighs;
     private int size;
 
     public Entries(final int most) {
-        words = new long[most * WORDS];
+        hashLows = new int[most];
+        hashHighs = new int[most];
+        ordinalLows = new int[most];
+        ordinalHighs = new int[most];
     }
 
     public int size() {
@@ -26,32 +34,37 @@ public final class Entries {
     }
 
     public long hash(final int place) {
-        final long word = words[place * WORDS];
-        return (word >>> Integer.SIZE) << LOW_BITS | (int) word;
+        return Integer.toUnsignedLong(hashHighs[place]) << LOW_BITS | hashLows[place];
     }
 
     public long ordinal(final int place) {
-        return words[place * WORDS + 1];
+        return (long) ordinalHighs[place] << Integer.SIZE | Integer.toUnsignedLong(ordinalLows[place]);
     }
 
-    void add(final long hash, final long ordinal) {
-        words[size * WORDS] = (hash >>> LOW_BITS) << Integer.SIZE | (hash & ((1 << LOW_BITS) - 1));
-        words[size * WORDS + 1] = ordinal;
-        size++;
+    /** Sets an entry. It counts as soon as the {@link #size(int) size} covers it. */
+    void set(final int place, final long hash, final long ordinal) {
+        hashLows[place] = (int) hash & ((1 << LOW_BITS) - 1);
+        hashHighs[place] = (int) (hash >>> LOW_BITS);
+        ordinalLows[place] = (int) ordinal;
+        ordinalHighs[place] = (int) (ordinal >>> Integer.SIZE);
     }
 
-    void clear() {
-        size = 0;
+    void size(final int value) {
+        size = value;
     }
 
     ByteBuffer pack(final Columns columns) {
-        return columns.begin(size).add(words, WORDS).finish();
+        return columns.begin(size).add(hashLows).add(hashHighs).add(ordinalLows).add(ordinalHighs).finish();
     }
 
     /** Unpacks as many entries of a block as fit, beginning at {@code first}. */
     public Entries unpack(final ByteBuffer block, final int first) {
-        size = Math.min(words.length / WORDS, Columns.rows(block) - first);
-        Columns.unpack(block, first, size, WORDS, words);
+        size = Math.min(hashLows.length, Columns.rows(block) - first);
+        final ColumnReader columns = new ColumnReader(block, 0);
+        columns.next().read(first, size, hashLows);
+        columns.next().read(first, size, hashHighs);
+        columns.next().read(first, size, ordinalLows);
+        columns.next().read(first, size, ordinalHighs);
         return this;
     }
 

@@ -1,17 +1,12 @@
 package io.suanpan.history.runs;
 
-import io.suanpan.history.blocks.Block;
 import io.suanpan.history.blocks.BlockFiles;
-import io.suanpan.history.blocks.Columns;
 import io.suanpan.history.filters.CommonFilter;
-import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.filters.RunFilter;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * Merge of neighbouring runs into one, in small steps between two segments. A lookup then has fewer runs to search.
@@ -24,22 +19,13 @@ public final class RunMerge implements AutoCloseable {
     private static final int APART = 16;
     private static final long SMALLEST = 1 << 6;
     private static final long LARGEST = 1 << 26;
-    /** A key has a source's hash, and below it the source's number. */
-    private static final int SOURCE_BITS = Long.SIZE - 1 - IdHash.BITS;
-    private static final long ENDED = Long.MAX_VALUE;
 
     private final List<Run> runs;
-    /** Newest first, because its entries precede others with the same hash. */
-    private final List<Source> sources = new ArrayList<>();
-    /**
-     * Tournament of the sources. Its second half has the key of each source; place i has the smaller one of 2i and 2i + 1. So the
-     * next entry is at 1.
-     */
-    private final long[] keys;
+    private final MergedEntries entries;
     /** Filter that has the ids of all these runs; null = none. */
     private final CommonFilter common;
     private final RunWriter writer;
-    private boolean begun;
+    private boolean hasBegun;
 
     private RunMerge(
         final List<Run> runs, final BlockFiles files, final long number, final CommonFilters filters, final ByteBuffer block)
@@ -47,13 +33,10 @@ public final class RunMerge implements AutoCloseable {
         this.runs = runs;
         final CommonFilter first = runs.get(0).common();
         this.common = runs.stream().allMatch(run -> run.common() == first) ? first : null;
-        final long entries = runs.stream().mapToLong(Run::rows).sum();
-        this.writer = new RunWriter(files, number, entries, filters != null,
-            common == null && filters != null ? filters.ofMerge(IdRange.of(runs), entries) : null, block);
-        for (int i = runs.size() - 1; i >= 0; i--) {
-            sources.add(new Source(runs.get(i), files));
-        }
-        this.keys = new long[2 * runs.size()];
+        final long rows = runs.stream().mapToLong(Run::rows).sum();
+        this.writer = new RunWriter(files, number, rows, filters != null,
+            common == null && filters != null ? filters.ofMerge(IdRange.of(runs), rows) : null, block);
+        this.entries = new MergedEntries(runs, files);
     }
 
     /**
@@ -123,31 +106,16 @@ public final class RunMerge implements AutoCloseable {
     }
 
     /** Merges about this number of entries. Returns whether there are more. */
-    public boolean step(final long entries) throws RocksDBException {
-        if (!begun) {
-            begun = true;
-            for (int source = 0; source < sources.size(); source++) {
-                advance(source);
-            }
+    public boolean step(final long count) throws RocksDBException {
+        if (!hasBegun) {
+            hasBegun = true;
+            entries.begin();
         }
-        for (long left = entries; left > 0 && keys[1] != ENDED; left--) {
-            final int source = (int) keys[1] & ((1 << SOURCE_BITS) - 1);
-            writer.add(keys[1] >>> SOURCE_BITS, sources.get(source).ordinal);
-            advance(source);
+        long left = count;
+        while (left > 0 && entries.hasMore()) {
+            left -= entries.moveTo(writer.room(), left);
         }
-        return keys[1] != ENDED;
-    }
-
-    /** Lets the next entry of a source take part in the tournament. */
-    private void advance(final int number) {
-        final Source source = sources.get(number);
-        long key = source.advance() ? source.hash << SOURCE_BITS | number : ENDED;
-        int at = sources.size() + number;
-        for (; at > 1; at >>= 1) {
-            keys[at] = key;
-            key = Math.min(key, keys[at ^ 1]);
-        }
-        keys[1] = key;
+        return entries.hasMore();
     }
 
     /** Finishes the file. Returns its path. */
@@ -168,57 +136,7 @@ public final class RunMerge implements AutoCloseable {
 
     @Override
     public void close() {
-        sources.forEach(source -> source.blocks.close());
+        entries.close();
         writer.close();
-    }
-
-    /** Reads the entries of a run that still count. */
-    private static final class Source {
-        /** Entries that are unpacked at once: so few that those of all sources stay in the processor's cache. */
-        private static final int UNPACKED = 128;
-
-        private final Run run;
-        private final BlockFiles files;
-        private final RocksIterator blocks;
-        private final Entries entries = new Entries(UNPACKED);
-        private ByteBuffer packed;
-        /** Place in the packed block after the unpacked entries. */
-        private int next;
-        private int at;
-        private long hash;
-        private long ordinal;
-
-        Source(final Run run, final BlockFiles files) {
-            this.run = run;
-            this.files = files;
-            this.blocks = files.blocksOf(run.number());
-        }
-
-        boolean advance() {
-            do {
-                if (at == entries.size() && !read()) {
-                    blocks.close(); // it holds the block after the last one, which is a large part of a filter
-                    return false;
-                }
-                hash = entries.hash(at);
-                ordinal = entries.ordinal(at++);
-            } while (ordinal > run.last());
-            return true;
-        }
-
-        private boolean read() {
-            if (packed == null || next == Columns.rows(packed)) {
-                final Block block = files.block(blocks, run.number());
-                if (block == null || Columns.rows(block.bytes()) == 0) { // a run of references can be empty
-                    return false;
-                }
-                packed = block.bytes();
-                next = 0;
-                blocks.next();
-            }
-            next += entries.unpack(packed, next).size();
-            at = 0;
-            return true;
-        }
     }
 }

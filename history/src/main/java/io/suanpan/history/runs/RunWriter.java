@@ -19,6 +19,7 @@ public final class RunWriter implements AutoCloseable {
     private final IdFilter filter;
     private final CommonFilter common;
     private final Entries open = new Entries(Entries.MOST);
+    private final long[] hashes = new long[Entries.MOST];
     private final ByteBuffer block;
     private final Columns columns;
     private final long entries;
@@ -45,30 +46,45 @@ public final class RunWriter implements AutoCloseable {
         this.file = files.create(number);
     }
 
-    void add(final long hash, final long ordinal) throws RocksDBException {
+    /** Entries of the open block, to which the caller must add at least one. Writes the block first if it is full. */
+    Entries room() throws RocksDBException {
         if (open.size() == Entries.MOST) {
             writeBlock(open.hash(Entries.MOST - 1), open.ordinal(Entries.MOST - 1));
         }
-        open.add(hash, ordinal);
+        return open;
     }
 
     /** Writes a block under the key of its last entry. The ordinal is inverted, so that the newest comes first. */
     private void writeBlock(final long hash, final long ordinal) throws RocksDBException {
-        for (int i = 0; filter != null && i < open.size(); i++) {
-            filter.add(open.hash(i));
-        }
-        if (common != null) {
-            common.add(open.size(), open::hash);
+        if (filter != null) {
+            addToFilters();
         }
         file.put(number, hash, ~ordinal, open.pack(columns));
         written += open.size();
-        open.clear();
+        open.size(0);
     }
 
-    /** Makes this run the last one of a group. */
-    public void endGroup(final RunGroup value, final IdFilter itsFilter) {
-        group = value;
+    private void addToFilters() {
+        for (int i = 0; i < open.size(); i++) {
+            hashes[i] = open.hash(i);
+        }
+        filter.add(hashes, open.size());
+        if (groupFilter != null) {
+            groupFilter.add(hashes, open.size());
+        }
+        if (common != null) {
+            common.add(hashes, open.size());
+        }
+    }
+
+    /** Lets the run add its hashes to the filter of a group. Before the first entry. */
+    public void joinGroup(final IdFilter itsFilter) {
         groupFilter = itsFilter;
+    }
+
+    /** Makes this run the last one of its group. */
+    public void endGroup(final RunGroup value) {
+        group = value;
     }
 
     /** Finishes the file. Returns its path. */
@@ -78,7 +94,7 @@ public final class RunWriter implements AutoCloseable {
             throw new IllegalStateException(written + " ids came instead of " + entries);
         }
         writeFilter(filter, Run.OWN_FILTER);
-        writeFilter(groupFilter, Run.GROUP_FILTER);
+        writeFilter(group == null ? null : groupFilter, Run.GROUP_FILTER);
         return file.finish();
     }
 

@@ -1,5 +1,9 @@
 package io.suanpan.history.runs;
 
+import static io.suanpan.engine.log.RecordHistory.ID_HI;
+import static io.suanpan.engine.log.RecordHistory.ID_LO;
+
+import io.suanpan.history.blocks.RowView;
 import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.pace.Steps;
 import java.util.Arrays;
@@ -25,7 +29,7 @@ public final class SegmentIds {
     private final Steps steps;
     /** Hash of each row, and below it the inverted number of the row. They fill the array from its end, so the newest is first. */
     private final long[] keys;
-    /** Until the sort needs it, it has the {@link #payment keys of the payments}. */
+    /** Until the sort needs it, it has the {@link #paymentKeys}. */
     private final long[] halfSorted;
     /** Number of keys with each value of the highest digit, and of the second one. */
     private final int[] highest = new int[1 << DIGIT_BITS];
@@ -58,8 +62,34 @@ public final class SegmentIds {
         maxLo = 0;
     }
 
-    /** Adds the id of the next row. */
-    public void add(final long hi, final long lo) {
+    /** Adds the ids of the next rows. */
+    public void add(final RowView next) {
+        final int before = rows;
+        final int count = next.count();
+        addPayments(next);
+        for (int row = 0; row < count; row++) {
+            put(before + row, hash.of(next.word(row, ID_HI), next.word(row, ID_LO)), before + row);
+        }
+        for (int row = count - 1; row >= 0; row -= (before + row) % SAMPLED + 1) {
+            sample[(before + row) / SAMPLED] = next.word(row, ID_HI) ^ Long.MIN_VALUE; // makes the signed order of a sort an unsigned one
+        }
+        rows += count;
+    }
+
+    private void addPayments(final RowView next) {
+        for (int row = 0; row < next.count(); row++) {
+            final long hi = next.word(row, ID_HI);
+            if (hi + Long.MIN_VALUE <= minHi + Long.MIN_VALUE || hi + Long.MIN_VALUE >= maxHi + Long.MIN_VALUE) { // unsigned
+                widen(hi, next.word(row, ID_LO));
+            }
+            if (payments == 0 || !IdHash.areOfOnePayment(hi, lastHi)) {
+                halfSorted[payments++] = hash.ofPayment(hi, next.word(row, ID_LO));
+            }
+            lastHi = hi;
+        }
+    }
+
+    private void widen(final long hi, final long lo) {
         if (IdRange.compare(hi, lo, minHi, minLo) < 0) {
             minHi = hi;
             minLo = lo;
@@ -68,21 +98,18 @@ public final class SegmentIds {
             maxHi = hi;
             maxLo = lo;
         }
-        sample[rows / SAMPLED] = hi ^ Long.MIN_VALUE; // makes the signed order of a sort an unsigned one
-        if (payments == 0 || !IdHash.areOfOnePayment(hi, lastHi)) {
-            halfSorted[payments++] = hash.ofPayment(hi, lo);
-        }
-        lastHi = hi;
-        addHash(hash.of(hi, lo), rows);
     }
 
     /** Adds only the hash of a row, by its rising number from 0. Rows can be left out. {@link #range} then has no meaning. */
     public void addHash(final long hashed, final int row) {
+        put(rows++, hashed, row);
+    }
+
+    private void put(final int number, final long hashed, final int row) {
         final long key = hashed << ROW_BITS | (~row & (MOST_ROWS - 1));
-        keys[keys.length - 1 - rows] = key;
+        keys[keys.length - 1 - number] = key;
         highest[digit(key, HIGHEST_DIGIT)]++;
         second[digit(key, SECOND_DIGIT)]++;
-        rows++;
     }
 
     public int size() {
@@ -94,8 +121,8 @@ public final class SegmentIds {
     }
 
     /** {@link IdHash#ofPayment} of the rows, without the repeats of neighbours. Only before they are sorted. */
-    long payment(final int place) {
-        return halfSorted[place];
+    long[] paymentKeys() {
+        return halfSorted;
     }
 
     public IdRange range() {
@@ -107,9 +134,16 @@ public final class SegmentIds {
     /** Writes the index of the rows, which follow an ordinal. */
     public void write(final RunWriter run, final long after) throws RocksDBException {
         sort();
-        for (int place = 0; place < rows; place++) {
-            run.add(hash(place), after + 1 + row(place));
+        for (int from = 0; from < rows; from += Entries.MOST) {
+            fill(run.room(), from, Math.min(rows - from, Entries.MOST), after);
         }
+    }
+
+    private void fill(final Entries entries, final int from, final int count, final long after) {
+        for (int i = 0; i < count; i++) {
+            entries.set(i, hash(from + i), after + 1 + row(from + i));
+        }
+        entries.size(count);
     }
 
     /**
@@ -133,11 +167,16 @@ public final class SegmentIds {
             place += count;
         }
         for (int from = first; from < first + rows; from += STEP) {
-            final int to = Math.min(first + rows, from + STEP);
-            for (int i = from; i < to; i++) {
-                target[counts[digit(source[i], shift)]++] = source[i];
-            }
+            scatter(source, from, Math.min(first + rows, from + STEP), target, shift, counts);
             steps.between();
+        }
+    }
+
+    private static void scatter(final long[] source, final int from, final int to, final long[] target, final int shift,
+        final int[] places) {
+        for (int i = from; i < to; i++) {
+            final long key = source[i];
+            target[places[digit(key, shift)]++] = key;
         }
     }
 
@@ -162,7 +201,7 @@ public final class SegmentIds {
     }
 
     /** Hash at a place of the order. */
-    public long hash(final int place) {
+    long hash(final int place) {
         return keys[place] >>> ROW_BITS;
     }
 }

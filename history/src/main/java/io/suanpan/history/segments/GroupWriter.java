@@ -25,10 +25,10 @@ public final class GroupWriter {
     /**
      * Takes the next segment. No segment of a group may be left out.
      *
-     * @param ids      its sorted ids
+     * @param ids      its ids
      * @param before   ordinal before its first row
      * @param isBorder whether a group may begin or end with it
-     * @param run      its run, which gets the group if that is complete
+     * @param run      its run, before its first entry. It gets the group if that is complete
      */
     public void add(final SegmentIds ids, final long before, final boolean isBorder, final RunWriter run) {
         final long shape = groupRows / 2; // one byte for each id: three of a hundred unknown ids pass
@@ -42,11 +42,9 @@ public final class GroupWriter {
         if (filter == null) {
             return;
         }
-        for (int place = 0; place < ids.size(); place++) {
-            filter.add(ids.hash(place));
-        }
+        run.joinGroup(filter);
         if (isBorder && before + ids.size() - after > groupRows - segmentRows) {
-            run.endGroup(new RunGroup(after, shape, null), filter);
+            run.endGroup(new RunGroup(after, shape, null));
             filter = null;
         }
     }

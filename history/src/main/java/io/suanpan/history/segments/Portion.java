@@ -1,22 +1,20 @@
 package io.suanpan.history.segments;
 
 import static io.suanpan.engine.ledger.books.RecordTable.BALANCES;
-import static io.suanpan.engine.ledger.books.RecordTable.KIND;
-import static io.suanpan.engine.ledger.books.RecordTable.REFUNDED;
 import static io.suanpan.engine.ledger.books.RecordTable.ROW;
+import static io.suanpan.history.blocks.RowView.SAVED;
 
+import io.suanpan.history.blocks.RowView;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Rows on their way from the ledger's thread to the writer's. One of the two owns it at any time.
  *
- * <p>The rows stay in the ledger's memory, and the writer copies them from there. The ledger's thread saves only the two words
+ * <p>The rows stay in the ledger's memory, and the writer reads them from there. The ledger's thread saves only the two words
  * of each row that a later command can change.
  */
 public final class Portion {
-    /** Words that it saves of each row. */
-    private static final int SAVED = 2;
     /** Memory for each row. */
     public static final int ROW_BYTES = SAVED * Long.BYTES;
 
@@ -48,28 +46,27 @@ public final class Portion {
             ranges.get(used++).begin(rows, words, at, balances, balancesAt);
         }
         for (int i = 0; i < count; i++) {
-            saved[(rows + i) * SAVED] = words[at + i * ROW + KIND];
-            saved[(rows + i) * SAVED + 1] = words[at + i * ROW + REFUNDED];
+            RowView.save(words, at + i * ROW, saved, (rows + i) * SAVED);
         }
         ranges.get(used - 1).rows += count;
         rows += count;
     }
 
-    /** Copies some rows, as they were when they were added, to the beginning of two arrays. */
-    void copy(final int first, final int count, final long[] words, final long[] balances) {
+    /** Shows some rows in a view. If they do not follow each other in memory, it copies them to two arrays first. */
+    void show(final int first, final int count, final RowView view, final long[] words, final long[] balances) {
+        view.saved(saved, first * SAVED).wrap(count, words, 0, balances, 0);
         for (int i = 0; i < used; i++) {
             final Range range = ranges.get(i);
             final int from = Math.max(first, range.first);
             final int shared = Math.min(first + count, range.first + range.rows) - from;
-            if (shared > 0) {
-                System.arraycopy(range.words, range.at + (from - range.first) * ROW, words, (from - first) * ROW, shared * ROW);
-                System.arraycopy(range.balances, range.balancesAt + (from - range.first) * BALANCES,
-                    balances, (from - first) * BALANCES, shared * BALANCES);
+            final int at = range.at + (from - range.first) * ROW;
+            final int balancesAt = range.balancesAt + (from - range.first) * BALANCES;
+            if (shared == count) {
+                view.wrap(count, range.words, at, range.balances, balancesAt);
+            } else if (shared > 0) {
+                System.arraycopy(range.words, at, words, (from - first) * ROW, shared * ROW);
+                System.arraycopy(range.balances, balancesAt, balances, (from - first) * BALANCES, shared * BALANCES);
             }
-        }
-        for (int i = 0; i < count; i++) {
-            words[i * ROW + KIND] = saved[(first + i) * SAVED];
-            words[i * ROW + REFUNDED] = saved[(first + i) * SAVED + 1];
         }
     }
 

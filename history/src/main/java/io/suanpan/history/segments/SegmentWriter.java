@@ -1,11 +1,12 @@
 package io.suanpan.history.segments;
 
 import io.suanpan.engine.ledger.books.RecordTable;
-import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.history.blocks.BlockWriter;
 import io.suanpan.history.blocks.Notes;
 import io.suanpan.history.blocks.RowBlock;
+import io.suanpan.history.blocks.RowView;
 import io.suanpan.history.runs.SegmentIds;
+import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDBException;
 
@@ -24,6 +25,7 @@ public final class SegmentWriter implements AutoCloseable {
     private final long after;
     private final SegmentIds ids;
     private final Notes notes;
+    private final RowView rows = new RowView();
     private final long[] words = new long[BLOCK * ROW];
     private final long[] balances = new long[BLOCK * BALANCES];
 
@@ -50,13 +52,12 @@ public final class SegmentWriter implements AutoCloseable {
     public void add(final Portion portion, final RowBlock block, final boolean withLegs) throws RocksDBException {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
-            portion.copy(i, count, words, balances);
-            newestNs = RecordTable.insertionTime(words, (count - 1) * ROW);
-            for (int row = 0; row < count; row++) {
-                ids.add(words[row * ROW + RecordHistory.ID_HI], words[row * ROW + RecordHistory.ID_LO]);
-                notes.add(words, row * ROW, portion.after + 1 + i + row);
-            }
-            file.put(stretch, 0, portion.after + i + count, block.pack(words, balances, count, withLegs));
+            portion.show(i, count, rows, words, balances);
+            final ByteBuffer packed = block.pack(rows, withLegs); // first: it hides the wait for the memory best
+            newestNs = rows.word(count - 1, rows.isAgain(count - 1) ? RecordTable.LINKS : RecordTable.TIMESTAMP);
+            ids.add(rows);
+            notes.add(rows, portion.after + 1 + i);
+            file.put(stretch, 0, portion.after + i + count, packed);
         }
     }
 

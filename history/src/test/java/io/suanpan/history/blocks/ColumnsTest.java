@@ -13,7 +13,7 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Packed rows come back as they were, and regular columns take few bytes. */
+/** Packed rows have the bytes that a plain packer writes. They come back as they were, and regular columns take few bytes. */
 class ColumnsTest {
     private static final int ROWS = 256;
     /** Bytes of a block with one word that is always 0. */
@@ -25,21 +25,25 @@ class ColumnsTest {
         for (int round = 0; round < 2_000; round++) {
             final int rows = 1 + random.nextInt(round % 2 == 0 ? 5 : ROWS);
             final int width = 1 + random.nextInt(4);
+            final int keyWord = random.nextInt(-1, width);
             final long[] words = new long[rows * width];
             for (int word = 0; word < width; word++) {
                 final long base = anySize(random);
                 final long step = random.nextBoolean() ? 0 : anySize(random);
-                final long noise = random.nextBoolean() ? 0 : anySize(random);
+                final long noise = random.nextBoolean() ? 0 : anySize(random) << (round % 3 == 0 ? RecordKeys.SHIFT : 0);
+                final int rarity = random.nextBoolean() ? 1 : rows;
                 for (int row = 0; row < rows; row++) {
-                    words[row * width + word] = base + row * step + (random.nextLong() & noise);
+                    words[row * width + word] = base + row * step + (random.nextInt(rarity) == 0 ? random.nextLong() & noise : 0);
                 }
             }
-            final ByteBuffer block = pack(words, width);
-            final int first = random.nextInt(rows);
-            final long[] unpacked = random.longs((long) (rows - first) * width).toArray();
-            Columns.unpack(block, first, rows - first, width, unpacked);
+            final ByteBuffer block = pack(words, width, keyWord);
+            assertArrayEquals(PlainColumns.pack(words, width, keyWord), Arrays.copyOf(block.array(), block.limit()));
             assertEquals(rows, Columns.rows(block));
-            assertArrayEquals(Arrays.copyOfRange(words, first * width, words.length), unpacked);
+            assertArrayEquals(words, unpack(block, width));
+            final int first = random.nextInt(rows);
+            final int[] lows = new int[rows - first];
+            new ColumnReader(block, 0).next().read(first, lows.length, lows);
+            assertArrayEquals(IntStream.range(first, rows).map(row -> (int) words[row * width]).toArray(), lows);
         }
     }
 
@@ -57,11 +61,8 @@ class ColumnsTest {
         for (final long keys : new long[] {4, 1 << 11}) {
             final long[] words = IntStream.range(0, ROWS)
                 .mapToLong(row -> (row * 7_919L % keys) << RecordKeys.SHIFT | 5L << Integer.SIZE | row).toArray();
-            final ByteBuffer block = new Columns(ByteBuffer.allocate(Columns.mostBytes(ROWS, 1)).order(ByteOrder.LITTLE_ENDIAN), ROWS, 1)
-                .begin(ROWS).add(words, 1, 0).finish();
-            final long[] unpacked = new long[ROWS - 1];
-            Columns.unpack(block, 1, ROWS - 1, 1, unpacked);
-            assertArrayEquals(Arrays.copyOfRange(words, 1, ROWS), unpacked);
+            final ByteBuffer block = pack(words, 1, 0);
+            assertArrayEquals(words, unpack(block, 1));
             assertEquals(EMPTY + 8 + ROWS * Long.numberOfTrailingZeros(keys) / 8, block.limit());
         }
     }
@@ -71,13 +72,23 @@ class ColumnsTest {
     }
 
     private static int bytes(final IntToLongFunction column) {
-        return pack(IntStream.range(0, ROWS).mapToLong(column).toArray(), 1).limit();
+        return pack(IntStream.range(0, ROWS).mapToLong(column).toArray(), 1, -1).limit();
     }
 
     /** Packs into a block of exactly the promised size. */
-    private static ByteBuffer pack(final long[] words, final int width) {
+    private static ByteBuffer pack(final long[] words, final int width, final int keyWord) {
         final int rows = words.length / width;
         final ByteBuffer block = ByteBuffer.allocate(Columns.mostBytes(rows, width)).order(ByteOrder.LITTLE_ENDIAN);
-        return new Columns(block, rows, width).begin(rows).add(words, width).finish();
+        return new RowColumns(rows, width).addTo(new Columns(block, rows, width).begin(rows), words.clone(), rows, keyWord).finish();
+    }
+
+    private static long[] unpack(final ByteBuffer block, final int width) {
+        final long[] words = new long[Columns.rows(block) * width];
+        final long[] one = new long[width];
+        for (int row = 0; row < Columns.rows(block); row++) {
+            new ColumnReader(block, 0).readRow(row, width, one);
+            System.arraycopy(one, 0, words, row * width, width);
+        }
+        return words;
     }
 }

@@ -3,6 +3,8 @@ package io.suanpan.history.blocks;
 import static io.suanpan.engine.ledger.books.RecordTable.BALANCES;
 import static io.suanpan.engine.ledger.books.RecordTable.ID_HI;
 import static io.suanpan.engine.ledger.books.RecordTable.ID_LO;
+import static io.suanpan.engine.ledger.books.RecordTable.KIND;
+import static io.suanpan.engine.ledger.books.RecordTable.REFUNDED;
 import static io.suanpan.engine.ledger.books.RecordTable.ROW;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,8 +15,12 @@ import io.suanpan.engine.stream.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 /** Rows come back as they were, whichever of them are legs. */
@@ -32,10 +38,10 @@ final class RowBlockTest {
             final long[] words = random.longs(ROWS * ROW).map(word -> word & mask).toArray();
             final long[] balances = random.longs(ROWS * BALANCES).map(word -> word & mask).toArray();
             final int mostLegs = 1 + round % 7;
-            giveIds(words, () -> 1 + random.nextInt(mostLegs));
+            giveIds(words, random, () -> 1 + random.nextInt(mostLegs));
             words[random.nextInt(rows) * ROW + random.nextInt(2)] ^= 1; // nearly the id of a leg
 
-            final ByteBuffer packed = packer.pack(words, balances, rows, true);
+            final ByteBuffer packed = pack(words, balances, rows, true);
             final ByteBuffer stored = ByteBuffer.allocate(packed.remaining()).put(packed).order(ByteOrder.LITTLE_ENDIAN);
 
             assertEquals(rows, RowBlock.rows(stored));
@@ -52,13 +58,40 @@ final class RowBlockTest {
     @Test
     void shouldLeaveOutIdsOfLegsOnlyInTheNewFormat() {
         final long[] words = new long[ROWS * ROW];
-        giveIds(words, () -> 3);
+        giveIds(words, random, () -> 3);
 
-        assertTrue(packer.pack(words, new long[ROWS * BALANCES], ROWS, true).limit() < ROWS * 7);
-        assertEquals(ROWS, Columns.rows(packer.pack(words, new long[ROWS * BALANCES], ROWS, false)));
+        assertTrue(pack(words, new long[ROWS * BALANCES], ROWS, true).limit() < ROWS * 7);
+        assertEquals(ROWS, Columns.rows(pack(words, new long[ROWS * BALANCES], ROWS, false)));
     }
 
-    private void giveIds(final long[] words, final IntSupplier legs) {
+    /** The checksum is that of release 781be79a. Histories on disk have such bytes. */
+    @Test
+    void shouldKeepItsFormat() {
+        final Random fixed = new Random(1);
+        final CRC32 checksum = new CRC32();
+        for (int round = 0; round < 64; round++) {
+            final long mask = -1L >>> round;
+            final long[] words = LongStream.generate(() -> fixed.nextLong() & mask).limit(ROWS * ROW).toArray();
+            final long[] balances = LongStream.generate(() -> fixed.nextLong() & mask).limit(ROWS * BALANCES).toArray();
+            giveIds(words, fixed, () -> 1 + fixed.nextInt(7));
+            checksum.update(pack(words, balances, ROWS - round, round % 4 > 0));
+        }
+        assertEquals(0x4EB2_7652L, checksum.getValue());
+    }
+
+    /** The ledger changes two words of each row after they are saved. */
+    private ByteBuffer pack(final long[] words, final long[] balances, final int rows, final boolean withLegs) {
+        final long[] saved = new long[rows * RowView.SAVED];
+        final long[] changed = words.clone();
+        for (int row = 0; row < rows; row++) {
+            RowView.save(words, row * ROW, saved, row * RowView.SAVED);
+            changed[row * ROW + KIND] = random.nextLong();
+            changed[row * ROW + REFUNDED] = random.nextLong();
+        }
+        return packer.pack(new RowView().wrap(rows, changed, 0, balances, 0).saved(saved, 0), withLegs);
+    }
+
+    private static void giveIds(final long[] words, final RandomGenerator random, final IntSupplier legs) {
         int row = 0;
         while (row < ROWS) {
             final long hi = random.nextLong();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.history.blocks.RowView;
 import io.suanpan.history.filters.CommonFilter;
 import io.suanpan.history.filters.IdFilter;
 import io.suanpan.history.filters.IdHash;
@@ -34,7 +35,7 @@ class CommonFilterTest {
             final List<Id128> legs = IntStream.range(first, first + 3_000).filter(i -> i % 100 != 0)
                 .mapToObj(i -> LegIds.leg(ReferenceIds.id("entry", "N-" + i / 3, 1), 1 + i % 3)).toList();
             segment.clear();
-            legs.forEach(id -> segment.add(id.hi(), id.lo()));
+            legs.forEach(id -> segment.add(new RowView().wrap(1, new long[] {id.lo(), id.hi()}, 0, null, 0)));
             final CommonFilter filter = filters.add(segment, segment.range());
             legs.forEach(id -> assertTrue(filter.mayHave(filter.key(hash, id.hi(), id.lo())), id::toString));
             used.add(filter);
@@ -48,15 +49,10 @@ class CommonFilterTest {
         final Random random = new Random(1);
         final CommonFilter common = new CommonFilter(IDS, false);
         final IdFilter own = new IdFilter(IDS);
-        final Entries entries = new Entries(IDS);
-        for (int i = 0; i < IDS; i++) {
-            entries.add(random.nextLong(1L << IdHash.BITS), i + 1);
-            own.add(entries.hash(i));
-        }
-        common.add(IDS, entries::hash);
-        for (int i = 0; i < IDS; i++) {
-            assertTrue(common.mayHave(entries.hash(i)));
-        }
+        final long[] hashes = random.longs(IDS, 0, 1L << IdHash.BITS).toArray();
+        own.add(hashes, IDS);
+        common.add(hashes, IDS);
+        assertTrue(Arrays.stream(hashes).allMatch(common::mayHave));
         final long[] passed = random.longs(ASKED, 0, 1L << IdHash.BITS).filter(own::mayHave).toArray();
         final long passedBoth = Arrays.stream(passed).filter(common::mayHave).count();
         assertTrue(passedBoth < passed.length / 5, passedBoth + " of " + passed.length + " pass the common filter too");
