@@ -86,7 +86,7 @@ class MappedFilterTest {
 
     private static IdFilter filter(final int ids) {
         final IdFilter filter = new IdFilter(ids);
-        filter.add(LongStream.range(0, ids).map(id -> HASH.of(0, id)).toArray(), (int) ids);
+        filter.add(LongStream.range(0, ids).map(id -> HASH.of(0, id)).toArray(), ids);
         return filter;
     }
 

@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Packs rows of words column by column. Each half of a word is a column, because many words hold two numbers. A column stores
@@ -68,7 +69,11 @@ public final class Columns {
 
     /** Adds the next column. */
     public Columns add(final int[] values) {
-        final int step = rows > 1 ? step(values) : 0;
+        if (rows <= 1 || Arrays.equals(values, 0, rows - 1, values, 1, rows)) {
+            addConstant(values[0]);
+            return this;
+        }
+        final int step = step(values);
         if (step == 0) {
             addAround(values, 0);
         } else {
@@ -143,6 +148,10 @@ public final class Columns {
         if (bits == Integer.SIZE) {
             for (int row = 0; row < rows; row++) {
                 INTS.set(table, end + row * Integer.BYTES, values[row] - base);
+            }
+        } else if (bits == Byte.SIZE) {
+            for (int row = 0; row < rows; row++) {
+                table[end + row] = (byte) (values[row] - base);
             }
         } else if (bits > MOST_PAIRED_BITS) {
             writeSingles(values, 0, bits, base, 0);

@@ -78,11 +78,12 @@ public final class IdFilter implements RunFilter {
         final long part = place(hashes[from], parts.length) >>> Integer.SIZE;
         final long[] words = part((int) part);
         for (int i = from; i < to; i++) {
-            final long place = place(hashes[i], parts.length);
+            final long hash = hashes[i];
+            final long place = place(hash, parts.length);
             if (place >>> Integer.SIZE != part) {
                 return i;
             }
-            add(words, line(place, words.length), hashes[i]);
+            add(words, line(place, words.length), hash);
         }
         return to;
     }

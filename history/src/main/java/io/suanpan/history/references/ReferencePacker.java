@@ -78,34 +78,45 @@ public final class ReferencePacker {
         long shape = 0;
         long operation = 0;
         long ownHi = 0;
+        int bit = end;
         for (int i = 0; i < count; i++) {
             final long number = first + i;
-            distanceNs = putChanged(ring.timestamp(number) - timestamp, distanceNs);
-            timestamp = ring.timestamp(number);
-            shape = putChanged(ReferenceBlock.shape(ring.stepNs(number), ring.legs(number)), shape);
-            operation = putChanged(operations[i], operation);
+            final long nextDistanceNs = ring.timestamp(number) - timestamp;
+            final long nextShape = ReferenceBlock.shape(ring.stepNs(number), ring.legs(number));
+            bit = putChanged(bit, nextDistanceNs, distanceNs);
+            bit = putChanged(bit, nextShape, shape);
+            bit = putChanged(bit, operations[i], operation);
+            timestamp += nextDistanceNs;
+            distanceNs = nextDistanceNs;
+            shape = nextShape;
+            operation = operations[i];
             if (operation == ReferenceHasher.NOT_DERIVED) {
-                putChanged(ring.idHi(number) ^ ownHi, 0);
+                bit = putChanged(bit, ring.idHi(number) ^ ownHi, 0);
                 ownHi = ring.idHi(number);
-                put(ring.idLo(number), Long.SIZE);
+                set(bit, ring.idLo(number));
+                bit += Long.SIZE;
             }
-            put(texts.length(i) - texts.shortest(), lengthBits);
+            if (lengthBits > 0) {
+                set(bit, texts.length(i) - texts.shortest());
+                bit += lengthBits;
+            }
             for (int column = texts.first(); column < texts.end(); column++) {
-                set(end + texts.bitsBefore(column * Long.BYTES), texts.bits(column, i));
+                set(bit + texts.bitsBefore(column * Long.BYTES), texts.bits(column, i));
             }
-            end += texts.bitsBefore(texts.length(i));
+            bit += texts.bitsBefore(texts.length(i));
         }
+        end = bit;
     }
 
-    private long putChanged(final long value, final long before) {
+    /** Writes a number from a bit on, or only a zero if it is as before. Returns the next bit. */
+    private int putChanged(final int bit, final long value, final long before) {
         if (value == before) {
-            end++;
-        } else {
-            final int width = Math.max(1, ReferenceBlock.width(value));
-            put(1 | (width - 1) << 1, 1 + WIDTH_BITS);
-            put(value, width);
+            return bit + 1;
         }
-        return value;
+        final int width = ReferenceBlock.width(value | 1);
+        set(bit, 1 | (width - 1) << 1);
+        set(bit + 1 + WIDTH_BITS, value);
+        return bit + 1 + WIDTH_BITS + width;
     }
 
     /** Adds a value that fits into 0 to 64 bits. */

@@ -67,26 +67,48 @@ public final class SegmentIds {
         final int before = rows;
         final int count = next.count();
         addPayments(next);
+        if (mayWiden(next)) {
+            for (int row = 0; row < count; row++) {
+                widen(next.word(row, ID_HI), next.word(row, ID_LO));
+            }
+        }
         for (int row = 0; row < count; row++) {
             put(before + row, hash.of(next.word(row, ID_HI), next.word(row, ID_LO)), before + row);
         }
         for (int row = count - 1; row >= 0; row -= (before + row) % SAMPLED + 1) {
-            sample[(before + row) / SAMPLED] = next.word(row, ID_HI) ^ Long.MIN_VALUE; // makes the signed order of a sort an unsigned one
+            sample[(before + row) / SAMPLED] = signed(next.word(row, ID_HI)); // the last id of each group
         }
         rows += count;
     }
 
     private void addPayments(final RowView next) {
+        long before = lastHi;
+        int count = payments;
         for (int row = 0; row < next.count(); row++) {
             final long hi = next.word(row, ID_HI);
-            if (hi + Long.MIN_VALUE <= minHi + Long.MIN_VALUE || hi + Long.MIN_VALUE >= maxHi + Long.MIN_VALUE) { // unsigned
-                widen(hi, next.word(row, ID_LO));
+            if (count == 0 || !IdHash.areOfOnePayment(hi, before)) {
+                halfSorted[count++] = hash.ofPayment(hi, next.word(row, ID_LO));
             }
-            if (payments == 0 || !IdHash.areOfOnePayment(hi, lastHi)) {
-                halfSorted[payments++] = hash.ofPayment(hi, next.word(row, ID_LO));
-            }
-            lastHi = hi;
+            before = hi;
         }
+        lastHi = before;
+        payments = count;
+    }
+
+    /** Whether the high half of an id is not strictly inside the range. Of random ids, soon no block has one. */
+    private boolean mayWiden(final RowView next) {
+        long least = Long.MAX_VALUE;
+        long most = Long.MIN_VALUE;
+        for (int row = 0; row < next.count(); row++) {
+            least = Math.min(least, signed(next.word(row, ID_HI)));
+            most = Math.max(most, signed(next.word(row, ID_HI)));
+        }
+        return least <= signed(minHi) || most >= signed(maxHi);
+    }
+
+    /** Turns the unsigned order into the signed one, and back. */
+    private static long signed(final long half) {
+        return half ^ Long.MIN_VALUE;
     }
 
     private void widen(final long hi, final long lo) {
@@ -128,10 +150,10 @@ public final class SegmentIds {
     public IdRange range() {
         final int sampled = (rows + SAMPLED - 1) / SAMPLED;
         Arrays.sort(sample, 0, sampled);
-        return new IdRange(minHi, minLo, maxHi, maxLo, sample[sampled / 2] ^ Long.MIN_VALUE);
+        return new IdRange(minHi, minLo, maxHi, maxLo, signed(sample[sampled / 2]));
     }
 
-    /** Writes the index of the rows, which follow an ordinal. */
+    /** Writes the index of the rows, which follow an ordinal, into an empty run. */
     public void write(final RunWriter run, final long after) throws RocksDBException {
         sort();
         for (int from = 0; from < rows; from += Entries.MOST) {

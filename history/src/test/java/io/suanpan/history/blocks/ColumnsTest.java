@@ -7,7 +7,6 @@ import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.stream.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -37,7 +36,7 @@ class ColumnsTest {
                 }
             }
             final ByteBuffer block = pack(words, width, keyWord);
-            assertArrayEquals(PlainColumns.pack(words, width, keyWord), Arrays.copyOf(block.array(), block.limit()));
+            assertEquals(ByteBuffer.wrap(PlainColumns.pack(words, width, keyWord)), block);
             assertEquals(rows, Columns.rows(block));
             assertArrayEquals(words, unpack(block, width));
             final int first = random.nextInt(rows);

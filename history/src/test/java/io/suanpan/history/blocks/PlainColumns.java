@@ -56,7 +56,7 @@ final class PlainColumns {
 
     private void put(final int value, final int bits) {
         for (int bit = 0; bit < bits; bit++) {
-            stream.set(end++, (value >>> bit & 1) != 0);
+            stream.set(end++, ((value >>> bit) & 1) != 0);
         }
     }
 }

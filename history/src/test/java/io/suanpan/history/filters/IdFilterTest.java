@@ -39,7 +39,9 @@ class IdFilterTest {
 
     private static IntStream bits(final IdFilter filter, final long hash) {
         final long place = (hash >>> 8) * filter.parts();
-        final long word = (place >>> 32) * filter.partWords() + ((place & 0xFFFF_FFFFL) * (filter.partWords() / 4) >>> 32) * 4;
-        return IntStream.range(0, 8).map(i -> (int) ((word + i / 2) * 64 + (hash * 0x9E37_79B9_7F4A_7C15L >>> (16 + 6 * i) & 63)));
+        final long line = ((place & 0xFFFF_FFFFL) * (filter.partWords() / 4)) >>> 32;
+        final long word = (place >>> 32) * filter.partWords() + line * 4;
+        final long mixed = hash * 0x9E37_79B9_7F4A_7C15L;
+        return IntStream.range(0, 8).map(i -> (int) ((word + i / 2) * 64 + ((mixed >>> (16 + 6 * i)) & 63)));
     }
 }
