@@ -38,6 +38,8 @@ final class Against {
         "--in-flight", "--drivers", "--driver-idle", "--durability", "--cluster-durability", "--entry-interval", "--preload", "--config",
         "--program", "--timeouts");
     private static final String LEDGER = "ledger";
+    /** Chooses G1 also on one core. Other collectors put a table anywhere in a cache line, which changes its speed by chance. */
+    private static final String ALIGNED_TABLES = "-XX:+AlwaysActAsServerClassMachine";
     /** JVMs that decide about a doubtful ledger. */
     private static final int DECIDING = 3;
 
@@ -78,7 +80,11 @@ final class Against {
                 arguments.addAll(0, other.hasFees() ? List.of("--call", "pay") : List.of("--fees", "legs"));
             }
             arguments.addAll(List.of("--part", name));
-            final Map<String, List<String>> command = ChildRuns.commands(JavaCommand.shipped(), Map.of(name, arguments));
+            final List<String> program = JavaCommand.shipped();
+            if (name.startsWith(LEDGER)) {
+                program.add(1, ALIGNED_TABLES);
+            }
+            final Map<String, List<String>> command = ChildRuns.commands(program, Map.of(name, arguments));
             final List<Report> runs = new ArrayList<>(ChildRuns.repeat(command, report.repeat(), log));
             while (!line.hasMatchedOption("--repeat") && name.startsWith(LEDGER) && runs.size() < DECIDING
                 && Gains.isDoubtful(runs.get(0))) {
@@ -98,7 +104,7 @@ final class Against {
     }
 
     /** Compares two ledgers in this JVM. */
-    Report compareLedgers(final Progress progress) throws IOException, InterruptedException {
+    Report compareLedgers(final Progress progress) throws IOException {
         final RunSettings settings = options.settings(null, 0);
         require(
             settings.ids() != IdKind.NUMBERS ? !options.hasOrders() && settings.shape().traffic().legs() == 1 : settings.orders().byRule(),
@@ -107,7 +113,7 @@ final class Against {
     }
 
     /** Compares the nodes of two builds, or with {@code --turns} two kinds of ids. Each side has its files in a folder of the directory. */
-    Report compareNodes(final RunSettings settings, final Progress progress) throws IOException, InterruptedException {
+    Report compareNodes(final RunSettings settings, final Progress progress) throws IOException {
         final List<String> own = side(1, settings, List.of());
         if (options.hasTurns()) {
             final List<String> ids = side(0, settings, List.of());

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 public final class Gains {
     /** Scenario of such a report. */
     public static final String SCENARIO = "against";
+    /** Parts of a measurement, each with a ratio of its own. They show how certain the whole ratio is. */
+    public static final int PARTS = 8;
     /** Name of the payments in a reading. */
     public static final String COUNT = "count";
     /** Name of the elapsed time in a reading, and of the gain that follows from it. */
@@ -92,12 +94,12 @@ public final class Gains {
 
     /** Table of all gains; empty for a report of another scenario. */
     static String table(final Report report) {
-        final String row = "  %-22s%12s%12s   %s%n";
         final StringBuilder text = new StringBuilder();
         for (final String name : report.part(GAINS).members().keySet()) {
             final Gain gain = read(report, name);
             final Unit unit = name.equals(RATE) ? Unit.RATE : Unit.NANOSECONDS;
-            text.append(String.format(Locale.ROOT, row, name, unit.text(gain.base()), unit.text(gain.own()), gain.text()));
+            text.append(
+                String.format(Locale.ROOT, "  %-22s%12s%12s   %s%n", name, unit.text(gain.base()), unit.text(gain.own()), gain.text()));
         }
         return text.isEmpty() ? "" : String.format(Locale.ROOT, "  %-22s%12s%12s%n%s%n", "", "other build", "this build", text);
     }

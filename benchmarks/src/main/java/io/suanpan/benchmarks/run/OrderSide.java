@@ -63,7 +63,11 @@ public final class OrderSide {
         }
     }
 
+    /** After a node has ended, a turn would wait for answers that never come. */
     private boolean turn(final double seconds) throws IOException, InterruptedException {
+        if (!target.isRunning()) {
+            return false;
+        }
         standstill.close();
         elapsedNs += phases.turn(seconds, tally);
         standstill = new Standstill(target.servers());

@@ -18,7 +18,7 @@ import org.agrona.CloseHelper;
  * Comparison of two nodes or clusters. Each has an {@link OrderSide} in a process of its own, which makes its load. So each side can have
  * the Java client of its build. For one use, by one thread.
  */
-public final class NodeTurns implements Sides {
+public final class NodeTurns {
     /** Long against the time of a request; short against the changes of a machine's speed, and the heartbeat timeout of members. */
     private static final double TURN_SECONDS = 0.25;
 
@@ -38,7 +38,7 @@ public final class NodeTurns implements Sides {
      *
      * @param commands command lines of the sides; the first is that of the other build
      */
-    public Report compareBuilds(final List<List<String>> commands) throws IOException, InterruptedException {
+    public Report compareBuilds(final List<List<String>> commands) throws IOException {
         final Report report = settings.report(Gains.SCENARIO).put("legs", settings.orders().legs())
             .put("call", settings.orders().isOrderCall() ? "pay_order" : "pay");
         Gains.put(report, Gains.RATE, compare(commands, List.of("the other build", "this build"), report));
@@ -50,31 +50,18 @@ public final class NodeTurns implements Sides {
      *
      * @param commands command lines of the sides; the first has the ids
      */
-    public Report compareIds(final List<List<String>> commands) throws IOException, InterruptedException {
+    public Report compareIds(final List<List<String>> commands) throws IOException {
         final Report report = settings.report("turns").put("legs", settings.orders().legs()).put("preload", settings.orders().preload());
         final List<List<Map<String, Double>>> readings = compare(commands, List.of("UUIDv7", "numbers"), report);
         final Gain rate = Gains.of(Gains.RATE, readings);
         return report.put("orders_per_s", rate.own()).put("uuidv7_orders_per_s", rate.base()).put("share_of_uuidv7", rate.times())
             .put("share_in_quarters", IntStream.range(0, 4)
-                .mapToObj(part -> Gains.of(Gains.RATE, readings.subList(part * PARTS / 4, (part + 1) * PARTS / 4 + 1)).times()).toList());
-    }
-
-    @Override
-    public void run(final double seconds) throws IOException {
-        final int turns = (int) Math.ceil(seconds / TURN_SECONDS);
-        for (int turn = 0; turn < sides.size() * turns && !hasFailed; turn++) {
-            hasFailed = !ask(sides.get(turn % sides.size()), Double.toString(seconds / turns)).isTrue(OrderSide.RUNS);
-        }
-    }
-
-    @Override
-    public List<Map<String, Double>> read() throws IOException {
-        return List.of(ask(sides.get(0), OrderSide.READ).numbers(OrderSide.READ),
-            ask(sides.get(1), OrderSide.READ).numbers(OrderSide.READ));
+                .mapToObj(part -> Gains.of(Gains.RATE, readings.subList(part * Gains.PARTS / 4, (part + 1) * Gains.PARTS / 4 + 1)).times())
+                .toList());
     }
 
     private List<List<Map<String, Double>>> compare(final List<List<String>> commands, final List<String> names, final Report report)
-        throws IOException, InterruptedException {
+        throws IOException {
         try {
             progress.onProgress("filling the tables", 0, "");
             for (final List<String> command : commands) {
@@ -85,7 +72,12 @@ public final class NodeTurns implements Sides {
                 progress.onProgress("warming up", done / settings.warmupSeconds(), "");
                 run(TURN_SECONDS);
             }
-            final List<List<Map<String, Double>>> readings = measure(settings.seconds(), progress);
+            final List<List<Map<String, Double>>> readings = new ArrayList<>(List.of(read()));
+            for (int part = 0; part < Gains.PARTS; part++) {
+                progress.onProgress("taking turns", (double) part / Gains.PARTS, "");
+                run(settings.seconds() / Gains.PARTS);
+                readings.add(read());
+            }
             report.put("warmup_seconds", settings.warmupSeconds()).put("seconds", settings.seconds());
             progress.onProgress("checking the books", 0, "");
             for (int side = 0; side < sides.size(); side++) {
@@ -100,6 +92,19 @@ public final class NodeTurns implements Sides {
             sides.forEach(side -> CloseHelper.quietClose(side.getOutputStream()));
             sides.forEach(side -> side.onExit().join());
         }
+    }
+
+    /** Gives each side the load for some time. Does nothing after a side has failed. */
+    private void run(final double seconds) throws IOException {
+        final int turns = (int) Math.ceil(seconds / TURN_SECONDS);
+        for (int turn = 0; turn < sides.size() * turns && !hasFailed; turn++) {
+            hasFailed = !ask(sides.get(turn % sides.size()), Double.toString(seconds / turns)).isTrue(OrderSide.RUNS);
+        }
+    }
+
+    private List<Map<String, Double>> read() throws IOException {
+        return List.of(ask(sides.get(0), OrderSide.READ).numbers(OrderSide.READ),
+            ask(sides.get(1), OrderSide.READ).numbers(OrderSide.READ));
     }
 
     private static Report ask(final Process side, final String line) throws IOException {

@@ -34,7 +34,7 @@ class LedgerTurnsTest {
     private static final Progress SILENT = (phase, done, detail) -> {};
     private static final LedgerTurns.Opener RIGHT = (commands, answers) -> new LedgerDriver(ACCOUNTS, RETAINED, commands, answers);
 
-    static LedgerTurns turns(final String call, final int batch) {
+    private static LedgerTurns turns(final String call, final int batch) {
         final boolean hasOrders = !call.equals("transfer");
         return new LedgerTurns(new RunSettings("suanpan", hasOrders ? Scenario.ORDERS : Scenario.TRANSFER,
             new Population(ACCOUNTS, 0, 1L << 40), hasOrders ? IdKind.NUMBERS : IdKind.UUIDV7, new LoadShape(1, 1, 1, batch, 0, null, 60),
@@ -44,7 +44,7 @@ class LedgerTurnsTest {
 
     @ParameterizedTest
     @CsvSource({"pay_order, 256", "pay_order, 1", "pay, 256", "transfer, 1000"})
-    void shouldFindABuildEqualToItself(final String call, final int batch) throws IOException, InterruptedException {
+    void shouldFindABuildEqualToItself(final String call, final int batch) throws IOException {
         final Report report = turns(call, batch).run(Build.own(), Build.own(), SILENT);
 
         assertTrue(report.isValid(), report::headline);
@@ -53,19 +53,19 @@ class LedgerTurnsTest {
     }
 
     @Test
-    void shouldNoticeAnotherDigest() throws IOException, InterruptedException {
+    void shouldNoticeAnotherDigest() throws IOException {
         assertEquals("equal answers and digests: the digests differ after entry 5",
             withFault((answers, figures) -> figures.merge("digest", 1L, Long::sum)).text("why_invalid"));
     }
 
     @Test
-    void shouldNoticeAnotherByteInAnAnswer() throws IOException, InterruptedException {
+    void shouldNoticeAnotherByteInAnAnswer() throws IOException {
         assertEquals("equal answers and digests: the answers to command 1 of entry 5 differ in the word at byte 168",
             withFault((answers, figures) -> answers.put(2 * ResultFrame.BYTES - 1, (byte) 77)).text("why_invalid"));
     }
 
     @Test
-    void shouldNoticeAWrongResultAlsoUnderOtherRules() throws IOException, InterruptedException {
+    void shouldNoticeAWrongResultAlsoUnderOtherRules() throws IOException {
         final Report report = withFault((answers, figures) -> {
             figures.put("rules", 99L);
             new PostingResultEncoder().wrap(new UnsafeBuffer(answers), MessageHeaderEncoder.ENCODED_LENGTH)
@@ -76,7 +76,7 @@ class LedgerTurnsTest {
     }
 
     /** Compares with a ledger that has a fault in its fifth entry. */
-    private static Report withFault(final BiConsumer<ByteBuffer, Map<String, Long>> fault) throws IOException, InterruptedException {
+    private static Report withFault(final BiConsumer<ByteBuffer, Map<String, Long>> fault) throws IOException {
         final AtomicInteger entries = new AtomicInteger();
         return turns("transfer", 256).run(RIGHT, (commands, answers) -> {
             final IntFunction<Map<String, Long>> ledger = RIGHT.open(commands, answers);
