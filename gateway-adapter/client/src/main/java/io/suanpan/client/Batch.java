@@ -10,7 +10,16 @@ import java.util.List;
  * the same order. A batch costs the node much less than the same commands one by one.
  */
 public final class Batch extends Request<List<Outcome>> {
-    private final List<Request<Outcome>> requests = new ArrayList<>();
+    private final List<Request<Outcome>> requests;
+
+    /** Creates an empty batch. */
+    public Batch() {
+        requests = new ArrayList<>();
+    }
+
+    private Batch(final int room) {
+        requests = new ArrayList<>(room);
+    }
 
     /** Adds a command or a payment. A batch has up to 8,190 commands, legs, references, numbers and parties. */
     public Batch add(final Request<Outcome> request) {
@@ -20,17 +29,25 @@ public final class Batch extends Request<List<Outcome>> {
 
     @Override
     int commands() {
-        return requests.stream().mapToInt(Request::commands).sum();
+        int sum = 0;
+        for (final Request<Outcome> request : requests) {
+            sum += request.commands();
+        }
+        return sum;
     }
 
     @Override
     int references() {
-        return requests.stream().mapToInt(Request::references).sum();
+        int sum = 0;
+        for (final Request<Outcome> request : requests) {
+            sum += request.references();
+        }
+        return sum;
     }
 
     @Override
     Batch asSent() {
-        final Batch copy = new Batch();
+        final Batch copy = new Batch(requests.size());
         requests.forEach(request -> copy.add(request.asSent()));
         return copy;
     }

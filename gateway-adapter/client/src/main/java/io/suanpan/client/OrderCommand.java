@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,29 +29,51 @@ import java.util.TreeMap;
 public final class OrderCommand extends Request<Outcome> {
     static final String END_OF_ITEM = String.valueOf((char) Layout.END_OF_ITEM);
 
-    private static final byte[] NO_SCOPE = new byte[Layout.SCOPE_BYTES];
-    private static final ByteBuffer ORDER_NUMBER = Operation.extension(Layout.OF_ORDER_NUMBER);
-    private static final ByteBuffer STEP_NUMBER = Operation.extension(Layout.OF_STEP_NUMBER);
+    /** Members that only some calls have. */
+    private enum Member {
+        ORDER_NUMBER, AMOUNT, ATTEMPT, RULE, CODE, CAPTURE, METADATA, FINAL, FEES, FEE;
+
+        private final String text = name().toLowerCase(Locale.ROOT);
+        private final long operations = Operation.having(text);
+
+        boolean isOf(final Operation operation) {
+            return operation.isIn(operations);
+        }
+    }
 
     private final Operation operation;
-    private final ByteBuffer frame;
-    private final byte[] number;
+    private final String number;
     /** Null = it is no capture, refund or dispute. */
-    private byte[] stepNumber;
+    private String stepNumber;
+    /** Null = none. */
+    private String scope;
+    private short flags;
+    private char code;
+    private char attempt;
+    private int timeoutS;
+    private long payer;
+    /** Of a dispute, the account of its fee. */
+    private long payee;
+    private long amount;
+    private long ruleKey;
+    private long fee;
     private List<ByteBuffer> metadata = Collections.emptyList();
     private List<ByteBuffer> payers = Collections.emptyList();
     private List<ByteBuffer> payees = Collections.emptyList();
 
     OrderCommand(final Operation operation, final String orderNumber) {
+        Layout.requireText(Member.ORDER_NUMBER.isOf(operation) ? "order_number" : "number", orderNumber, 1, Layout.REFERENCE_BYTES);
         this.operation = operation;
-        this.frame = operation.frame().putLong(Layout.CALL_AMOUNT, operation.has("amount") ? Command.ALL : 0);
-        this.number = Layout.utf8(operation.has("order_number") ? "order_number" : "number", orderNumber, 1, Layout.REFERENCE_BYTES);
+        this.number = orderNumber;
+        this.amount = Member.AMOUNT.isOf(operation) ? Command.ALL : 0;
     }
 
     /** Pays an amount from one account to another. */
     public static OrderCommand pay(final String number, final long payer, final long payee, final long amount) {
-        return new OrderCommand(Operation.PAY_ORDER, number).amount(amount).put("payer", Layout.CALL_PAYER, payer, 1)
-            .put("payee", Layout.CALL_PAYEE, payee, 1);
+        final OrderCommand sale = new OrderCommand(Operation.PAY_ORDER, number).amount(amount);
+        sale.payer = Layout.inRange("payer", payer, 1, Long.MAX_VALUE);
+        sale.payee = Layout.inRange("payee", payee, 1, Long.MAX_VALUE);
+        return sale;
     }
 
     /** Pays an amount that is split: add each {@link #payer} and each {@link #payee}. The shares of each side add up to the amount. */
@@ -58,7 +81,7 @@ public final class OrderCommand extends Request<Outcome> {
         final OrderCommand split = new OrderCommand(Operation.PAY_ORDER, number);
         split.payers = new ArrayList<>();
         split.payees = new ArrayList<>();
-        return split.amount(amount).flag("payers", Layout.HAS_PARTIES);
+        return split.amount(amount).flag(Layout.HAS_PARTIES);
     }
 
     /** Pays what an authorized order reserves, or an {@link #amount} of it, and frees the rest. */
@@ -83,25 +106,29 @@ public final class OrderCommand extends Request<Outcome> {
 
     /** Closes a dispute: the payees get the money again. */
     public static OrderCommand winDispute(final String orderNumber, final String number) {
-        return step(Operation.CLOSE_DISPUTE, orderNumber, number).flag("outcome", Layout.WON);
+        return step(Operation.CLOSE_DISPUTE, orderNumber, number).flag(Layout.WON);
     }
 
     /** Closes a dispute: the payers keep the money. */
     public static OrderCommand loseDispute(final String orderNumber, final String number) {
-        return step(Operation.CLOSE_DISPUTE, orderNumber, number).flag("outcome", Layout.LOST);
+        return step(Operation.CLOSE_DISPUTE, orderNumber, number).flag(Layout.LOST);
     }
 
     /** Sets the owner of the order's number, such as a shop; null = none. */
     public OrderCommand scope(final String value) {
-        final byte[] text = value == null ? NO_SCOPE : Layout.utf8("scope", value, 1, Layout.SCOPE_BYTES);
-        Layout.putText(frame, Layout.CALL_SCOPE, NO_SCOPE);
-        Layout.putText(frame, Layout.CALL_SCOPE, text);
+        if (value != null) {
+            Layout.requireText("scope", value, 1, Layout.SCOPE_BYTES);
+        }
+        scope = value;
         return this;
     }
 
     /** Sets the amount, in place of all that is reserved or left. */
     public OrderCommand amount(final long value) {
-        return put("amount", Layout.CALL_AMOUNT, value, operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER ? 0 : 1);
+        final long least = operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER ? 0 : 1;
+        require(Member.AMOUNT);
+        amount = Layout.inRange("amount", value, least, Long.MAX_VALUE);
+        return this;
     }
 
     /** Adds one of up to 10 payers of a split payment. */
@@ -116,31 +143,35 @@ public final class OrderCommand extends Request<Outcome> {
 
     /** Tries again after a decline. The first attempt is 1. After an unknown outcome, send the same attempt again. */
     public OrderCommand attempt(final int value) {
-        with("attempt").putChar(Layout.CALL_ATTEMPT, (char) Layout.inRange("attempt", value, 1, Layout.MOST_ATTEMPTS));
+        require(Member.ATTEMPT);
+        attempt = (char) Layout.inRange("attempt", value, 1, Layout.MOST_ATTEMPTS);
         return this;
     }
 
     /** Takes the fees of a rule. */
     public OrderCommand rule(final String name) {
-        with("rule").putLong(Layout.CALL_RULE_KEY, Rule.key(name));
+        require(Member.RULE);
+        ruleKey = Rule.key(name);
         return this;
     }
 
     /** Sets the code of the postings, in place of 1. */
     public OrderCommand code(final int value) {
-        with("code").putChar(Layout.CALL_CODE, (char) Layout.inRange("code", value, 1, 0xFFFF));
+        require(Member.CODE);
+        code = (char) Layout.inRange("code", value, 1, 0xFFFF);
         return this;
     }
 
     /** Only reserves the money, for a number of unsigned seconds; 0 = for ever. */
     public OrderCommand authorize(final int timeoutS) {
-        with("capture").putInt(Layout.CALL_TIMEOUT_S, timeoutS);
-        return flag("capture", Layout.AUTHORIZE);
+        require(Member.CAPTURE);
+        this.timeoutS = timeoutS;
+        return flag(Layout.AUTHORIZE);
     }
 
     /** Stores texts with the order: up to 300 bytes in UTF-8, where each key and each value counts one more. */
     public OrderCommand metadata(final Map<String, String> value) {
-        with("metadata");
+        require(Member.METADATA);
         final Map<String, String> items = new TreeMap<>();
         value.forEach((key, text) -> items.put(item(key), item(key) + item(text)));
         final byte[] bytes = String.join("", items.values()).getBytes(StandardCharsets.ISO_8859_1);
@@ -154,22 +185,27 @@ public final class OrderCommand extends Request<Outcome> {
 
     /** Lets a capture keep the rest reserved. */
     public OrderCommand notFinal() {
-        return flag("final", Layout.NOT_FINAL);
+        require(Member.FINAL);
+        return flag(Layout.NOT_FINAL);
     }
 
     /** Lets a refund return no fees. */
     public OrderCommand keepFees() {
-        return flag("fees", Layout.KEEP_FEES);
+        require(Member.FEES);
+        return flag(Layout.KEEP_FEES);
     }
 
     /** Charges the first payee a fee for a dispute. Account 0 = that of the first fee of the order's rule. */
     public OrderCommand fee(final long amount, final long account) {
-        return put("fee", Layout.CALL_FEE, amount, 0).put("fee_account", Layout.CALL_PAYEE, account, 0);
+        require(Member.FEE);
+        fee = Layout.inRange("fee", amount, 0, Long.MAX_VALUE);
+        payee = Layout.inRange("fee_account", account, 0, Long.MAX_VALUE);
+        return this;
     }
 
     /** Only asks what would happen. Nothing changes, whatever the outcome says. */
     public OrderCommand dryRun() {
-        return flag("dry_run", Layout.DRY_RUN);
+        return flag(Layout.DRY_RUN);
     }
 
     @Override
@@ -188,10 +224,16 @@ public final class OrderCommand extends Request<Outcome> {
             requireSum("payers", payers);
             requireSum("payees", payees);
         }
-        message.add(frame);
-        message.attach(ORDER_NUMBER, number, 1);
+        final int at = message.add(operation);
+        message.frames().putShort(at + Layout.FLAGS, flags).putChar(at + Layout.CALL_CODE, code).putChar(at + Layout.CALL_ATTEMPT, attempt)
+            .putLong(at + Layout.CALL_PAYER, payer).putLong(at + Layout.CALL_PAYEE, payee).putLong(at + Layout.CALL_AMOUNT, amount)
+            .putLong(at + Layout.CALL_RULE_KEY, ruleKey).putInt(at + Layout.CALL_TIMEOUT_S, timeoutS).putLong(at + Layout.CALL_FEE, fee);
+        if (scope != null) {
+            message.text(at + Layout.CALL_SCOPE, scope);
+        }
+        message.attach(Layout.OF_ORDER_NUMBER, number);
         if (stepNumber != null) {
-            message.attach(STEP_NUMBER, stepNumber, 1);
+            message.attach(Layout.OF_STEP_NUMBER, stepNumber);
         }
         attach(metadata, message);
         attach(payers, message);
@@ -200,7 +242,7 @@ public final class OrderCommand extends Request<Outcome> {
 
     @Override
     Outcome read(final Answer answer, final int first, final boolean wasLost) {
-        return Outcome.ofOrder(answer.frame(first), wasLost, operation.has("attempt"));
+        return Outcome.ofOrder(answer, first, wasLost, Member.ATTEMPT.isOf(operation));
     }
 
     @Override
@@ -210,7 +252,8 @@ public final class OrderCommand extends Request<Outcome> {
 
     private static OrderCommand step(final Operation operation, final String orderNumber, final String number) {
         final OrderCommand step = new OrderCommand(operation, orderNumber);
-        step.stepNumber = Layout.utf8("number", number, 1, Layout.REFERENCE_BYTES);
+        Layout.requireText("number", number, 1, Layout.REFERENCE_BYTES);
+        step.stepNumber = number;
         return step;
     }
 
@@ -240,11 +283,11 @@ public final class OrderCommand extends Request<Outcome> {
     }
 
     private boolean isSplit() {
-        return (frame.getShort(Layout.FLAGS) & Layout.HAS_PARTIES) != 0;
+        return (flags & Layout.HAS_PARTIES) != 0;
     }
 
     private void requireSum(final String name, final List<ByteBuffer> parties) {
-        long left = frame.getLong(Layout.CALL_AMOUNT);
+        long left = amount;
         for (int i = 0; i < parties.size() && left >= 0; i++) {
             left -= parties.get(i).getLong(Layout.PARTY_AMOUNT);
         }
@@ -253,19 +296,14 @@ public final class OrderCommand extends Request<Outcome> {
         }
     }
 
-    private OrderCommand put(final String name, final int offset, final long value, final long least) {
-        with(name).putLong(offset, Layout.inRange(name, value, least, Long.MAX_VALUE));
+    private OrderCommand flag(final int flag) {
+        flags |= (short) flag;
         return this;
     }
 
-    private OrderCommand flag(final String name, final int flag) {
-        with(name).putShort(Layout.FLAGS, (short) (frame.getShort(Layout.FLAGS) | flag));
-        return this;
-    }
-
-    /** The frame, if the operation has a member. */
-    private ByteBuffer with(final String name) {
-        operation.require(name);
-        return frame;
+    private void require(final Member member) {
+        if (!member.isOf(operation)) {
+            throw new IllegalArgumentException(member.text + ": is not a member of " + operation.text);
+        }
     }
 }

@@ -41,15 +41,20 @@ public final class Outcome {
     private final Reason reason;
     private final String text;
     private final int leg;
-    private final ByteBuffer frame;
+    /** Result frame. Most callers ask only for the status, so it gets a buffer only when it is read. */
+    private final byte[] result;
     private final Legs legs;
 
     private Outcome(final Status status, final Reason reason, final String text, final int leg, final ByteBuffer frame, final Legs legs) {
+        this(status, reason, text, leg, frame.array(), legs);
+    }
+
+    private Outcome(final Status status, final Reason reason, final String text, final int leg, final byte[] result, final Legs legs) {
         this.status = status;
         this.reason = reason;
         this.text = text;
         this.leg = leg;
-        this.frame = frame;
+        this.result = result;
         this.legs = legs;
     }
 
@@ -58,19 +63,19 @@ public final class Outcome {
     }
 
     static Outcome missing(final UUID id, final boolean isUnknown, final String why) {
-        final ByteBuffer frame = Layout.putId(ByteBuffer.allocate(Layout.RESULT_BYTES), Layout.RESULT_ID_LO, id);
+        final ByteBuffer frame = Layout.putId(Layout.wrap(new byte[Layout.RESULT_BYTES]), Layout.RESULT_ID_LO, id);
         return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, frame, Legs.NONE);
     }
 
     /** Success of an order that has taken several commands. */
     static Outcome succeeded(final Reason reason, final UUID id) {
-        final ByteBuffer frame = Layout.putId(ByteBuffer.allocate(Layout.RESULT_BYTES), Layout.RESULT_ID_LO, id);
+        final ByteBuffer frame = Layout.putId(Layout.wrap(new byte[Layout.RESULT_BYTES]), Layout.RESULT_ID_LO, id);
         return new Outcome(Status.SUCCEEDED, reason, reason.text(), 0, frame, Legs.NONE);
     }
 
     /** Decline of an order that follows from the records. */
     static Outcome declined(final Reason reason, final long amount, final long available) {
-        final ByteBuffer frame = ByteBuffer.allocate(Layout.RESULT_BYTES).putChar(Layout.TEMPLATE, (char) Layout.OF_DECLINE_RESULT)
+        final ByteBuffer frame = Layout.wrap(new byte[Layout.RESULT_BYTES]).putChar(Layout.TEMPLATE, (char) Layout.OF_DECLINE_RESULT)
             .putLong(Layout.RESULT_AMOUNT, amount).putLong(Layout.DECLINE_AVAILABLE, available);
         return new Outcome(Status.DECLINED, reason, reason.text(), 0, frame, Legs.NONE);
     }
@@ -94,11 +99,12 @@ public final class Outcome {
     }
 
     /** Reads the result of a call on an order. The ledger remembers a decline only if the call has attempts. */
-    static Outcome ofOrder(final ByteBuffer frame, final boolean wasLost, final boolean hasAttempts) {
-        final Reason code = Reason.ofNumber(frame.getChar(Layout.RESULT_CODE));
+    static Outcome ofOrder(final Answer answer, final int index, final boolean wasLost, final boolean hasAttempts) {
+        final Reason code = Reason.ofNumber(answer.code(index));
         if (code == Reason.OK || code == Reason.EXISTS) {
-            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, frame, Legs.NONE);
+            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, answer.frameBytes(index), Legs.NONE);
         }
+        final ByteBuffer frame = answer.frame(index);
         if (code.text().startsWith("exists_") || code == Reason.ORDER_NEEDS_IDS
             || code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED) {
             return new Outcome(Status.UNKNOWN, code, code.text() + ": another call with this number may have moved money; read the order",
@@ -172,7 +178,7 @@ public final class Outcome {
 
     /** Order as it is after an {@link OrderCommand}, also a repeated or declined one; null = the ledger has shown none. */
     public OrderRecord order() {
-        return hasOrder() ? new OrderRecord(frame, Collections.emptyList()) : null;
+        return hasOrder() ? new OrderRecord(frame(), Collections.emptyList()) : null;
     }
 
     /** Number of the leg that caused a decline, from 1; 0 = none, or the command has no legs. */
@@ -187,7 +193,7 @@ public final class Outcome {
 
     /** Whether the ledger has answered a {@link Command#dryRun}. The status then says what would happen; no money has moved. */
     public boolean isDryRun() {
-        return (frame.get(Layout.RESULT_MARKS) & Layout.WAS_DRY) != 0;
+        return (frame().get(Layout.RESULT_MARKS) & Layout.WAS_DRY) != 0;
     }
 
     /**
@@ -195,50 +201,50 @@ public final class Outcome {
      * it has that of its first posting, or all zeros.
      */
     public UUID id() {
-        return Layout.id(frame, Layout.RESULT_ID_LO);
+        return Layout.id(frame(), Layout.RESULT_ID_LO);
     }
 
     /** Permanent number of the command in the ledger, from 1; 0 = the ledger has not answered. */
     public long sequence() {
-        return frame.getLong(Layout.RESULT_SEQUENCE);
+        return frame().getLong(Layout.RESULT_SEQUENCE);
     }
 
     /** Time of the command in the ledger, in nanoseconds since 1970; 0 = the ledger has not answered. */
     public long timestampNs() {
-        return frame.getLong(Layout.RESULT_TIMESTAMP);
+        return frame().getLong(Layout.RESULT_TIMESTAMP);
     }
 
     /** Amount that has moved or was declined, in the smallest unit; of a payment, that of one leg. */
     public long amount() {
-        return frame.getLong(hasOrder() ? Layout.ORDER_STEP_AMOUNT : Layout.RESULT_AMOUNT);
+        return frame().getLong(hasOrder() ? Layout.ORDER_STEP_AMOUNT : Layout.RESULT_AMOUNT);
     }
 
     /** Most that would have been accepted, if the amount was the reason of a decline; otherwise 0. */
     public long available() {
-        if (hasOrder() && frame.getLong(Layout.ORDER_AVAILABLE) != Long.MIN_VALUE) {
-            return frame.getLong(Layout.ORDER_AVAILABLE);
+        if (hasOrder() && frame().getLong(Layout.ORDER_AVAILABLE) != Long.MIN_VALUE) {
+            return frame().getLong(Layout.ORDER_AVAILABLE);
         }
-        return hasFigures() ? frame.getLong(Layout.DECLINE_AVAILABLE) : 0;
+        return hasFigures() ? frame().getLong(Layout.DECLINE_AVAILABLE) : 0;
     }
 
     /** Limit behind {@link #available()}; 0 = none. */
     public long limit() {
-        return hasFigures() ? frame.getLong(Layout.DECLINE_RULE_LIMIT) : 0;
+        return hasFigures() ? frame().getLong(Layout.DECLINE_RULE_LIMIT) : 0;
     }
 
     /** Balances of the debit account after the command; null = it has changed none in this call. */
     public Balances debitAccount() {
-        return (frame.get(Layout.RESULT_MARKS) & Layout.HAS_BALANCES) == 0 ? null : new Balances(frame, 72);
+        return (frame().get(Layout.RESULT_MARKS) & Layout.HAS_BALANCES) == 0 ? null : new Balances(frame(), 72);
     }
 
     /** Balances of the credit account, as in {@link #debitAccount()}. */
     public Balances creditAccount() {
-        return (frame.get(Layout.RESULT_MARKS) & Layout.HAS_BALANCES) == 0 ? null : new Balances(frame, 120);
+        return (frame().get(Layout.RESULT_MARKS) & Layout.HAS_BALANCES) == 0 ? null : new Balances(frame(), 120);
     }
 
     /** Object that a reversal has found: {@code hold}, {@code posting}, or {@code tombstone} for none. Empty for other commands. */
     public String reversed() {
-        return status == Status.SUCCEEDED && !hasOrder() ? UNDONE[frame.get(152)] : "";
+        return status == Status.SUCCEEDED && !hasOrder() ? UNDONE[frame().get(152)] : "";
     }
 
     /** The decline of a dry run, as that of the order that it has judged. */
@@ -248,15 +254,19 @@ public final class Outcome {
 
     /** Whether the id was burnt before this command came. */
     boolean wasDeclinedBefore() {
-        return frame.getChar(Layout.RESULT_CODE) == Reason.ID_ALREADY_FAILED.number();
+        return frame().getChar(Layout.RESULT_CODE) == Reason.ID_ALREADY_FAILED.number();
+    }
+
+    private ByteBuffer frame() {
+        return Layout.wrap(result);
     }
 
     private boolean hasOrder() {
-        return frame.getChar(Layout.TEMPLATE) == Layout.OF_ORDER_RESULT;
+        return frame().getChar(Layout.TEMPLATE) == Layout.OF_ORDER_RESULT;
     }
 
     private boolean hasFigures() {
-        return frame.getChar(Layout.TEMPLATE) == Layout.OF_DECLINE_RESULT;
+        return frame().getChar(Layout.TEMPLATE) == Layout.OF_DECLINE_RESULT;
     }
 
     @Override

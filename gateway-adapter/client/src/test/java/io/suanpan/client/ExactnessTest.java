@@ -7,6 +7,7 @@ import io.suanpan.client.link.Call;
 import io.suanpan.client.wire.Layout;
 import io.suanpan.client.wire.Message;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,21 @@ class ExactnessTest {
         assertThrows(IllegalArgumentException.class, () -> Command.pay(text));
         assertThrows(IllegalArgumentException.class, () -> Rule.read(text, 0));
         assertThrows(IllegalArgumentException.class, () -> Subject.account(1).setOwner(text));
+        assertThrows(IllegalArgumentException.class, () -> OrderCommand.cancel(text));
+        assertThrows(IllegalArgumentException.class, () -> OrderCommand.refund("1", text));
+        assertThrows(IllegalArgumentException.class, () -> OrderCommand.cancel("1").scope(text));
+    }
+
+    /** Each text has 32 bytes, which is the most for a scope. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0123456789 abcdefghijklmnopqrst~", "shop-茶馆茶馆茶馆茶馆茶", "éééééééééééééé😀"})
+    void shouldSendTheTextsOfAnOrderInUtf8(final String text) {
+        final ByteBuffer sent = ByteBuffer.wrap(OrderCommand.refund(text, text + 1).scope(text).encode(-1).bytes(1, true));
+        final int number = Message.HEADER_BYTES + Layout.COMMAND_BYTES + Layout.REFERENCE_TEXT;
+        assertEquals(text, Layout.text(sent, Message.HEADER_BYTES + Layout.CALL_SCOPE, Layout.SCOPE_BYTES + 1));
+        assertEquals(text, Layout.text(sent, number, Layout.REFERENCE_BYTES));
+        assertEquals(text + 1, Layout.text(sent, number + Layout.COMMAND_BYTES, Layout.REFERENCE_BYTES));
+        assertThrows(IllegalArgumentException.class, () -> OrderCommand.cancel("1").scope(text + 1));
     }
 
     @Test
@@ -35,6 +51,8 @@ class ExactnessTest {
         assertThrows(IllegalArgumentException.class, () -> Payment.of(Command.transfer().attempt(2)));
         assertThrows(IllegalArgumentException.class, () -> Command.setRule("r", Fee.to(1, 2).shareOf(1)));
         assertThrows(IllegalArgumentException.class, () -> Command.setRule("r", Fee.to(1, 2), Fee.from(5)));
+        assertEquals("fee: is not a member of pay_order",
+            assertThrows(IllegalArgumentException.class, () -> OrderCommand.pay("1", 1, 2, 3).fee(4, 5)).getMessage());
         final Command leg = Command.transfer();
         final Payment payment = Payment.of(leg).id(1);
         leg.reference("ORDER-1");

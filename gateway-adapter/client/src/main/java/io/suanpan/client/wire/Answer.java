@@ -1,7 +1,6 @@
 package io.suanpan.client.wire;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +90,11 @@ public final class Answer {
 
     /** Copy of a result frame. */
     public ByteBuffer frame(final int index) {
+        return Layout.wrap(frameBytes(index));
+    }
+
+    /** The same, without a buffer around it. */
+    public byte[] frameBytes(final int index) {
         return copy(result(index), Layout.RESULT_BYTES);
     }
 
@@ -100,7 +104,7 @@ public final class Answer {
         final List<String> references = references();
         final List<T> rows = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            rows.add(toRow.apply(copy(row(i), Layout.ROW_BYTES), references.get(1 + i)));
+            rows.add(toRow.apply(Layout.wrap(copy(row(i), Layout.ROW_BYTES)), references.get(1 + i)));
         }
         return rows;
     }
@@ -111,7 +115,7 @@ public final class Answer {
         final int first = (int) bytes.getLong(result(index) + Layout.ROW_POSITION);
         final List<T> rows = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            rows.add(toRow.apply(copy(row(first + i), Layout.ROW_BYTES), null));
+            rows.add(toRow.apply(Layout.wrap(copy(row(first + i), Layout.ROW_BYTES)), null));
         }
         return rows;
     }
@@ -121,7 +125,7 @@ public final class Answer {
         final int frame = result(index);
         final int count = rows(index);
         final int first = bytes.getInt(frame + (bytes.getChar(frame + Layout.TEMPLATE) == Layout.OF_TRANSFER_RESULT ? 168 : 156));
-        return count == 0 ? null : copy(row(first), count * Layout.ROW_BYTES).array();
+        return count == 0 ? null : copy(row(first), count * Layout.ROW_BYTES);
     }
 
     public boolean omitsLegs(final int index) {
@@ -147,14 +151,14 @@ public final class Answer {
     }
 
     private String text(final int offset, final int size) {
-        return new String(copy(offset, size).array(), StandardCharsets.UTF_8);
+        return new String(copy(offset, size), StandardCharsets.UTF_8);
     }
 
-    private ByteBuffer copy(final int offset, final int size) {
+    private byte[] copy(final int offset, final int size) {
         final byte[] copy = new byte[size];
         final int position = bytes.position();
         bytes.position(offset);
         bytes.get(copy).position(position);
-        return ByteBuffer.wrap(copy).order(ByteOrder.LITTLE_ENDIAN);
+        return copy;
     }
 }

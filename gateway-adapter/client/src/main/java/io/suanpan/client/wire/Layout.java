@@ -1,6 +1,7 @@
 package io.suanpan.client.wire;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.UUID;
@@ -153,12 +154,18 @@ public final class Layout {
     // End of the generated part
 
     public static final int RULE_KEY_LO = TIMEOUT_S;
+    static final char LAST_ASCII = 0x7F;
 
     private Layout() {}
 
     /** Constant with a number from 1. The last one stands for all that this client does not know. */
     public static <T> T numbered(final T[] constants, final int number) {
         return constants[(number > 0 && number < constants.length ? number : constants.length) - 1];
+    }
+
+    /** View on bytes in the byte order of the protocol. */
+    public static ByteBuffer wrap(final byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Id whose low half is at an offset, with the high half behind it. */
@@ -185,13 +192,28 @@ public final class Layout {
         return bytes.put(text);
     }
 
-    /** Refuses a text that would arrive as another: UTF-8 has no bytes for half a surrogate pair, and a zero ends a text. */
+    /** Bytes of a text that {@link #requireText} accepts. */
     public static byte[] utf8(final String name, final String text, final int least, final int most) {
-        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length < least || bytes.length > most || hasForbidden(text)) {
+        requireText(name, text, least, most);
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Refuses a text that would arrive as another: UTF-8 has no bytes for half a surrogate pair, and a zero ends a text. */
+    public static void requireText(final String name, final String text, final int least, final int most) {
+        final boolean isPlain = isPrintableAscii(text);
+        final int bytes = isPlain ? text.length() : text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes < least || bytes > most || (!isPlain && hasForbidden(text))) {
             throw new IllegalArgumentException(name + ": must be " + least + " to " + most + " bytes of UTF-8 without control characters");
         }
-        return bytes;
+    }
+
+    private static boolean isPrintableAscii(final String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) >= LAST_ASCII) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether a text has a control character, or half a surrogate pair. */

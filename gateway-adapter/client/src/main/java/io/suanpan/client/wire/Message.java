@@ -2,6 +2,7 @@ package io.suanpan.client.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /** Bytes of one request. It can be sent more than once. */
@@ -48,6 +49,31 @@ public final class Message {
         return put(count++, frame);
     }
 
+    /** Appends a command frame whose fields are all 0, and returns its offset in {@link #frames}. */
+    public int add(final Operation operation) {
+        final int offset = start + count++ * Layout.COMMAND_BYTES;
+        operation.begin(bytes, offset);
+        return offset;
+    }
+
+    public ByteBuffer frames() {
+        return bytes;
+    }
+
+    /** Sets a text that {@link Layout#requireText} has accepted. */
+    public void text(final int offset, final String text) {
+        final byte[] to = bytes.array();
+        for (int i = 0; i < text.length(); i++) {
+            final char c = text.charAt(i);
+            if (c > Layout.LAST_ASCII) {
+                final byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+                System.arraycopy(utf8, 0, to, offset, utf8.length);
+                return;
+            }
+            to[offset + i] = (byte) c;
+        }
+    }
+
     private int put(final int index, final ByteBuffer frame) {
         final int offset = start + index * Layout.COMMAND_BYTES;
         System.arraycopy(frame.array(), frame.arrayOffset(), bytes.array(), offset, Layout.COMMAND_BYTES);
@@ -78,7 +104,7 @@ public final class Message {
         if (text == null) {
             return;
         }
-        attach(REFERENCE, text, commands);
+        System.arraycopy(text, 0, bytes.array(), attach(REFERENCE, commands) + Layout.REFERENCE_TEXT, text.length);
         for (int i = 1; i <= commands; i++) {
             addFlags(start + (count - i) * Layout.COMMAND_BYTES, HAS_REFERENCE);
         }
@@ -86,14 +112,20 @@ public final class Message {
 
     /** Adds a frame behind all commands. It belongs to the first of the last commands. Returns its offset. */
     public int attach(final ByteBuffer frame, final int commands) {
-        final int offset = put(attached, frame);
-        bytes.putShort(offset + Layout.FLAGS, (short) ((attached++ - (count - commands)) << 1));
-        return offset;
+        return link(put(attached, frame), commands);
     }
 
-    /** The same for a frame that gets a text. */
-    public void attach(final ByteBuffer frame, final byte[] text, final int commands) {
-        System.arraycopy(text, 0, bytes.array(), attach(frame, commands) + Layout.REFERENCE_TEXT, text.length);
+    /** Gives the last command an extension with a text, as for {@link #text}. */
+    public void attach(final int template, final String text) {
+        final int offset = start + attached * Layout.COMMAND_BYTES;
+        Operation.REFERENCE.begin(bytes, offset).putChar(offset + Layout.TEMPLATE, (char) template);
+        text(link(offset, 1) + Layout.REFERENCE_TEXT, text);
+    }
+
+    /** Gives the next frame behind the commands the distance to its command. */
+    private int link(final int offset, final int commands) {
+        bytes.putShort(offset + Layout.FLAGS, (short) ((attached++ - (count - commands)) << 1));
+        return offset;
     }
 
     /** Whether references are the only option. A node without options can answer the rest of such a request. */

@@ -1,7 +1,6 @@
 package io.suanpan.client.wire;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Locale;
@@ -73,16 +72,13 @@ public enum Operation {
         return "";
     }
 
-    /** Whether a call on an order has a member. */
-    public boolean has(final String member) {
-        return members.contains(member);
+    /** Set of the calls on orders that have a member, for {@link #isIn}. */
+    public static long having(final String member) {
+        return Arrays.stream(values()).filter(each -> each.members.contains(member)).mapToLong(each -> 1L << each.ordinal()).sum();
     }
 
-    /** Refuses a member that the operation does not have. */
-    public void require(final String member) {
-        if (!has(member)) {
-            throw new IllegalArgumentException(member + ": is not a member of " + text);
-        }
+    public boolean isIn(final long set) {
+        return (set >>> ordinal() & 1) != 0;
     }
 
     /** Creates an extension whose fields are all 0. */
@@ -92,7 +88,12 @@ public enum Operation {
 
     /** Creates a frame whose fields are all 0. */
     public ByteBuffer frame() {
-        return ByteBuffer.allocate(Layout.COMMAND_BYTES).order(ByteOrder.LITTLE_ENDIAN)
-            .putInt((Layout.COMMAND_BYTES - Long.BYTES) | template << 16).putInt(SCHEMA | VERSION << 16).put((byte) number);
+        return begin(Layout.wrap(new byte[Layout.COMMAND_BYTES]), 0);
+    }
+
+    /** Writes the header of a frame. */
+    ByteBuffer begin(final ByteBuffer bytes, final int offset) {
+        return bytes.putInt(offset, (Layout.COMMAND_BYTES - Long.BYTES) | template << 16)
+            .putInt(offset + Integer.BYTES, SCHEMA | VERSION << 16).put(offset + Long.BYTES, (byte) number);
     }
 }
