@@ -1,13 +1,16 @@
 package io.suanpan.node;
 
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Random scripts for {@code exec} with the orders of version 3 of the rules. Each number comes in several forms and attempts. */
+/** Random scripts for {@code exec} with the orders of a version of the rules. Each number comes in several forms and attempts. */
 final class OrderScript {
     private static final int ACCOUNTS = 6;
     private static final long START_NS = 1_700_000_000_000_000_000L;
@@ -15,11 +18,21 @@ final class OrderScript {
     private static final Pattern MADE = Pattern.compile("\"op\":\"(?:pay|entry|hold|transfer|capture)\",\"id\":(\"[^\"]+\")[^{]*\"ok\"");
 
     private final SplittableRandom random;
+    private final boolean hasCalls;
     private final List<String> sent = new ArrayList<>();
     private final List<String> made = new ArrayList<>(List.of("1"));
+    /** Number of the newest order that only calls name. */
+    private int sales;
 
-    OrderScript(final long seed) {
+    OrderScript(final long seed, final RulesVersion rules) {
         random = new SplittableRandom(seed);
+        hasCalls = rules.has(RuleChange.ORDER_CALLS);
+    }
+
+    /** Operations that succeed now and then. */
+    List<String> operations() {
+        return List.of(("pay entry capture release refund reverse"
+            + (hasCalls ? " pay_order capture_order refund_order cancel_order dispute_order close_dispute" : "")).split(" "));
     }
 
     /** Draws a script. Its commands can name the payments in the answers to the script before it. */
@@ -30,8 +43,46 @@ final class OrderScript {
             final String command = sent.size() < ACCOUNTS ? opening(sent.size() + 1) : command();
             sent.add(command);
             script.append("{'op':'clock','at_ns':").append(START_NS + sent.size() * STEP_NS).append("}\n{").append(command).append("}\n");
+            if (hasCalls && sent.size() > ACCOUNTS && random.nextInt(8) == 0) {
+                script.append(calls(random.nextInt(1, 16))).append('\n');
+            }
         }
         return script.toString().replace('\'', '"');
+    }
+
+    /** Draws a batch of calls on orders. Half of them pay new orders. */
+    String calls(final int count) {
+        return Stream.generate(() -> '{' + call().replace('\'', '"') + '}').limit(count).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private String call() {
+        if (random.nextBoolean()) {
+            return "'op':'pay_order'," + name("number", ++sales) + sale(sales);
+        }
+        final int recent = Math.max(0, sales - random.nextInt(12));
+        final String step = name("order_number", recent) + ",'number':'" + random.nextInt(2) + "'";
+        return switch (random.nextInt(12)) {
+            case 0, 1 -> "'op':'pay_order'," + name("number", recent) + sale(recent) + any("", ",'attempt':2");
+            case 2 -> "'op':'pay_order','number':'订单-" + (sent.size() / 4 + random.nextInt(3)) + "'" + sale(recent);
+            case 3, 4, 5 -> "'op':'refund_order'," + step + any("", ",'amount':333") + any("", "", ",'fees':'none'");
+            case 6, 7 -> "'op':'capture_order'," + step + any("", ",'amount':500") + any("", ",'final':false");
+            case 8 -> "'op':'dispute_order'," + step + any("", ",'amount':70,'fee':5");
+            case 9 -> "'op':'close_dispute'," + step + ",'outcome':'" + any("won", "lost") + "'";
+            case 10 -> "'op':'cancel_order'," + name("number", recent);
+            default -> "'op':'lookup_order'," + name("number", recent);
+        };
+    }
+
+    private static String name(final String member, final int sale) {
+        return "'" + member + "':'单-" + sale + "'" + List.of("", ",'scope':'shop-a'", ",'scope':'茶馆'").get(sale % 3);
+    }
+
+    /** The members follow from the number, so that an order can come again exactly. */
+    private static String sale(final int number) {
+        final SplittableRandom own = new SplittableRandom(number);
+        return ",'payer':" + (own.nextInt(4) == 0 ? own.nextInt(2, ACCOUNTS + 1) : 1) + ",'payee':" + own.nextInt(3, ACCOUNTS + 1)
+            + ",'amount':" + own.nextInt(20_000) + (own.nextInt(8) == 0 ? "" : ",'rule':'standard'")
+            + List.of(",'capture':false", ",'metadata':{'cart':'茶'}", ",'code':5", "", "", "", "", "").get(own.nextInt(8));
     }
 
     private static String opening(final int id) {
@@ -72,7 +123,11 @@ final class OrderScript {
     private String rule() {
         return "'op':'set_rule','rule':'standard','fees':[{'credit_account_id':2,'code':2,'min':1,'max':300,'rate_ppm':"
             + random.nextInt(30_000) + ",'rounding':'" + any("down", "up", "half_up", "half_even")
-            + "','bands':[{'from':15000,'fixed':30}]},{'credit_account_id':1,'code':3,'rate_ppm':500000,'of':1}]";
+            + "','bands':[{'from':15000,'fixed':30}]},{'credit_account_id':" + (hasCalls ? any("1", "5") : "1")
+            + ",'code':3,'rate_ppm':500000,'of':1}"
+            + (hasCalls ? any("", ",{'credit_account_id':2,'code':4,'fixed':7,'on_top':true}",
+                ",{'credit_account_id':6,'code':4,'rate_ppm':900,'covered_by':2,'kept':" + random.nextBoolean() + '}') : "")
+            + ']';
     }
 
     private int account() {

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,9 +34,14 @@ class ReleasedCampaignTest {
     private Path home;
     private ReleasedData data;
 
-    @Test
-    void shouldFinishAMigrationThatWasKilledAtEachStep() throws Exception {
-        data = ReleasedData.unpack(ReleasedData.FORMAT_1, "standalone", home);
+    static List<Release> formatOne() {
+        return Release.inTurn(format -> format == 1);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("formatOne")
+    void shouldFinishAMigrationThatWasKilledAtEachStep(final Release release) throws Exception {
+        data = ReleasedData.unpack(release.commit(), "standalone", home);
         final Map<Path, Long> before = data.checksums("crashed");
         final String command = MIGRATE + "--data @crashed --to @new";
         for (final String step : List.of("space", "start", "replayed", "history")) {
@@ -65,9 +69,10 @@ class ReleasedCampaignTest {
         IoUtil.delete(new File("/dev/shm/suanpan-seed-" + process.pid()), true);
     }
 
-    @Test
-    void shouldMigrateAClusterFromItsNewestMember() throws Exception {
-        data = ReleasedData.unpack(ReleasedData.FORMAT_1, "cluster", home);
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("formatOne")
+    void shouldMigrateAClusterFromItsNewestMember(final Release release) throws Exception {
+        data = ReleasedData.unpack(release.commit(), "cluster", home);
         for (final String directory : List.of("member-0", "standby", "backup")) {
             assertTrue(data.run(1, "cluster seed --to @seeded --from @" + directory).contains("suanpan migrate"), directory);
         }
@@ -88,9 +93,10 @@ class ReleasedCampaignTest {
     }
 
     /** A backup has only the log, and a standby's journal can be behind it. Both give the state of a member. */
-    @Test
-    void shouldMigrateABackupAndAStandby() throws Exception {
-        data = ReleasedData.unpack(ReleasedData.FORMAT_1, "cluster", home);
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("formatOne")
+    void shouldMigrateABackupAndAStandby(final Release release) throws Exception {
+        data = ReleasedData.unpack(release.commit(), "cluster", home);
         final String state = state(data.run(0, MIGRATE + "--data @member-0 --to @from-member"));
         assertEquals(state, state(data.run(0, MIGRATE + "--data @backup --to @from-backup")));
         assertEquals(state, state(data.run(0, MIGRATE + "--data @standby --to @from-standby")));
@@ -109,7 +115,7 @@ class ReleasedCampaignTest {
     }
 
     @ParameterizedTest
-    @MethodSource(Release.WITHOUT_MIGRATION)
+    @MethodSource(Release.IN_TURN)
     void shouldStartAClusterAsItIs(final Release release) throws Exception {
         data = ReleasedData.unpack(release.commit(), "cluster", home);
         data.run(0, "cluster seed --config @suanpan.conf --from @standby --to @seeded");

@@ -17,7 +17,6 @@ import io.suanpan.engine.stream.CommandStream;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.node.Program.Ended;
 import io.suanpan.node.damage.DataDirectory;
-import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.text.CommandWriter;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
@@ -29,7 +28,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,7 +45,7 @@ class ReleasedRulesTest {
     private Path home;
 
     @ParameterizedTest
-    @MethodSource(Release.WITHOUT_MIGRATION)
+    @MethodSource(Release.IN_TURN)
     void shouldAnswerAsTheReleaseDoesAndLetItComeBackUntilTheSwitch(final Release release) throws IOException, InterruptedException {
         final Build old = Build.released(release.commit());
         final CommandStream stream = new CommandStream(Seeds.next(ReleasedRulesTest.class));
@@ -62,53 +60,65 @@ class ReleasedRulesTest {
     @ParameterizedTest
     @MethodSource("withOrders")
     void shouldAnswerOrdersAsTheReleaseDoes(final Release release) throws IOException, InterruptedException {
-        final OrderScript orders = new OrderScript(Seeds.next(ReleasedRulesTest.class));
+        final OrderScript orders = new OrderScript(Seeds.next(ReleasedRulesTest.class), RulesVersion.of(release.format()));
         ServingNode.settings(home);
-        final String last = takeTurns(Build.released(release.commit()), answers -> orders.next(COMMANDS_A_TURN / 2, answers));
-        for (final String operation : List.of("pay", "entry", "capture", "release", "refund", "reverse")) {
-            assertTrue(Pattern.compile("\"op\":\"" + operation + "\"[^{]*\"ok\"").matcher(last).find(), "no " + operation + " succeeds");
+        final String all = takeTurns(Build.released(release.commit()), answers -> orders.next(COMMANDS_A_TURN / 2, answers));
+        for (final String operation : orders.operations()) {
+            assertTrue(Pattern.compile("\"op\":\"" + operation + "\"[^{]*\"ok\"").matcher(all).find(), "no " + operation + " succeeds");
         }
     }
 
-    static Stream<Release> withOrders() {
-        return Release.all().stream().filter(release -> RulesVersion.of(release.format()).has(RuleChange.ORDERS));
+    static List<Release> withOrders() {
+        return Release.inTurn(format -> RulesVersion.of(format).has(RuleChange.ORDERS));
     }
 
-    /** Makes each script from the answers to the one before it. Returns the last answers. */
+    static List<Release> formatTwo() {
+        return Release.inTurn(format -> format == 2);
+    }
+
+    /** Makes each script from the answers to the one before it. The release then runs all scripts alone. Returns all answers. */
     private String takeTurns(final Build old, final UnaryOperator<String> scripts) throws IOException {
+        final StringBuilder sent = new StringBuilder();
+        final StringBuilder answered = new StringBuilder();
         String answers = "";
         for (final Build turn : List.of(old, Build.THIS, old, Build.THIS)) {
-            final String script = Files.writeString(home.resolve("script"), scripts.apply(answers)).toString();
-            final Ended expected = run(old, "exec", "alone", script);
-            final Ended actual = run(turn, "exec", "shared", script);
-            assertEquals(List.of(0, 0), List.of(expected.exitCode(), actual.exitCode()), expected.err() + actual.err());
-            answers = expected.out();
-            assertIterableEquals(answers.lines().toList(), actual.out().lines().toList());
+            final String script = scripts.apply(answers);
+            answers = answers(turn, "shared", script);
+            sent.append(script);
+            answered.append(answers);
             if (turn.equals(Build.THIS)) {
-                assertEquals(0, run(turn, "snapshot", "shared").exitCode());
+                assertEquals(0, ask("snapshot", "shared").exitCode());
             }
         }
-        return answers;
+        assertIterableEquals(answers(old, "alone", sent.toString()).lines().toList(), answered.toString().lines().toList());
+        return answered.toString();
+    }
+
+    private String answers(final Build build, final String data, final String script) throws IOException {
+        final Ended ended = run(build, "exec", data, "--durability=process", Files.writeString(home.resolve("script"), script).toString());
+        assertEquals(0, ended.exitCode(), ended.err());
+        return ended.out();
     }
 
     private void requireRefusalAfterTheSwitch(final Build old) throws IOException {
-        assertEquals(0, run(Build.THIS, "upgrade", "shared").exitCode());
+        assertEquals(0, ask("upgrade", "shared").exitCode());
         final String read = Files.writeString(home.resolve("script"), "{\"op\":\"trial_balance\"}\n").toString();
         final Ended refused = run(old, "exec", "shared", read);
         assertNotEquals(0, refused.exitCode(), refused.out());
         assertEquals("", refused.out());
-        assertTrue(run(Build.THIS, "upgrade", "shared").out().contains("unchanged"), "the refusal has left the switch in place");
+        assertTrue(ask("upgrade", "shared").out().contains("unchanged"), "the refusal has left the switch in place");
     }
 
     /** The release of format 2 would take the newest snapshot for damaged, and write the history again from an older state. */
-    @Test
-    void shouldKeepTheReleaseAwayFromTheHistoryAfterTheSwitch() throws IOException, InterruptedException {
-        final Build old = Build.released(ReleasedData.FORMAT_2);
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("formatTwo")
+    void shouldKeepTheReleaseAwayFromTheHistoryAfterTheSwitch(final Release release) throws IOException, InterruptedException {
+        final Build old = Build.released(release.commit());
         ServingNode.settings(home);
         final Path script = Files.writeString(home.resolve("script"),
             (NightShift.ACCOUNTS + "\n" + NightShift.payment(1)).replace('\'', '"'));
         assertEquals(0, run(old, "exec", "data", script.toString()).exitCode());
-        assertEquals(0, run(Build.THIS, "upgrade", "data").exitCode());
+        assertEquals(0, ask("upgrade", "data").exitCode());
         Files.writeString(script, NightShift.payment(2).replace('\'', '"'));
         assertEquals(0, run(Build.THIS, "exec", "data", script.toString()).exitCode());
         final Ended refused = run(old, "exec", "data", script.toString());
@@ -135,6 +145,11 @@ class ReleasedRulesTest {
 
     private static boolean hasText(final Command command) {
         return !command.operation().isOfNodes() && command.bookDate() >= 0 && command.bookDate() <= LAST_DATE;
+    }
+
+    /** Runs a verb of this build without the start of a JVM. */
+    private Ended ask(final String verb, final String data) {
+        return Program.ask(verb, "--data", home.resolve(data).toString(), "--config", home.resolve("suanpan.conf").toString());
     }
 
     private Ended run(final Build build, final String verb, final String data, final String... more) throws IOException {

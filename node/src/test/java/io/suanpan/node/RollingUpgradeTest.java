@@ -13,7 +13,6 @@ import io.suanpan.engine.process.Release;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.Program.Ended;
-import io.suanpan.node.golden.ReleasedData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upgrade of a cluster that a release has begun, while the three clients of that release pay. */
 @Tag(Campaign.LONG)
@@ -45,9 +47,12 @@ class RollingUpgradeTest {
     private Build old;
     private MixedCluster cluster;
 
+    static List<Release> formatTwo() {
+        return Release.inTurn(format -> format == 2);
+    }
+
     @BeforeEach
-    void prepare() throws IOException, InterruptedException {
-        old = Build.released(ReleasedData.FORMAT_2);
+    void prepare() {
         cluster = new MixedCluster(home);
     }
 
@@ -57,8 +62,10 @@ class RollingUpgradeTest {
         cluster.close();
     }
 
-    @Test
-    void shouldUpgradeMemberByMemberUnderLoad() throws IOException {
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("formatTwo")
+    void shouldUpgradeMemberByMemberUnderLoad(final Release release) throws IOException, InterruptedException {
+        old = Build.released(release.commit());
         startOldCluster();
         assertTrue(upgrade(0).complaint().contains("runs an older build"));
 
@@ -97,12 +104,16 @@ class RollingUpgradeTest {
         old = Build.released(Release.last().commit());
         startOldCluster();
         final int leader = cluster.leader();
+        cluster.post("[{'op':'open_account','id':21,'ledger':156,'code':2},{'op':'open_account','id':22,'ledger':156,'code':3},"
+            + "{'op':'set_rule','rule':'standard','fees':[{'credit_account_id':22,'code':2,'rate_ppm':6000}]}]");
         for (int i = 1; i <= MEMBERS.size(); i++) {
             replace((leader + i) % MEMBERS.size(), Build.THIS);
+            payOrders("round-" + i);
         }
         cluster.snapshot();
         final int follower = (cluster.leader() + 1) % MEMBERS.size();
         replace(follower, old);
+        payOrders("last round");
         if (Release.last().format() < RulesVersion.NEWEST.number()) {
             replace(follower, Build.THIS);
             replace(STANDBY, Build.THIS);
@@ -112,8 +123,10 @@ class RollingUpgradeTest {
         requireEachOrderOnce();
     }
 
-    @Test
-    void shouldBeginANewClusterWithTheNewestRulesAndStopAnOldMember() throws IOException {
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("formatTwo")
+    void shouldBeginANewClusterWithTheNewestRulesAndStopAnOldMember(final Release release) throws IOException, InterruptedException {
+        old = Build.released(release.commit());
         cluster.start(0, Build.THIS);
         cluster.start(1, Build.THIS);
         cluster.awaitReady();
@@ -158,6 +171,17 @@ class RollingUpgradeTest {
     private void replace(final int id, final Build build) throws IOException {
         cluster.restart(id, build);
         awaitPayments();
+    }
+
+    /** Pays a batch of orders with fees, and refunds a part of each. Members compare their digests each second. */
+    private void payOrders(final String scope) {
+        final int orders = 50;
+        for (final String call : List.of("'pay_order','number':'%d','payer':1,'payee':21,'amount':1000,'rule':'standard'",
+            "'refund_order','order_number':'%d','number':'R','amount':500")) {
+            final Map<String, String> answers = cluster.post(IntStream.range(0, orders)
+                .mapToObj(number -> "{'scope':'" + scope + "','op':" + call.formatted(number) + '}').toList().toString());
+            IntStream.range(0, orders).forEach(i -> assertEquals("6", answers.get(i + ".fee"), answers::toString));
+        }
     }
 
     /** Waits until each client has paid again. */

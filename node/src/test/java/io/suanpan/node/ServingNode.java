@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,13 +51,16 @@ final class ServingNode implements AutoCloseable {
 
     /** As {@link #ServingNode(Path, Path)}, with other settings. */
     ServingNode(final Path home, final Path data, final String settings, final String... options) {
+        this(home, data, settings, arguments -> Program.process(List.of(options), arguments));
+    }
+
+    /** As {@link #ServingNode(Path, Path)}, with other settings and any {@link Build}. */
+    ServingNode(final Path home, final Path data, final String settings, final Function<String[], ProcessBuilder> program) {
         try {
             out = Files.createTempFile(home, "serve", ".out");
             err = Files.createTempFile(home, "serve", ".err");
-            process = Program
-                .process(List.of(options), "serve", "--config", Files.writeString(home.resolve("suanpan.conf"), settings).toString(),
-                    "--data",
-                    data.toString(), "--http", "0")
+            final String config = Files.writeString(home.resolve("suanpan.conf"), settings).toString();
+            process = program.apply(new String[] {"serve", "--config", config, "--data", data.toString(), "--http", "0"})
                 .redirectOutput(out.toFile()).redirectError(err.toFile()).start();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

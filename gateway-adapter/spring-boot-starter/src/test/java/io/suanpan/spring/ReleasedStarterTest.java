@@ -13,6 +13,7 @@ import io.suanpan.client.Fee;
 import io.suanpan.client.Order;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.testkit.TestLedger;
 import java.io.IOException;
@@ -36,25 +37,35 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Campaign: the starter of release 0a681893, compiled from its sources, shares a ledger and a latin1 database with this one. The node is
- * first that of the release, then this build. Release 79e2dab6 has no starter.
+ * Campaign: the starter of a release, compiled from its sources, shares a ledger and a database with this one. For 0a681893 the database
+ * has latin1, and the node is first that of the release, then this build. Release 79e2dab6 has no starter.
  */
 @Tag(Campaign.LONG)
 class ReleasedStarterTest {
     @TempDir
     private Path home;
 
-    @Test
-    void shouldRecogniseItsOrdersAndDeliverItsRows() throws Exception {
-        final Path released = released("0a681893");
+    static List<Release> formatTwo() {
+        return Release.inTurn(format -> format == 2);
+    }
+
+    static List<Release> withCrossings() {
+        return Release.inTurn(format -> format >= 3);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("formatTwo")
+    void shouldRecogniseItsOrdersAndDeliverItsRows(final Release release) throws Exception {
+        final Path released = released(release.commit());
         try (NodeProcess old = new NodeProcess(home, "", released, Map.of()); URLClassLoader loader = compile(released);
             HikariDataSource pool = WalletFixture.pool(MariaDb.database("CHARACTER SET latin1") + "&sessionVariables=sql_mode=''");
             Network network = new Network(port(old))) {
@@ -108,21 +119,12 @@ class ReleasedStarterTest {
         }
     }
 
-    @Test
-    void shouldRunBesideTheFirstStarterOnOrders() throws Exception {
-        runBeside("0a681893");
-    }
-
-    @Test
-    void shouldRunBesideTheSecondStarterOnOrders() throws Exception {
-        runBeside("5dd34a37");
-    }
-
-    @Test
+    @ParameterizedTest
+    @MethodSource("withCrossings")
     @SuppressWarnings("unchecked")
-    void shouldCrossAndCancelBesideTheReleasedClient() throws Exception {
+    void shouldCrossAndCancelBesideTheReleasedClient(final Release release) throws Exception {
         try (TestLedger one = TestLedger.open(); TestLedger two = TestLedger.open();
-            URLClassLoader loader = compile(released("5dd34a37"), "client", "client")) {
+            URLClassLoader loader = compile(released(release.commit()), "client", "client")) {
             final List<SuanpanClient> clients = List.of(one.client(), two.client());
             Clusters.create(clients);
             for (final SuanpanClient client : clients) {
@@ -140,7 +142,10 @@ class ReleasedStarterTest {
                 now.apply("C");
                 now.rollBack(now.xid);
                 List.of("A", "B", "C").forEach(number -> assertEquals(Reason.OK, now.clusters.cancel(number, 1).reason()));
-                assertEquals(List.of("exists", "exists_with_different_flags"), List.of(before.apply("A"), before.apply("C")));
+                final boolean knowsCancel = release.format() >= 4;
+                assertEquals(
+                    knowsCancel ? List.of("already_reversed", "already_reversed") : List.of("exists", "exists_with_different_flags"),
+                    List.of(before.apply("A"), before.apply("C")));
             }
             List.of(one, two).forEach(ledger -> List.of(1, 2).forEach(id -> ledger.assertBalance(id, 0)));
             assertTrue(BridgeReport.read(clients).mirrors());
@@ -148,9 +153,11 @@ class ReleasedStarterTest {
     }
 
     /** Each build delivers a row of the other, and sees one that the other has delivered. */
-    private void runBeside(final String commit) throws Exception {
+    @ParameterizedTest
+    @MethodSource(Release.IN_TURN)
+    void shouldRunBesideTheReleasedStarterOnOrders(final Release release) throws Exception {
         try (TestLedger ledger = TestLedger.open();
-            URLClassLoader loader = compile(released(commit));
+            URLClassLoader loader = compile(released(release.commit()));
             HikariDataSource pool = WalletFixture.pool(WalletFixture.h2());
             Network network = new Network(Integer.parseInt(ledger.address().replaceAll(".*:", "")))) {
             @SuppressWarnings("unchecked")

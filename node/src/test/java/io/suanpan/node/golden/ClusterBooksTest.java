@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tools that read the directories of stopped members and standbys. */
 @ParameterizedClass
-@MethodSource(Release.WITHOUT_MIGRATION)
+@MethodSource(Release.IN_TURN)
 class ClusterBooksTest {
     @Parameter
     private Release release;
