@@ -258,12 +258,11 @@ public final class CommandFrame {
     /** Most legs that a command can make, under rules with {@link RuleChange#ORDERS}. */
     public static int mostLegs(final UnsafeBuffer buffer, final int offset) {
         final int operation = operation(buffer, offset);
-        if (Operations.isOnOrder(operation) && !Operation.isRead(operation)) {
-            return operation == Operation.PAY_ORDER.number() && (flags(buffer, offset) & OrderFrames.HAS_PARTIES) == 0 ? 1 + Fee.MAX_FEES
-                : Payment.MAX_LEGS;
+        if (operation == Operation.PAY_ORDER.number()) {
+            return (flags(buffer, offset) & OrderFrames.HAS_PARTIES) == 0 ? 1 + Fee.MAX_FEES : Payment.MAX_LEGS;
         }
         if (operation != Operation.PAY.number() && !Operations.isOnRecord(operation)) {
-            return 1;
+            return Operations.isOnOrder(operation) && !Operation.isRead(operation) ? Payment.MAX_LEGS : 1;
         }
         return namesLegs(buffer, offset) ? Payment.MAX_LEGS : ruleKey(buffer, offset) == 0 ? 1 : 1 + Fee.MAX_FEES;
     }

@@ -29,6 +29,7 @@ public final class ReferenceHasher {
     private static final byte[][] NAMES = new byte[SCOPED + 1][];
     private static final int MOST_PREFIX_BYTES = 16;
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle TEXT_WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int DECIMAL = 10;
 
     static {
@@ -81,17 +82,27 @@ public final class ReferenceHasher {
 
     /** Takes a text that has the form of {@link ReferenceFrames#TEXT}, for the next calculations. */
     void text(final UnsafeBuffer buffer, final int at) {
-        final int length = ReferenceFrames.length(buffer, at, ReferenceFrames.MAX_BYTES);
-        buffer.getBytes(at, lines, MOST_PREFIX_BYTES, length);
-        end = MOST_PREFIX_BYTES + length;
+        end = MOST_PREFIX_BYTES;
+        append(buffer, at, ReferenceFrames.MAX_BYTES);
     }
 
     /** Adds the scope of an order to the text, as a further line. */
     void scope(final UnsafeBuffer buffer, final int at) {
-        final int length = ReferenceFrames.length(buffer, at, OrderFrames.SCOPE_BYTES);
         lines[end++] = '\n';
-        buffer.getBytes(at, lines, end, length);
-        end += length;
+        append(buffer, at, OrderFrames.SCOPE_BYTES);
+    }
+
+    /** Copies whole words, because the texts are short. A frame has a further word behind each text. */
+    private void append(final UnsafeBuffer buffer, final int at, final int most) {
+        int length = 0;
+        int bytes = Long.BYTES;
+        while (bytes == Long.BYTES && length < most) {
+            final long word = buffer.getLong(at + length, ByteOrder.LITTLE_ENDIAN);
+            TEXT_WORDS.set(lines, end + length, word);
+            bytes = ReferenceFrames.length(word);
+            length += bytes;
+        }
+        end += Math.min(length, most);
     }
 
     /** Calculates an id, and compares it with another. */

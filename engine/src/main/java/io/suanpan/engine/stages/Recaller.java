@@ -16,9 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Submits {@linkplain PreparedBatch prepared} batches. Reads the history for batches that may need records which have left memory. Usually the submitting thread does it, so
- * that batches keep their order. If the ledger nevertheless refuses a batch, a thread of the host reads the history
- * and submits the batch again. The client gets only the last answer.
+ * Submits each batch after its {@linkplain PreparedBatch preparation}. The submitting thread prepares it, so that batches keep their order.
+ * If the ledger's guard refuses the batch, a thread of the host prepares and submits it again. The client gets only the last answer.
  *
  * <p>If the history has lost records, it cannot tell whether an old id is new. The ledger then decides with the records
  * that were found, and may refuse the batch: {@link ResultCode#RECALL_NEEDED}.

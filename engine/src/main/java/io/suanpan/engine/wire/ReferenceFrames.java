@@ -64,6 +64,11 @@ public final class ReferenceFrames {
         return length;
     }
 
+    /** Bytes of a little-endian word before its first zero. */
+    public static int length(final long word) {
+        return Long.numberOfTrailingZeros(below(word, 1)) / Byte.SIZE;
+    }
+
     /** Sets the top bit of the lowest byte of a word that is below a limit of at most 128; 0 = no byte is. */
     private static long below(final long word, final int limit) {
         return (word - EACH_BYTE * limit) & ~word & (EACH_BYTE << 7);

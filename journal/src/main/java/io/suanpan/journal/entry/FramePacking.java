@@ -104,14 +104,17 @@ final class FramePacking {
             return -1; // one of the lengths is above 8
         }
         int end = start + Long.BYTES;
-        for (int word = 0; word < CommandFrame.BYTES; word += Long.BYTES) {
-            long value = (long) WORDS.get(frames, frame - CommandFrame.BYTES + word) + (word < TIMESTAMP ? 0 : 1);
-            final int length = (int) (lengths >>> (word / 2)) & 0xF;
-            if (length > 0) {
-                value ^= (long) WORDS.get(packed, end) & (-1L >>> (Long.SIZE - length * Byte.SIZE));
-                end += length;
-            }
-            WORDS.set(frames, frame + word, value);
+        System.arraycopy(frames, frame - CommandFrame.BYTES, frames, frame, CommandFrame.BYTES);
+        countUp(frames, frame + TIMESTAMP);
+        countUp(frames, frame + SEQUENCE);
+        for (long rest = lengths; rest != 0;) {
+            final int shift = Long.numberOfTrailingZeros(rest) & -4;
+            final int length = (int) (rest >>> shift) & 0xF;
+            final int word = frame + 2 * shift;
+            WORDS.set(frames, word,
+                (long) WORDS.get(frames, word) ^ ((long) WORDS.get(packed, end) & (-1L >>> (Long.SIZE - length * Byte.SIZE))));
+            end += length;
+            rest &= ~(0xFL << shift);
         }
         return end;
     }

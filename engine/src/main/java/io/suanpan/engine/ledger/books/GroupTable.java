@@ -170,13 +170,18 @@ public final class GroupTable {
         add(at + 6, creditsPosted);
     }
 
-    /** Changes one of the four sums, by its index. */
+    /** Adds an amount that is not negative to one of the four sums, by its index. */
     void add(final int group, final int sum, final long amount) {
         final int at = at(group) + SUMS;
         if (undo.isWanted()) {
             undo.keep(state, at, SUM_WORDS);
         }
-        add(at + 2 * sum, amount);
+        final int low = at + 2 * sum;
+        final long before = words[low];
+        words[low] = before + amount;
+        if (before < 0 && before + amount >= 0) {
+            words[low + 1]++;
+        }
     }
 
     /** Keeps the sums of the last book date. Call it before a group's sums change, or an account is added to it. */

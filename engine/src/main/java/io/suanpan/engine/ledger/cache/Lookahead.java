@@ -57,8 +57,8 @@ public final class Lookahead {
     /** Fees of the last payment. The next ones probably have as many. */
     private int usualFees;
     private int fees;
-    /** Postings that the orders of the group probably have beside their first. */
-    private int orderFees;
+    /** Calls on orders in the group. */
+    private int calls;
     private int count;
     private int first;
     private int end;
@@ -145,7 +145,7 @@ public final class Lookahead {
     private int hash(final FrameWindow commands, final int from, final int to) {
         final UnsafeBuffer buffer = commands.buffer();
         int named = 0;
-        orderFees = 0;
+        calls = 0;
         fees = 0;
         count = 0;
         numbers.begin(1 + usualFees);
@@ -196,7 +196,7 @@ public final class Lookahead {
         idHashes[place] = 0;
         accountHashes[2 * place] = Mixing.mix(CommandFrame.debitAccountId(buffer, offset));
         accountHashes[2 * place + 1] = Mixing.mix(CommandFrame.creditAccountId(buffer, offset));
-        orderFees += usualFees;
+        calls++;
         if (!hasKey || CommandFrame.operation(buffer, offset) == PAY_ORDER) {
             return named;
         }
@@ -246,8 +246,11 @@ public final class Lookahead {
         final long[] rows = accounts.rows;
         long seen = 0;
         for (int i = 0; i < 2 * count; i++) {
-            final int row = Math.max(accountRows[i], 0);
-            seen += rows[row] + accounts.creditLimit(row);
+            seen += rows[Math.max(accountRows[i], 0)];
+        }
+        final int step = calls == count ? 2 : 1; // the answer to a call shows no limit of its payee
+        for (int i = 0; i < 2 * count; i += step) {
+            seen += accounts.creditLimit(Math.max(accountRows[i], 0));
         }
         sink += seen;
     }
@@ -255,7 +258,7 @@ public final class Lookahead {
     /** Reads the rows of the ring that the next records overwrite. */
     private void touchNextRecords() {
         final long[] words = records.words;
-        final int last = Math.min(records.head() + count + fees + orderFees, records.ringRows());
+        final int last = Math.min(records.head() + count + fees + calls * usualFees, records.ringRows());
         long seen = 0;
         for (int row = records.head(); row < last; row++) {
             seen += words[records.at(row)] + words[records.at(row) + RecordTable.ROW / 2] + records.balances[records.balancesAt(row)];

@@ -32,11 +32,11 @@ public final class NewNumbers {
     private final FrameGuesses ids = new FrameGuesses(PLACES);
     /** Index in the entry of each command's number; one more, for the commands outside the group. */
     private final int[] numbers = new int[PLACES + 1];
-    /** Hashes of each command: first those of its legs, then those that show whether its number is new. */
+    /** Hashes of each command: its first id, the further legs of an order, and then the other ids of its number. */
     private final long[] hashes = new long[HASHES * PLACES];
     private final int[] firstHashes = new int[PLACES];
-    private final int[] firstTested = new int[PLACES];
-    private final int[] endTested = new int[PLACES];
+    private final int[] firstOthers = new int[PLACES];
+    private final int[] ends = new int[PLACES];
     /** Halves of the ids of the legs, at the places of their hashes. */
     private final long[] los = new long[hashes.length];
     private final long[] his = new long[hashes.length];
@@ -62,10 +62,10 @@ public final class NewNumbers {
 
     /** Returns true if the number of a first payment certainly has no record: in no form, and as no attempt and no hold. */
     public boolean isNew(final int place, final int number) {
-        if (numbers[place] != number || !ids.has(place)) {
+        if (numbers[place] != number || !ids.has(place) || index.mayHave(hashes[firstHashes[place]])) {
             return false;
         }
-        for (int i = firstTested[place]; i < endTested[place]; i++) {
+        for (int i = firstOthers[place]; i < ends[place]; i++) {
             if (index.mayHave(hashes[i])) {
                 return false;
             }
@@ -82,20 +82,17 @@ public final class NewNumbers {
 
     /** Low half of the id of an order's leg, from 1. */
     public long lo(final int place, final int leg) {
-        return leg == 1 ? ids.lo(place, FrameGuesses.KEY)
-            : leg <= legs ? los[firstHashes[place] + leg - 2] : LegIds.legLo(hi(place, 1), lo(place, 1), leg);
+        return leg <= legs ? los[firstHashes[place] + leg - 1] : LegIds.legLo(his[firstHashes[place]], los[firstHashes[place]], leg);
     }
 
     /** Its high half. */
     public long hi(final int place, final int leg) {
-        return leg == 1 ? ids.hi(place, FrameGuesses.KEY)
-            : leg <= legs ? his[firstHashes[place] + leg - 2] : LegIds.legHi(hi(place, 1), lo(place, 1), leg);
+        return leg <= legs ? his[firstHashes[place] + leg - 1] : LegIds.legHi(his[firstHashes[place]], los[firstHashes[place]], leg);
     }
 
     /** Its hash in the index. */
     public long hash(final int place, final int leg) {
-        return leg == 1 ? hashes[firstTested[place]]
-            : leg <= legs ? hashes[firstHashes[place] + leg - 2] : Mixing.mix(lo(place, leg), hi(place, leg));
+        return leg <= legs ? hashes[firstHashes[place] + leg - 1] : Mixing.mix(lo(place, leg), hi(place, leg));
     }
 
     /** Begins a group whose orders probably have a number of legs. */
@@ -121,14 +118,15 @@ public final class NewNumbers {
         firstHashes[place] = count;
         final long lo = ids.lo(place, FrameGuesses.KEY);
         final long hi = ids.hi(place, FrameGuesses.KEY);
+        add(lo, hi);
         for (int leg = 2; isCall && leg <= legs; leg++) {
             add(LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg));
         }
-        firstTested[place] = count;
-        for (int which = 0, all = ids.count(place); which < all; which++) {
+        firstOthers[place] = count;
+        for (int which = 1, all = ids.count(place); which < all; which++) {
             hashes[count++] = Mixing.mix(ids.lo(place, which), ids.hi(place, which));
         }
-        endTested[place] = count;
+        ends[place] = count;
         return true;
     }
 

@@ -33,6 +33,7 @@ public final class References {
     private FrameWindow commands;
     private FrameWindow results;
     private ReferenceLog log;
+    private long firstSequence;
     private long frames;
     private boolean omitsResults;
 
@@ -54,6 +55,7 @@ public final class References {
     public void startEntry(final FrameWindow entry, final FrameWindow answers) {
         commands = entry;
         results = answers;
+        firstSequence = CommandFrame.sequence(entry.buffer(), entry.offset(0));
     }
 
     /** Number of references and details that this object has taken. */
@@ -102,7 +104,7 @@ public final class References {
     }
 
     private int index(final UnsafeBuffer buffer, final int offset) {
-        return (int) (CommandFrame.sequence(buffer, offset) - CommandFrame.sequence(buffer, commands.offset(0)));
+        return (int) (CommandFrame.sequence(buffer, offset) - firstSequence);
     }
 
     /** Gives the postings of a call on an order the number of their refund, or else of their order. */
@@ -116,10 +118,11 @@ public final class References {
         }
         answer.wrap(results.buffer(), result + FrameMemory.HEADER, OrderResultDecoder.BLOCK_LENGTH, OrderResultDecoder.SCHEMA_VERSION);
         final boolean isPayment = answer.operation() == Operation.PAY_ORDER.number();
-        if (isPayment && answer.postings() > 0 && answer.state() == OrderState.PAID.number()) {
-            log.appendLegs(answer.timestamp() - answer.postings() + 1, answer.postings(), answer.idLo(), answer.idHi(), buffer,
+        final int postings = answer.postings();
+        if (isPayment && postings > 0 && answer.state() == OrderState.PAID.number()) {
+            log.appendLegs(answer.timestamp() - postings + 1, postings, answer.idLo(), answer.idHi(), buffer,
                 number + ReferenceFrames.TEXT);
-        } else if (answer.postings() > 0 || (isPayment && ResultCode.ofNumber(answer.resultCode()).isTransient())) {
+        } else if (postings > 0 || (isPayment && ResultCode.ofNumber(answer.resultCode()).isTransient())) {
             takeLegs(walk.start(answer.idLo(), answer.idHi(), answer.timestamp(), null), buffer,
                 answer.operation() == Operation.REFUND_ORDER.number() ? commands.offset(index + 1) : number);
         }
