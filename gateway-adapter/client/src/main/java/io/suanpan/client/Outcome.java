@@ -45,10 +45,6 @@ public final class Outcome {
     private final byte[] result;
     private final Legs legs;
 
-    private Outcome(final Status status, final Reason reason, final String text, final int leg, final ByteBuffer frame, final Legs legs) {
-        this(status, reason, text, leg, frame.array(), legs);
-    }
-
     private Outcome(final Status status, final Reason reason, final String text, final int leg, final byte[] result, final Legs legs) {
         this.status = status;
         this.reason = reason;
@@ -63,83 +59,90 @@ public final class Outcome {
     }
 
     static Outcome missing(final UUID id, final boolean isUnknown, final String why) {
-        final ByteBuffer frame = Layout.putId(Layout.wrap(new byte[Layout.RESULT_BYTES]), Layout.RESULT_ID_LO, id);
-        return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, frame, Legs.NONE);
+        return new Outcome(isUnknown ? Status.UNKNOWN : Status.NOT_APPLIED, null, why, 0, resultWith(id), Legs.NONE);
     }
 
     /** Success of an order that has taken several commands. */
     static Outcome succeeded(final Reason reason, final UUID id) {
-        final ByteBuffer frame = Layout.putId(Layout.wrap(new byte[Layout.RESULT_BYTES]), Layout.RESULT_ID_LO, id);
-        return new Outcome(Status.SUCCEEDED, reason, reason.text(), 0, frame, Legs.NONE);
+        return new Outcome(Status.SUCCEEDED, reason, reason.text(), 0, resultWith(id), Legs.NONE);
     }
 
     /** Decline of an order that follows from the records. */
     static Outcome declined(final Reason reason, final long amount, final long available) {
-        final ByteBuffer frame = Layout.wrap(new byte[Layout.RESULT_BYTES]).putChar(Layout.TEMPLATE, (char) Layout.OF_DECLINE_RESULT)
+        final byte[] result = new byte[Layout.RESULT_BYTES];
+        Layout.wrap(result).putChar(Layout.TEMPLATE, (char) Layout.OF_DECLINE_RESULT)
             .putLong(Layout.RESULT_AMOUNT, amount).putLong(Layout.DECLINE_AVAILABLE, available);
-        return new Outcome(Status.DECLINED, reason, reason.text(), 0, frame, Legs.NONE);
+        return new Outcome(Status.DECLINED, reason, reason.text(), 0, result, Legs.NONE);
     }
 
     /** Combines the results of the legs of a payment. A single command has one. */
     static Outcome of(final Answer answer, final int first, final int legs, final boolean wasLost) {
         final int broken = brokenLeg(answer, first, legs);
-        final ByteBuffer frame = answer.frame(first + Math.max(0, broken - 1));
+        final byte[] result = answer.frameBytes(first + Math.max(0, broken - 1));
+        final ByteBuffer frame = Layout.wrap(result);
         Reason code = Reason.ofNumber(answer.code(first + Math.max(0, broken - 1)));
         if (frame.getChar(Layout.TEMPLATE) == Layout.OF_NAME_RESULT) { // its texts stand where other results have figures
             Layout.putText(frame, Layout.RESULT_ID_LO + Long.BYTES, new byte[Layout.RESULT_BYTES - Layout.RESULT_ID_LO - Long.BYTES]);
         }
         if (broken == 0) {
-            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, frame, legs == 1 ? Legs.of(answer, first) : Legs.NONE);
+            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, result, legs == 1 ? Legs.of(answer, first) : Legs.NONE);
         }
         if (code == Reason.EXISTS) { // this leg was done, but not as a part of this payment
             code = Reason.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         final int leg = frame.get(Layout.RESULT_LEG) != 0 ? frame.get(Layout.RESULT_LEG) & 0xFF : legs == 1 ? 0 : broken;
-        return refused(code, leg, frame, wasLost && !code.isFinal());
+        return refused(code, leg, result, wasLost && !code.isFinal());
     }
 
     /** Reads the result of a call on an order. The ledger remembers a decline only if the call has attempts. */
     static Outcome ofOrder(final Answer answer, final int index, final boolean wasLost, final boolean hasAttempts) {
         final Reason code = Reason.ofNumber(answer.code(index));
+        final byte[] result = answer.frameBytes(index);
         if (code == Reason.OK || code == Reason.EXISTS) {
-            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, answer.frameBytes(index), Legs.NONE);
+            return new Outcome(Status.SUCCEEDED, code, code.text(), 0, result, Legs.NONE);
         }
-        final ByteBuffer frame = answer.frame(index);
         if (code.text().startsWith("exists_") || code == Reason.ORDER_NEEDS_IDS
             || code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED) {
             return new Outcome(Status.UNKNOWN, code, code.text() + ": another call with this number may have moved money; read the order",
                 0,
-                frame, Legs.NONE);
+                result, Legs.NONE);
         }
         if (code == Reason.OUT_OF_BOUNDS) { // the ledger has not looked for a repeat
-            return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code, code.text(), 0, frame, Legs.NONE);
+            return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code, code.text(), 0, result, Legs.NONE);
         }
-        return refused(code, 0, frame, wasLost && !(hasAttempts ? code.isFinal() : code == Reason.ORDER_CANCELLED));
+        return refused(code, 0, result, wasLost && !(hasAttempts ? code.isFinal() : code == Reason.ORDER_CANCELLED));
     }
 
     /** Outcome of a refusal. {@code wasLost}: an earlier attempt has no answer, and could get a better one. */
-    private static Outcome refused(final Reason code, final int leg, final ByteBuffer frame, final boolean wasLost) {
+    private static Outcome refused(final Reason code, final int leg, final byte[] result, final boolean wasLost) {
         if (code == Reason.ID_EXPIRED) {
             return new Outcome(Status.UNKNOWN, code,
-                "id_expired: the node cannot know whether it has applied this id; look in its journal, and check your clock", leg, frame,
+                "id_expired: the node cannot know whether it has applied this id; look in its journal, and check your clock", leg, result,
                 Legs.NONE);
         }
         if (code == Reason.LEGS_EXHAUSTED) {
             return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code,
-                "the batch has too many legs; send the command in a smaller one", leg, frame, Legs.NONE);
+                "the batch has too many legs; send the command in a smaller one", leg, result, Legs.NONE);
         }
         if (code == Reason.RECALL_NEEDED) {
             return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code,
-                "the node has lost an old record that it needs; its operator must rebuild the history", leg, frame, Legs.NONE);
+                "the node has lost an old record that it needs; its operator must rebuild the history", leg, result, Legs.NONE);
         }
         if (wasLost) {
             return new Outcome(Status.UNKNOWN, code,
-                "the last attempt was declined as " + code.text() + ", but an earlier one may still arrive", leg, frame, Legs.NONE);
+                "the last attempt was declined as " + code.text() + ", but an earlier one may still arrive", leg, result, Legs.NONE);
         }
+        final ByteBuffer frame = Layout.wrap(result);
         final int firstReason = frame.getChar(Layout.RESULT_REASON);
         final Reason told = code == Reason.ID_ALREADY_FAILED && firstReason != 0 ? Reason.ofNumber(firstReason) : code;
         final String text = told == Reason.OTHER ? "result code " + (int) frame.getChar(Layout.RESULT_CODE) : told.text();
-        return new Outcome(Status.DECLINED, told, text, leg, frame, Legs.NONE);
+        return new Outcome(Status.DECLINED, told, text, leg, result, Legs.NONE);
+    }
+
+    private static byte[] resultWith(final UUID id) {
+        final byte[] result = new byte[Layout.RESULT_BYTES];
+        Layout.putId(Layout.wrap(result), Layout.RESULT_ID_LO, id);
+        return result;
     }
 
     /** Number of the leg that broke the payment, from 1; 0 = all legs are done, now or earlier. */
