@@ -79,6 +79,9 @@ final class Against {
             if (!name.startsWith(LEDGER) && !other.hasOrders()) {
                 arguments.addAll(0, other.hasFees() ? List.of("--call", "pay") : List.of("--fees", "legs"));
             }
+            if (name.matches("http|ledger-single-orders")) { // the user's --batch is for the other parts
+                arguments.addAll(List.of("--batch", "1"));
+            }
             arguments.addAll(List.of("--part", name));
             final List<String> program = JavaCommand.shipped();
             if (name.startsWith(LEDGER)) {
@@ -141,7 +144,7 @@ final class Against {
 
     private List<String> side(final int number, final RunSettings settings, final List<Path> client) {
         final List<String> command = JavaCommand.withFirst(client, "bench");
-        command.addAll(ReportOptions.arguments(spec));
+        command.addAll(ReportOptions.argumentsWithout(spec, "--turns"));
         command.addAll(List.of("--side", Integer.toString(number), "--data", settings.directory().resolve("side-" + number).toString()));
         return command;
     }

@@ -60,7 +60,6 @@ public enum Suite {
         standalone
         standalone-uuidv7        --ids uuidv7
         standalone-64-threads    --in-flight 1 --batch 1 --sessions 64
-        standalone-http          --via http
         standalone-10x-accounts  --accounts TENFOLD
         cluster                  --members 3 --echo
         cluster-uuidv7           --members 3 --ids uuidv7
@@ -87,7 +86,7 @@ public enum Suite {
     /** Parts of a comparison with another build. The user's options replace these. */
     AGAINST("""
         ledger-orders         --scenario orders --seconds 5 --warmup 20
-        ledger-single-orders  --scenario orders --seconds 5 --warmup 20 --batch 1
+        ledger-single-orders  --scenario orders --seconds 5 --warmup 20
         ledger-pay            --scenario orders --seconds 5 --warmup 20 --call pay
         ledger-transfers      --scenario transfer --seconds 5 --warmup 20 --retained 4000000
         node                  --scenario orders --seconds 30

@@ -1,0 +1,89 @@
+package io.suanpan.benchmarks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.report.Results;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.node.SuanpanCommand;
+import io.suanpan.node.cli.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Comparisons with real releases. The exit code depends on the speed, so these tests read the reports. */
+@Tag(Campaign.LONG)
+class AgainstTest {
+    private final StringWriter err = new StringWriter();
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "781be79a | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
+        "5dd34a37 | ledger-pay ledger-transfers",
+        "0a681893 | ledger-transfers",
+    })
+    void shouldCompareTheLedgerWithThatOfARelease(final String release, final String parts) throws Exception {
+        final List<Report> reports = compare(release, "--only ledger");
+
+        assertEquals(List.of(parts.split(" ", -1)), reports.stream().map(Report::name).toList());
+        for (final Report report : reports) {
+            assertTrue(report.number("gain") > 0 && report.text("against").contains(release.substring(0, 7)), report::headline);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "781be79a | --scenario orders --members 1 | member | pay_order",
+        "781be79a | --only http                   | http   | pay_order",
+        "5dd34a37 | --scenario orders             | node   | pay",
+    })
+    void shouldCompareNodesWithThoseOfARelease(final String release, final String options, final String part, final String call)
+        throws Exception {
+        final Report report = compare(release, options + " --data " + directory.resolve("data")).get(0);
+
+        assertEquals(List.of(part, call), List.of(report.name(), report.text("call")));
+        assertTrue(report.numbers("gains").keySet().containsAll(Set.of("rate", "ledger", "port", "client", "all")), report::headline);
+        assertTrue(report.parts("checks").stream().map(check -> check.text("name")).toList()
+            .containsAll(List.of("the other build, sampled orders found", "this build, sampled orders found")));
+        assertFalse(Files.exists(directory.resolve("data")));
+    }
+
+    @Test
+    void shouldCompareWholeRunsOfALoadThatCannotTakeTurns() throws Exception {
+        assertEquals(List.of("before", "after"),
+            compare("781be79a", "--scenario hold-capture --durability memory").stream().map(Report::name).toList());
+    }
+
+    /** Returns the reports in the folder, which are all valid. */
+    private List<Report> compare(final String release, final String options) throws IOException, InterruptedException {
+        final Process script = new ProcessBuilder("../.ci/released", release).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        final String home = script.inputReader(StandardCharsets.UTF_8).readLine();
+        assertEquals(0, script.waitFor());
+        final Path reports = directory.resolve("reports");
+        new SuanpanCommand(Terminal.NONE, new PrintWriter(err, true), new PrintWriter(err, true)).run(("bench --against " + home
+            + "/suanpan --accounts 500 --retained 2000 --seconds 0.2 --warmup 0 --repeat 1 --report " + reports + " " + options)
+            .split(" ", -1));
+        assertTrue(Files.exists(reports), err::toString);
+        try (Stream<Path> folders = Files.list(reports)) {
+            final List<Report> runs = Results.read(folders.filter(Files::isDirectory).findFirst().orElseThrow()).runs();
+            assertTrue(runs.stream().allMatch(Report::isValid), err::toString);
+            return runs;
+        }
+    }
+}
