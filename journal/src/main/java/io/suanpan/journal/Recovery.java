@@ -15,6 +15,7 @@ import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.file.StoreHeader;
+import io.suanpan.journal.file.UnwrittenPages;
 import io.suanpan.journal.file.WalkAhead;
 import io.suanpan.journal.queue.EntryAppender;
 import io.suanpan.journal.queue.QueueAppender;
@@ -77,10 +78,10 @@ final class Recovery {
         parameters = Parameters.encode(context.parameters());
     }
 
-    /** With a ring, a state can be ahead of the forced files. After a power failure, the ring must complete them too. */
+    /** With a ring, a state can be ahead of the forced files. After an unclean end, the ring must complete them too. */
     private int firstToWalk(final List<JournalFile> all) {
         final int needed = JournalFile.indexOf(all, after + 1);
-        return ring == null || !lastRun.powerFailed() ? needed
+        return ring == null || lock.wasClosedCleanly() ? needed
             : Math.min(needed, all.size() - files.size() + JournalFile.indexOf(files, ring.forcedThrough() + 1));
     }
 
@@ -90,6 +91,7 @@ final class Recovery {
         begin();
         requireRing();
         requireStart();
+        writeUnwritten();
         try (WalkAhead ahead = new WalkAhead(walked, after)) {
             replay(ahead);
             final JournalWalk walk = ahead.walk();
@@ -101,7 +103,7 @@ final class Recovery {
                 context.isMigrating() ? settings.withFullFiles() : settings, files.stream().map(JournalFile::path).toList(), ring,
                 lastRun);
             repair.repair(walk);
-            repair.secureFrom(ring == null ? Math.max(after, lastRun.forcedSequence()) : ring.forcedThrough());
+            repair.secureFrom(forcedSequence());
             if (walk.parameters() != null) {
                 order.begin(walk.order().point());
             }
@@ -109,6 +111,25 @@ final class Recovery {
             report = repair.report(entries, order.nextSequence() - 1, walk.bytes(), restored, stateTimestamp);
             lock.opened(context.boot(), context.durability() == Durability.DISK, order.nextSequence() - 1);
             return store;
+        }
+    }
+
+    /** Sequence up to which the files were certainly forced. */
+    private long forcedSequence() {
+        return ring == null ? Math.max(after, lastRun.forcedSequence()) : ring.forcedThrough();
+    }
+
+    /** Before the walk: a page that only the cache has could leave it between the walk and a later comparison. */
+    private void writeUnwritten() {
+        if (lock.wasClosedCleanly() || lastRun.powerFailed()) {
+            return;
+        }
+        try {
+            for (final JournalFile file : files.subList(JournalFile.indexOf(files, forcedSequence()), files.size())) {
+                UnwrittenPages.write(file.path());
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 

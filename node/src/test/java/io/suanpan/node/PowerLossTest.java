@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Power failures of nodes that take orders. Every node must start again without help, with each answered order exactly once. */
 @Tag(Campaign.LONG)
@@ -102,6 +105,38 @@ class PowerLossTest {
         begin();
         failAtEachMoment(List.of(standby));
         requireNoLoss();
+    }
+
+    /** The restart finds the failed pages in the cache. Only the reboot shows whether the disk has them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheOrdersWhoseWriteHasFailedOnce(final boolean isMember) throws IOException {
+        if (isMember) {
+            addMembers(1);
+        } else {
+            add("", "serve");
+        }
+        final PoweredNode node = nodes.get(0);
+        begin();
+        payUntil(() -> answered.size() >= 10);
+        noteAnswer();
+        node.kill();
+        node.failLastWrites(isMember ? List.of(newest(node, "journal", ".*\\.cq4"), newest(node, "archive", "0-\\d+\\.rec"))
+            : List.of(newest(node, "journal", ".*\\.cq4")));
+        start(nodes);
+        awaitReady();
+        payUntil(() -> answered.size() >= 20);
+        noteAnswer();
+        requireWholeJournals();
+        start(nodes);
+        awaitReady();
+        requireNoLoss();
+        assertTrue(node.output().contains("because a write has failed"));
+    }
+
+    private static Path newest(final PoweredNode node, final String directory, final String pattern) {
+        return node.data().resolve(directory)
+            .resolve(names(node, directory).stream().filter(name -> name.matches(pattern)).max(Comparator.naturalOrder()).orElseThrow());
     }
 
     /** Control: the cuts do lose what is not forced. The node still starts, and says what has happened. */

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -93,6 +94,14 @@ final class PoweredNode implements AutoCloseable {
         awaitEnd();
         Files.writeString(output, "--- power cut\n", StandardOpenOption.APPEND);
         return disk.cut(random);
+    }
+
+    /** Waits for the end of the process, and then lets the last write to some files have failed. */
+    void failLastWrites(final List<Path> files) throws IOException {
+        awaitEnd();
+        for (final Path file : files) {
+            disk.failLastWrite(file);
+        }
     }
 
     @Override

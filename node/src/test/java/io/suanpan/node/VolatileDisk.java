@@ -19,6 +19,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +32,8 @@ final class VolatileDisk implements AutoCloseable {
     private static final int PAGE_BYTES = 4096;
     /** The file system must not save more than a program asks for. */
     private static final String OPTIONS = "loop,commit=3600,noauto_da_alloc,noinit_itable,noatime";
+    /** First and last page of an extent in its file, and its first page on the device. */
+    private static final Pattern EXTENT = Pattern.compile("\\d+: +(\\d+)\\.\\. *(\\d+): +(\\d+)\\.\\.");
 
     private final Path image;
     private final Path root;
@@ -72,6 +77,21 @@ final class VolatileDisk implements AutoCloseable {
         Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);
         assertTrue(run("mount", "-o", OPTIONS, image, root));
         return lost;
+    }
+
+    /** Leaves the last page of a file as a failed write does: clean in the cache, and not on the device. No process may use the disk. */
+    void failLastWrite(final Path file) throws IOException {
+        assertTrue(run("sync", "-f", root));
+        final byte[] bytes = Files.readAllBytes(file);
+        final int page = IntStream.range(0, bytes.length).filter(at -> bytes[at] != 0).max().orElseThrow() / PAGE_BYTES;
+        final String extents = new String(new ProcessBuilder("filefrag", "-e", "-b" + PAGE_BYTES, file.toString()).start().getInputStream()
+            .readAllBytes(), StandardCharsets.UTF_8);
+        final MatchResult extent = EXTENT.matcher(extents).results().filter(found -> page <= Long.parseLong(found.group(2))).findFirst()
+            .orElseThrow();
+        try (FileChannel device = FileChannel.open(image, StandardOpenOption.WRITE)) {
+            device.write(ByteBuffer.allocate(PAGE_BYTES),
+                (Long.parseLong(extent.group(3)) + page - Long.parseLong(extent.group(1))) * PAGE_BYTES);
+        }
     }
 
     @Override

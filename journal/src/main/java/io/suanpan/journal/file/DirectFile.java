@@ -24,14 +24,21 @@ public final class DirectFile {
      * @throws IOException if the file cannot be opened
      */
     public static FileChannel open(final Path file) throws IOException {
+        final FileChannel direct = tryToOpen(file, StandardOpenOption.WRITE);
+        return direct != null ? direct : FileChannel.open(file, StandardOpenOption.WRITE);
+    }
+
+    /** Opens a file for reads beside the page cache; null = its file system has none. */
+    static FileChannel openToRead(final Path file) {
+        return tryToOpen(file, StandardOpenOption.READ);
+    }
+
+    private static FileChannel tryToOpen(final Path file, final StandardOpenOption use) {
         try {
-            if (BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0) {
-                return FileChannel.open(file, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
-            }
+            return BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0 ? FileChannel.open(file, use, ExtendedOpenOption.DIRECT) : null;
         } catch (final IOException | UnsupportedOperationException e) {
-            // If the file itself is the reason, the next attempt reports it.
+            return null; // if the file itself is the reason, an ordinary opening reports it
         }
-        return FileChannel.open(file, StandardOpenOption.WRITE);
     }
 
     /** Allocates memory from which such a file can be written. */

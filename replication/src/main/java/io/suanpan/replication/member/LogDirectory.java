@@ -7,6 +7,7 @@ import io.suanpan.journal.file.Boot;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
+import io.suanpan.journal.file.UnwrittenPages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,6 +46,12 @@ public final class LogDirectory implements AutoCloseable {
         try {
             if (powerFailed && new ClusterFiles(directory).exist()) {
                 trimTerms(directory.resolve(MemberParts.CLUSTER).resolve(ClusterFiles.TERMS));
+            }
+            for (final String name : List.of(ClusterFiles.TERMS, NodeStateFile.FILENAME)) {
+                final Path file = directory.resolve(MemberParts.CLUSTER).resolve(name);
+                if (!lock.wasClosedCleanly() && Files.exists(file)) {
+                    UnwrittenPages.write(file);
+                }
             }
         } catch (final IOException e) {
             lock.close();

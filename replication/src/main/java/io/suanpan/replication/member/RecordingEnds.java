@@ -9,6 +9,7 @@ import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
 import io.aeron.cluster.ConsensusModule;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.journal.file.UnwrittenPages;
 import io.suanpan.replication.recording.RecordedLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +59,7 @@ final class RecordingEnds {
             DurableFiles.delete(file);
         }
         if (Files.isRegularFile(file) && Files.size(file) >= CatalogHeaderDecoder.BLOCK_LENGTH) {
+            UnwrittenPages.write(file);
             final MappedByteBuffer catalog = IoUtil.mapExistingFile(file.toFile(), RecordedLog.CATALOG);
             try {
                 store(new UnsafeBuffer(catalog));

@@ -1,6 +1,7 @@
 package io.suanpan.replication.member;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.journal.file.UnwrittenPages;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -48,6 +49,9 @@ final class RecordingTail {
     long end(final long start, final boolean mayHaveGaps) throws IOException {
         for (int i = mayHaveGaps ? 0 : Math.max(0, segments.size() - 1); i < segments.size(); i++) {
             final Path file = segments.get(i);
+            if (!mayHaveGaps) {
+                UnwrittenPages.write(file);
+            }
             final long end = LogFrames.end(recordingId, file, start);
             final boolean isLast = i == segments.size() - 1;
             if (isLast || end < LogFrames.base(segments.get(i + 1))) {
