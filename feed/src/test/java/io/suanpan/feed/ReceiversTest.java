@@ -87,6 +87,14 @@ class ReceiversTest {
         assertEquals(0, refusedEvents());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {502, 503, 504})
+    void shouldSetNoEventAsideWhileTheReceiverIsAway(final int status) throws IOException {
+        deliverAll("--batch 1 --set-aside " + all.get(0).get("id").asText(), (head, events) -> sizes.size() == 1 ? status + EMPTY : OK);
+
+        assertFalse(Files.exists(home.resolve("refused")));
+    }
+
     private static int refusedEvents() {
         return new FeedNotes(data).list().get(0).refused();
     }

@@ -28,8 +28,8 @@ public final class WebhookSink implements Sink {
     private static final int TOO_MANY_REQUESTS = 429;
     /** Statuses of a receiver that does not understand a body. */
     private static final Set<Integer> NOT_UNDERSTOOD = Set.of(400, 422);
-    /** Statuses that say nothing about an event. */
-    private static final Set<Integer> NOT_AVAILABLE = Set.of(WebhookClient.Answer.UNREACHED, TOO_MANY_REQUESTS, 503);
+    /** Statuses that say nothing about an event. A proxy gives 502 and 504 for a receiver that is down or slow. */
+    private static final Set<Integer> NOT_AVAILABLE = Set.of(WebhookClient.Answer.UNREACHED, TOO_MANY_REQUESTS, 502, 503, 504);
 
     private final WebhookClient client;
     private final int batch;
