@@ -37,6 +37,11 @@ record OrderPath(Operation operation, String order, String dispute) {
         return operation == null ? null : new OrderPath(operation, parts.group(1), parts.group(3));
     }
 
+    /** Returns true if a path can only mean an order. */
+    static boolean isBelow(final String path) {
+        return path.startsWith(ORDERS + '/') && path.length() > ORDERS.length() + 1;
+    }
+
     /** Members of the command that the URL gives. The parser checks their values. */
     Map<Field, String> members(final Query query) throws TextFault {
         final String scope = query.only(name -> name.equals(Field.SCOPE.text()) || (operation.isRead() && Freshness.has(name)))

@@ -166,6 +166,12 @@ record Problem(
             "write it without percent-encoding, path parameters, and empty or dot segments", Applied.NO, null, 0, null);
     }
 
+    /** Problem for a path below the orders that names no call. */
+    static Problem badOrderPath() {
+        return new Problem(400, "bad_path", "The path names no call on an order",
+            "write a / in a number as %2F, and let no proxy decode it; or send the call to /v1/commands", Applied.NO, null, 0, null);
+    }
+
     /** Problem for a request under a name that this node does not know as its own. */
     static Problem unknownHost(final String host) {
         return new Problem(421, "unknown_host", "The node does not know this name as its own",

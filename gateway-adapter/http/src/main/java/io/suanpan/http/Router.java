@@ -82,6 +82,9 @@ final class Router implements Listener.Handler {
         if (refusal == null && !isFile) {
             refusal = isCommand || isPlain(path) ? keys.refusal(exchange, isCommand ? COMMANDS : path) : Problem.badPath();
         }
+        if (refusal == null && !isCommand && OrderPath.isBelow(path)) {
+            refusal = Problem.badOrderPath(); // a 404 would say that the order is unknown
+        }
         if (refusal == null && isCommand) {
             exchange.promise(durability);
             if (order == null) {

@@ -65,6 +65,9 @@ class HttpOrdersTest {
             stable(client.get("/v1/orders/1001?scope=a&min_sequence=1")));
         expect(200, post("?scope=a", order), "'result':'exists','replayed':true,'state':'partly_refunded'");
         expect(404, client.get("/v1/orders/1001"), "no order with this number in this scope");
+        for (final String decoded : List.of("INV/2026/001", "1001/", "1001/other")) {
+            expect(400, client.get("/v1/orders/" + decoded), "bad_path", "as %2F");
+        }
         assertEquals("{'op':'refund_order','number':'R','order_number':'1001','result':'order_not_found'}",
             stable(post("/1001/refunds", "{'number':'R'}")));
         expect(200, client.send(client.request("/v1/orders/1001/cancel?scope=a").POST(BodyPublishers.noBody())), "'state':'cancelled'");
@@ -108,7 +111,7 @@ class HttpOrdersTest {
         expect(400, post("/%00/cancel", "{}"), "number: must be 1 to 100 bytes");
         expect(405, client.get("/v1/orders/1/cancel"));
         expect(405, post("/cancel", "{}"));
-        expect(404, post("/1/refund", "{}"));
+        expect(400, post("/1/refund", "{}"), "bad_path");
         expect(415, client.send(client.request("/v1/orders/1/cancel").POST(BodyPublishers.ofString("{}"))));
         assertTrue(client.raw("POST /v1/orders/1#/cancel?scope=a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
             .startsWith("HTTP/1.1 400"));

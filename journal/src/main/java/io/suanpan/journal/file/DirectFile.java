@@ -35,7 +35,8 @@ public final class DirectFile {
 
     private static FileChannel tryToOpen(final Path file, final StandardOpenOption use) {
         try {
-            return BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0 ? FileChannel.open(file, use, ExtendedOpenOption.DIRECT) : null;
+            return BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0 ? FileChannel.open(file, use, ExtendedOpenOption.DIRECT)
+                : null;
         } catch (final IOException | UnsupportedOperationException e) {
             return null; // if the file itself is the reason, an ordinary opening reports it
         }
