@@ -193,7 +193,7 @@ final class Judge {
         if (operation == PAY_ORDER && payNew(commands, command, results, result)) {
             return;
         }
-        final ResultCode code = execute(commands, command, results, result);
+        final ResultCode code = execute(commands, command, results, result, operation);
         if (code == ResultCode.OK) {
             onDone(commands, command);
         } else if (!Operations.isOnOrder(operation)) {
@@ -264,7 +264,11 @@ final class Judge {
 
     /** Judges one command, applies it if no rule forbids it, and writes its result. */
     ResultCode execute(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
-        final int operation = CommandFrame.operation(commands, command);
+        return execute(commands, command, results, result, CommandFrame.operation(commands, command));
+    }
+
+    private ResultCode execute(
+        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final int operation) {
         confinement.enter(commands, command);
         if (Operations.isTransferLike(operation)) {
             return executeTransferLike(commands, command, results, result, operation);
@@ -347,7 +351,7 @@ final class Judge {
         }
         final boolean isPlain = (operation == TRANSFER || operation == HOLD)
             && (CommandFrame.flags(commands, command) & TransferFlags.HAS_REFERENCE) == 0
-            && !CommandFrame.namesOther(commands, command);
+            && (CommandFrame.referenceLo(commands, command) | CommandFrame.referenceHi(commands, command)) == 0;
         final ResultCode code = isPlain ? singleRules.apply(commands, command, operation) : applyOrder(commands, command, operation);
         if (code != ResultCode.OK) {
             return declineAmount(commands, command, results, result, code);
@@ -377,6 +381,9 @@ final class Judge {
     private void addLegs(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final long now = CommandFrame.timestamp(commands, command);
         if (walk.start(CommandFrame.idLo(commands, command), CommandFrame.idHi(commands, command), now, null)) {
+            if (ruling.hasLegs) {
+                walk.justMade();
+            }
             legRows.add(walk, !ruling.hasLegs, results, result, rows);
         }
     }

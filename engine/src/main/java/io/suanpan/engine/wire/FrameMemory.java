@@ -28,15 +28,15 @@ public final class FrameMemory {
 
     /** Reads two bytes, unsigned. */
     public static int getShort(final UnsafeBuffer buffer, final int frame, final int field) {
-        return buffer.getShort(checked(buffer, frame) + field, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
+        return buffer.getShort(ofField(buffer, frame) + field, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
     }
 
     public static int getInt(final UnsafeBuffer buffer, final int frame, final int field) {
-        return buffer.getInt(checked(buffer, frame) + field, ByteOrder.LITTLE_ENDIAN);
+        return buffer.getInt(ofField(buffer, frame) + field, ByteOrder.LITTLE_ENDIAN);
     }
 
     public static long getLong(final UnsafeBuffer buffer, final int frame, final int field) {
-        return buffer.getLong(checked(buffer, frame) + field, ByteOrder.LITTLE_ENDIAN);
+        return buffer.getLong(ofField(buffer, frame) + field, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Returns true if all words from a field up to the timestamp are 0. */
@@ -46,6 +46,11 @@ public final class FrameMemory {
             bits |= getLong(buffer, frame, at);
         }
         return bits == 0;
+    }
+
+    /** Each read is checked once: by the buffer, or here if its checks are turned off. */
+    private static int ofField(final UnsafeBuffer buffer, final int frame) {
+        return UnsafeBuffer.SHOULD_BOUNDS_CHECK ? frame : checked(buffer, frame);
     }
 
     private static int checked(final UnsafeBuffer buffer, final int frame) {

@@ -93,7 +93,7 @@ public final class CaptureRules {
             }
             books.holdBooks.end(slot, HoldStatus.CAPTURED, books.rules());
         }
-        recordWriter.enter(buffer, offset, record);
+        recordWriter.enter(record);
     }
 
     /** Most that all captures of a hold can take together, at most 2^63-1. */

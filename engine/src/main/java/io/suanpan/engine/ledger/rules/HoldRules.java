@@ -114,7 +114,7 @@ public final class HoldRules {
         final int credit = records.creditRow(at);
         final int record = recordWriter.writeOnHold(buffer, offset, at, amount, RecordTable.TOOK_ALL);
         releases.end(slot, HoldStatus.RELEASED);
-        recordWriter.enter(buffer, offset, record);
+        recordWriter.enter(record);
         ruling.posted(amount, debit, credit);
         return ResultCode.OK;
     }

@@ -50,7 +50,7 @@ public final class Idempotency {
      * has more than one record.
      */
     public int claim(final long hash, final long idLo, final long idHi, final long now) {
-        int record = books.ids.find(hash, idLo, idHi);
+        int record = books.ids.mayHave(hash) ? books.ids.find(hash, idLo, idHi) : IdIndex.NONE;
         while (record != IdIndex.NONE && !books.retention.isKnown(books.records.at(record), now)) {
             books.recordBooks.releaseId(record);
             record = books.ids.find(hash, idLo, idHi);

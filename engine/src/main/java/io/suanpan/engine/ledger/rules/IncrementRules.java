@@ -47,7 +47,7 @@ public final class IncrementRules {
             books.post(credit, 0, 0, amount, 0);
             velocityRules.count(debit, amount, 0);
             books.holdBooks.raise(slot, amount);
-            recordWriter.enter(buffer, offset, record);
+            recordWriter.enter(record);
             ruling.posted(amount, debit, credit);
         }
         return code;

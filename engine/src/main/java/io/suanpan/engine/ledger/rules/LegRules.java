@@ -254,11 +254,11 @@ public final class LegRules {
             books.accounts.rows[ruling.creditRow + AccountTable.ID]);
         ruling.keep(count - 1);
         ResultCode code = ResultCode.OK;
+        leg.operation((short) TRANSFER).ledger(Integer.toUnsignedLong(ledger)).referenceLo(0).referenceHi(0)
+            .userData128Lo(dataLo).userData128Hi(dataHi).userData64(data64).userData32(Integer.toUnsignedLong(data32));
         for (int fee = 1; fee < count && code == ResultCode.OK; fee++) {
-            write(buffer, offset, fee + 1, count - 1 - fee);
-            leg.operation((short) TRANSFER).debitAccountId(fees.payer(fee)).creditAccountId(fees.receiver(fee)).amount(fees.amount(fee))
-                .code(fees.code(fee)).ledger(Integer.toUnsignedLong(ledger)).referenceLo(0).referenceHi(0)
-                .userData128Lo(dataLo).userData128Hi(dataHi).userData64(data64).userData32(Integer.toUnsignedLong(data32));
+            number(buffer, offset, fee + 1, count - 1 - fee);
+            leg.debitAccountId(fees.payer(fee)).creditAccountId(fees.receiver(fee)).amount(fees.amount(fee)).code(fees.code(fee));
             code = applyLeg(fee + 1, fee + 1, !fees.isOnTop(fee) && books.rules().has(RuleChange.FEES_BLOCK_NOTHING));
         }
         return code == ResultCode.OK ? ruling.restore() : code;
@@ -266,11 +266,17 @@ public final class LegRules {
 
     /** Writes a leg as a copy of its command. */
     private void write(final UnsafeBuffer buffer, final int offset, final int number, final int earlierNs) {
+        frame.putBytes(0, buffer, offset, CommandFrame.BYTES);
+        leg.timeoutS(0).ruleKeyHi(0);
+        number(buffer, offset, number, earlierNs);
+    }
+
+    /** Gives the leg that was written last the id, the flags and the time of a leg of its command. */
+    private void number(final UnsafeBuffer buffer, final int offset, final int number, final int earlierNs) {
         final long lo = CommandFrame.idLo(buffer, offset);
         final long hi = CommandFrame.idHi(buffer, offset);
         final int flags = CommandFrame.flags(buffer, offset);
-        frame.putBytes(0, buffer, offset, CommandFrame.BYTES);
-        leg.idLo(LegIds.legLo(hi, lo, number)).idHi(LegIds.legHi(hi, lo, number)).timeoutS(0).ruleKeyHi(0)
+        leg.idLo(LegIds.legLo(hi, lo, number)).idHi(LegIds.legHi(hi, lo, number))
             .flags((number == 1 ? flags : flags & TransferFlags.HAS_REFERENCE) | (number < count ? TransferFlags.MORE_LEGS : 0))
             .timestamp(CommandFrame.timestamp(buffer, offset) - earlierNs);
     }

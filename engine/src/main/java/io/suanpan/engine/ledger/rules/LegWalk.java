@@ -32,6 +32,7 @@ public final class LegWalk {
     private boolean isOfEntry;
     private boolean mayHaveGaps;
     private boolean mayGoOn;
+    private boolean isJustMade;
     private int leg;
     private RecordTable records;
     private int record;
@@ -54,6 +55,7 @@ public final class LegWalk {
         idHi = hi;
         leg = 1;
         mayGoOn = false;
+        isJustMade = false;
         if (!locate(lo, hi)) {
             return false;
         }
@@ -65,11 +67,18 @@ public final class LegWalk {
         return true;
     }
 
+    /** Notes that the current command has made these legs. Each is then usually in the row after the one before, and needs no search. */
+    public void justMade() {
+        isJustMade = true;
+    }
+
     /** Moves to the next leg; false = there is none, and the walk has no current record. */
     public boolean next() {
         while (mayGoOn && leg < Payment.MAX_LEGS) {
             leg++;
-            if (locate(LegIds.legLo(idHi, idLo, leg), LegIds.legHi(idHi, idLo, leg)) && isLeg()) {
+            final long lo = LegIds.legLo(idHi, idLo, leg);
+            final long hi = LegIds.legHi(idHi, idLo, leg);
+            if ((isJustMade && takeNextRow(lo, hi)) || (locate(lo, hi) && isLeg())) {
                 mayGoOn = RecordRows.link(records.words, at()) != RecordRows.LAST;
                 return true;
             }
@@ -101,6 +110,14 @@ public final class LegWalk {
     /** Index of the current record's first word. */
     public int at() {
         return records.at(record);
+    }
+
+    private boolean takeNextRow(final long lo, final long hi) {
+        if (record == IdIndex.NONE || record + 1 >= records.ringRows() || !records.hasId(record + 1, lo, hi)) {
+            return false;
+        }
+        record++;
+        return isLeg();
     }
 
     private boolean isLeg() {

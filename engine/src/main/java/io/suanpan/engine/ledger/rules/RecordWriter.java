@@ -47,7 +47,7 @@ public final class RecordWriter {
     public int write(
         final UnsafeBuffer buffer, final int offset, final long accounts, final long amount, final int ledger,
         final int code, final int status, final int marks) {
-        final int record = books.recordBooks.newRecord();
+        final int record = accounts == 0 ? books.recordBooks.newRecord() : books.recordBooks.newPosting();
         final long[] words = records.words;
         final int at = records.at(record);
         words[at + RecordTable.ID_LO] = CommandFrame.idLo(buffer, offset);
@@ -106,9 +106,9 @@ public final class RecordWriter {
     }
 
     /** Enters the record of the current command into the index, after everything else was done. */
-    public void enter(final UnsafeBuffer buffer, final int offset, final int record) {
-        final long hash = lookahead.idHash(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset));
+    public void enter(final int record) {
         final int at = records.at(record);
+        final long hash = lookahead.idHash(records.words[at + RecordTable.ID_LO], records.words[at + RecordTable.ID_HI]);
         if (records.words[at + RecordTable.ACCOUNTS] == 0) {
             books.recordFilled(record, hash);
         } else {

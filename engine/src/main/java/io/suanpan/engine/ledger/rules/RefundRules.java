@@ -89,7 +89,7 @@ public final class RefundRules {
             final int record = recordWriter.write(buffer, offset,
                 RecordTable.pair(records.creditOrdinal(at), records.debitOrdinal(at)), amount, records.ledger(at),
                 records.code(at), reversed, marks);
-            recordWriter.enter(buffer, offset, record);
+            recordWriter.enter(record);
             ruling.posted(amount, debit, credit);
         }
         return code;

@@ -84,7 +84,7 @@ public final class ReverseRules {
             records.ledger(at), records.code(at), Reversed.HOLD.number(), 0);
         books.post(debit, 0, 0, 0, 0);
         books.post(credit, 0, 0, 0, 0);
-        recordWriter.enter(buffer, offset, record);
+        recordWriter.enter(record);
         ruling.posted(0, debit, credit);
         ruling.reversed(Reversed.HOLD);
         return ResultCode.OK;
@@ -97,7 +97,7 @@ public final class ReverseRules {
             return ResultCode.ORIGINAL_NOT_FOUND;
         }
         final int record = recordWriter.write(buffer, offset, 0, 0, 0, 0, Reversed.TOMBSTONE.number(), 0);
-        recordWriter.enter(buffer, offset, record);
+        recordWriter.enter(record);
         if (!burnt) {
             bareRecords.entomb(buffer, offset);
         }
@@ -113,7 +113,7 @@ public final class ReverseRules {
         final int record = recordWriter.write(buffer, offset, records.words[at + RecordTable.ACCOUNTS], held,
             records.ledger(at), records.code(at), Reversed.HOLD.number(), 0);
         releases.end(slot, HoldStatus.RELEASED);
-        recordWriter.enter(buffer, offset, record);
+        recordWriter.enter(record);
         ruling.posted(held, debit, credit);
         ruling.reversed(Reversed.HOLD);
         return ResultCode.OK;

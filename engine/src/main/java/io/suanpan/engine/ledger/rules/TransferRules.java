@@ -46,13 +46,16 @@ public final class TransferRules {
 
     /** Judges a command with a new id, and applies it if no rule forbids it. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
-        final boolean hold = CommandFrame.operation(buffer, offset) == HOLD;
-        ResultCode code = judgeForm(buffer, offset);
+        final int operation = CommandFrame.operation(buffer, offset);
+        final boolean hold = operation == HOLD;
+        final long debitId = CommandFrame.debitAccountId(buffer, offset);
+        final long creditId = CommandFrame.creditAccountId(buffer, offset);
+        ResultCode code = judgeForm(buffer, offset, operation, debitId, creditId);
         if (code != ResultCode.OK) {
             return code;
         }
-        final int debit = lookahead.debitRow(CommandFrame.debitAccountId(buffer, offset));
-        final int credit = lookahead.creditRow(CommandFrame.creditAccountId(buffer, offset));
+        final int debit = lookahead.debitRow(debitId);
+        final int credit = lookahead.creditRow(creditId);
         code = judgeAccounts(buffer, offset, debit, credit);
         code = code == ResultCode.OK ? checks.judgeFrozen(debit, credit) : code;
         if (code != ResultCode.OK) {
@@ -75,10 +78,12 @@ public final class TransferRules {
 
     /** As {@link #apply}, for a fee out of money that has just arrived. No freeze, guard or limit of its payer stops it. */
     ResultCode applyFee(final UnsafeBuffer buffer, final int offset) {
-        final int debit = accounts.find(CommandFrame.debitAccountId(buffer, offset));
-        final int credit = accounts.find(CommandFrame.creditAccountId(buffer, offset));
+        final long debitId = CommandFrame.debitAccountId(buffer, offset);
+        final long creditId = CommandFrame.creditAccountId(buffer, offset);
+        final int debit = accounts.find(debitId);
+        final int credit = accounts.find(creditId);
         final long amount = CommandFrame.amount(buffer, offset);
-        ResultCode code = judgeForm(buffer, offset);
+        ResultCode code = judgeForm(buffer, offset, Operation.TRANSFER.number(), debitId, creditId);
         code = code == ResultCode.OK ? judgeAccounts(buffer, offset, debit, credit) : code;
         code = code == ResultCode.OK && accounts.has(credit, AccountFlags.CREDIT_FROZEN) ? ResultCode.CREDIT_ACCOUNT_FROZEN : code;
         code = code == ResultCode.OK ? checks.judgePosted(debit, credit, amount) : code;
@@ -91,9 +96,13 @@ public final class TransferRules {
 
     /** Checks a transfer, hold or {@code pay} by itself. */
     static ResultCode judgeForm(final UnsafeBuffer buffer, final int offset) {
-        final boolean isTransfer = CommandFrame.operation(buffer, offset) == Operation.TRANSFER.number();
-        final long debitId = CommandFrame.debitAccountId(buffer, offset);
-        final long creditId = CommandFrame.creditAccountId(buffer, offset);
+        return judgeForm(buffer, offset, CommandFrame.operation(buffer, offset), CommandFrame.debitAccountId(buffer, offset),
+            CommandFrame.creditAccountId(buffer, offset));
+    }
+
+    private static ResultCode judgeForm(
+        final UnsafeBuffer buffer, final int offset, final int operation, final long debitId, final long creditId) {
+        final boolean isTransfer = operation == Operation.TRANSFER.number();
         if (debitId == 0) {
             return ResultCode.DEBIT_ACCOUNT_ID_MUST_NOT_BE_ZERO;
         }
@@ -157,7 +166,7 @@ public final class TransferRules {
         if (code == ResultCode.OK) {
             code = checks.judgePosted(debit, credit, amount);
         }
-        if (code == ResultCode.OK && overflowsTimeout(buffer, offset)) {
+        if (code == ResultCode.OK && hold && overflowsTimeout(buffer, offset)) {
             code = ResultCode.OVERFLOWS_TIMEOUT;
         }
         if (code == ResultCode.OK) {
@@ -176,7 +185,7 @@ public final class TransferRules {
     private void transfer(
         final UnsafeBuffer buffer, final int offset, final int debit, final int credit, final long amount) {
         books.transfer(debit, credit, amount);
-        recordWriter.enter(buffer, offset, newRecord(buffer, offset, debit, credit, amount, 0));
+        recordWriter.enter(newRecord(buffer, offset, debit, credit, amount, 0));
     }
 
     private void hold(
@@ -192,7 +201,7 @@ public final class TransferRules {
         }
         final int slot = books.holdBooks.take();
         final int record = newRecord(buffer, offset, debit, credit, amount, HoldStatus.HELD.number());
-        recordWriter.enter(buffer, offset, record);
+        recordWriter.enter(record);
         books.holdBooks.place(slot, record, CommandFrame.timestamp(buffer, offset));
     }
 
