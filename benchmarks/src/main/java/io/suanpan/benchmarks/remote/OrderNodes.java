@@ -119,17 +119,27 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
-    /** Asks the members until their reports meet a condition, for a limited time. Returns the last reports. */
+    /** Asks the members until their reports meet a condition, or for a time after their last progress. Returns the last reports. */
     private static List<MemberReport> await(final List<NodeProcess> nodes, final Predicate<List<MemberReport>> condition) {
         final ClusterNodes cluster = new ClusterNodes(
             nodes.stream().map(node -> URI.create("http://" + node.http().getHostString() + ':' + node.http().getPort())).toList());
-        final long deadline = System.nanoTime() + PATIENCE_NS;
+        long deadline = System.nanoTime() + PATIENCE_NS;
         List<MemberReport> reports = cluster.ask().nodes();
+        final long end = reports.stream().mapToLong(MemberReport::sequence).max().orElseThrow(); // checkpoints go on for ever
         while (!condition.test(reports) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(BETWEEN_LOOKS_NS);
+            final long before = applied(reports);
             reports = cluster.ask().nodes();
+            if (applied(reports) > before && applied(reports) <= end) {
+                deadline = System.nanoTime() + PATIENCE_NS;
+            }
         }
         return reports;
+    }
+
+    /** Sequence of the member that is furthest behind. */
+    private static long applied(final List<MemberReport> members) {
+        return members.stream().mapToLong(MemberReport::sequence).min().orElseThrow();
     }
 
     @Override
@@ -185,7 +195,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
             await(nodes, all -> all.stream().allMatch(member -> member.sequence() >= sequence && member.obstacle() == null));
         }
         report.put("restart_ready_ms", 1e3 * node.ageSeconds());
-        final long replayed = node.sequence();
+        final long replayed = settings.members() == 0 ? node.sequence() : applied(await(nodes, all -> true));
         report.check("after kill -9, replayed with the same digests", replayed >= sequence, "sequence " + replayed + " ≥ " + sequence);
         if (last == 0) {
             connect(node);
