@@ -91,18 +91,14 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(final ChannelHandlerContext ctx, final Object message) {
         final ByteBuf chunk = (ByteBuf) message;
-        if (received != null && received.readableBytes() < expected && received.readableBytes() + chunk.readableBytes() > expected) {
-            received.writeBytes(chunk, expected - received.readableBytes()); // the next request needs no copy, if it is whole
-            read();
-        }
-        if (received == null) {
-            received = chunk;
-        } else {
-            try {
-                received.writeBytes(chunk);
-            } finally {
-                chunk.release();
+        try {
+            if (received != null && received.readableBytes() < expected && received.readableBytes() + chunk.readableBytes() > expected) {
+                received.writeBytes(chunk, expected - received.readableBytes()); // the next request needs no copy, if it is whole
+                read();
             }
+            received = received == null ? chunk.retain() : received.writeBytes(chunk);
+        } finally {
+            chunk.release();
         }
         read();
     }
