@@ -159,7 +159,7 @@ final class Survey implements AutoCloseable {
     }
 
     private static ProcessBuilder process(final String... args) {
-        return ChildJvm.of(List.of("-Xmx384m"), Build.find("node.Main"), args);
+        return ChildJvm.of(List.of("-Xmx512m"), Build.find("node.Main"), args);
     }
 
     /** Sends a request to the URL in the first word. The other words are its body. */
