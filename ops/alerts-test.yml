@@ -19,6 +19,23 @@ tests:
               summary: a has lost old records or order numbers
               runbook: docs/operate/monitor.md#suanpanhistorydamaged
 
+  - name: an archive may lag by its setting and a quarter of an hour, or at will without a bound
+    interval: 5m
+    input_series:
+      - {series: 'suanpan_journal_archive_lag_seconds{instance="a"}', values: 3900+300x4}
+      - {series: 'suanpan_journal_archive_after_seconds{instance="a"}', values: 3600x4}
+      - {series: 'suanpan_journal_archive_lag_seconds{instance="b"}', values: 90000x4}
+      - {series: 'suanpan_journal_archive_after_seconds{instance="b"}', values: 0x4}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: SuanpanArchiveLags}
+      - eval_time: 20m
+        alertname: SuanpanArchiveLags
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations:
+              summary: The archive of a lacks old commands
+              runbook: docs/operate/monitor.md#suanpanarchivelags
+
   - name: a cut log rings for an hour, and restarts ring from the third on
     interval: 5m
     input_series:

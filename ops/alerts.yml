@@ -191,6 +191,14 @@ groups:
           summary: "The last {{ $labels.task }} of {{ $labels.instance }} has failed"
           runbook: docs/operate/monitor.md#suanpantaskfailed
 
+      - alert: SuanpanArchiveLags
+        expr: suanpan_journal_archive_lag_seconds > (suanpan_journal_archive_after_seconds > 0) + 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The archive of {{ $labels.instance }} lacks old commands"
+          runbook: docs/operate/monitor.md#suanpanarchivelags
+
       - alert: SuanpanTaskOverdue
         expr: |
           time() - max by (cluster, task) (suanpan_task_last_success_timestamp_seconds{task="backup"}

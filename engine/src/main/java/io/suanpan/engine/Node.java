@@ -22,6 +22,9 @@ public class Node implements Submitter {
     /** Role of a node without a cluster. */
     public static final String STANDALONE = "standalone";
 
+    /** Reason of a refusal while the node {@linkplain #mayHaveOldRules may have old rules}. */
+    public static final String REPLAYING = "it still replays its log; nothing was applied. Send the request again, or to another member";
+
     private final LedgerHost host;
     private final SuanpanStatus status;
     private final String durability;
@@ -116,6 +119,11 @@ public class Node implements Submitter {
     /** HTTP address of the leader, such as {@code http://10.0.0.1:8711}; null = there is none, or its address is unknown. */
     public String leader() {
         return null;
+    }
+
+    /** Whether the node may still replay commands of earlier rules. Then a refusal by its rules can pass. */
+    public boolean mayHaveOldRules() {
+        return false;
     }
 
     /** Reason why clients should not use this node now; null = commands need not wait, and its state is fresh enough. */

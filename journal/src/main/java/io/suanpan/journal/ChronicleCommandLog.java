@@ -13,11 +13,8 @@ import io.suanpan.engine.log.EntryHandler;
 import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.JournalPoint;
-import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.recovery.RecoveryReport;
-import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Durable command log on Chronicle Queue.
@@ -41,8 +38,6 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
 
     /** Whether the journal's ledger has a history that the caller has not named. Then nothing may be appended. */
     private boolean lacksHistory;
-    /** Oldest file that can have unforced bytes; null = unknown. */
-    private volatile Path unforcedFile;
 
     private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock, final boolean lacksHistory) {
         this.lacksHistory = lacksHistory;
@@ -205,13 +200,7 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     @Override
     @Internal
     public void forceCommitted() {
-        final Path queue = context.directory().resolve(JournalContext.QUEUE_DIRECTORY);
-        final List<Path> files = CycleFiles.list(queue);
-        files.stream().filter(file -> unforcedFile == null || file.compareTo(unforcedFile) >= 0).forEach(CycleFiles::force);
-        CycleFiles.force(queue);
-        if (files.size() > 1) {
-            unforcedFile = files.get(files.size() - 2); // it may not have its end mark yet
-        }
+        store.files().force();
     }
 
     /** @deprecated use {@link #doDeferredWork} */
@@ -225,7 +214,12 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     public int doDeferredWork() {
         requireWritable();
         try {
-            return store.doDeferredWork();
+            final int work = store.doDeferredWork();
+            store.files().requireHealthy();
+            if (store.caughtUp() != null) {
+                store.caughtUp().closeIfOld(order);
+            }
+            return work;
         } catch (final RuntimeException | Error e) {
             throw failed(e);
         }

@@ -8,6 +8,7 @@ import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.queue.EntryAppender;
 import io.suanpan.journal.queue.QueueForcer;
+import io.suanpan.journal.queue.UnforcedFiles;
 import io.suanpan.journal.ring.CommitRing;
 
 /**
@@ -85,6 +86,16 @@ final class DiskStore implements EntryStore, CommitStatus {
     @Override
     public long usedBytes() {
         return forcer.unforcedBytes();
+    }
+
+    @Override
+    public EntryAppender caughtUp() {
+        return ring.start() == ring.end() ? appender : null;
+    }
+
+    @Override
+    public UnforcedFiles files() {
+        return appender.unforced();
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.suanpan.journal;
 
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.journal.entry.EntryOrder;
+import io.suanpan.journal.queue.EntryAppender;
+import io.suanpan.journal.queue.UnforcedFiles;
 
 /**
  * Storage of journal entries, with one implementation for each level of durability. Used by the journal stage's thread.
@@ -18,6 +20,12 @@ interface EntryStore extends AutoCloseable {
 
     /** Does work that no answer waits for. Returns the units of work done. */
     int doDeferredWork();
+
+    /** Appender that has all entries; null = some are still on their way to it. */
+    EntryAppender caughtUp();
+
+    /** Chronicle's files, for a force on any thread. */
+    UnforcedFiles files();
 
     /** Does all deferred work and forces everything. */
     void finish();

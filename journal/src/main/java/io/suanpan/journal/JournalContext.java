@@ -38,6 +38,7 @@ public final class JournalContext extends Context<JournalContext> {
     private Durability durability = Durability.DISK;
     private int blockBytes = 64 << 20;
     private long rollBytes = 1L << 30;
+    private long closeAfterMs;
     private int touchBytes = 2 << 20;
     private long cachedBytes = 256L << 20;
     private long ringBytes = 256L << 20;
@@ -158,6 +159,17 @@ public final class JournalContext extends Context<JournalContext> {
         }
         rollBytes = value;
         return this;
+    }
+
+    /** Sets the time after its first entry at which the journal closes a file that is not full; 0 = never. */
+    @Internal
+    public JournalContext closeAfterMs(final long value) {
+        closeAfterMs = value;
+        return this;
+    }
+
+    long closeAfterMs() {
+        return closeAfterMs;
     }
 
     /**

@@ -6,6 +6,7 @@ import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.queue.EntryAppender;
+import io.suanpan.journal.queue.UnforcedFiles;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -49,6 +50,16 @@ final class ProcessStore implements EntryStore {
     @Override
     public int doDeferredWork() {
         return 0;
+    }
+
+    @Override
+    public EntryAppender caughtUp() {
+        return appender;
+    }
+
+    @Override
+    public UnforcedFiles files() {
+        return appender.unforced();
     }
 
     @Override

@@ -72,7 +72,8 @@ final class Recovery {
         files = JournalFile.list(settings.directory());
         final List<JournalFile> all = context.files().list();
         ring = RingScan.of(context.ringFile());
-        lastRun = new LastRun(lock.powerMayHaveFailed(context.boot()), ring != null, context.followsLog(), lock.forcedSequence());
+        lastRun = new LastRun(lock.powerMayHaveFailed(context.boot()), ring != null, context.followsLog(), lock.forcedSequence(),
+            lock.wasClosedCleanly());
         walked = all.subList(firstToWalk(all), all.size());
         totalBytes = walked.stream().mapToLong(JournalFile::bytes).sum();
         parameters = Parameters.encode(context.parameters());
@@ -241,16 +242,14 @@ final class Recovery {
     }
 
     private EntryStore reopen(final TailRepair repair, final long position) {
-        final QueueForcer forcer = new QueueForcer(settings.directory(), context.disk(), context.ringBytes());
+
         final QueueAppender queue = queue(repair, position);
         boolean opened = false;
         try {
-            final EntryAppender appender = new EntryAppender(queue, parameters, order, file -> {
-                forcer.onFile(file);
-                context.rollListener().onFile(file);
-            });
+            final EntryAppender appender = new EntryAppender(queue, parameters, order, context.rollListener());
+            appender.closeAfterMs(context.closeAfterMs());
             restore(appender);
-            final EntryStore store = open(appender, forcer);
+            final EntryStore store = open(appender);
             opened = true;
             return store;
         } catch (final IOException e) {
@@ -318,7 +317,7 @@ final class Recovery {
     }
 
     /** Forces Chronicle before the ring starts again, because the ring's old entries are lost then. */
-    private EntryStore open(final EntryAppender appender, final QueueForcer forcer) throws IOException {
+    private EntryStore open(final EntryAppender appender) throws IOException {
         final long base = order.nextSequence() - 1;
         appender.force();
         if (context.durability() == Durability.PROCESS) {
@@ -328,6 +327,7 @@ final class Recovery {
             }
             return new ProcessStore(appender, context.entryCommands());
         }
+        final QueueForcer forcer = new QueueForcer(appender.unforced(), context.disk(), context.ringBytes());
         final CommitRing commits = new CommitRing(context.ringFile(), context.disk(), context.ringBytes(),
             EntryLayout.maxBytes(context.entryCommands()), base, forcer);
         forcer.start(base);

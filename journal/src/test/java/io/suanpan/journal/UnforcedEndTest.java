@@ -73,12 +73,14 @@ class UnforcedEndTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldCutAtAGapOnlyAfterAPowerFailure(final boolean followsLog) {
+    void shouldCutAtAGapOnlyAfterAPowerFailureOrBesideALog(final boolean followsLog) {
         write();
         wipeEntry(FORCED_ENTRIES);
         final JournalContext context = followsLog ? context("killed").followingLog() : context("killed");
-        assertThrows(DamagedJournalException.class, () -> new JournalRig(context).close());
-        try (JournalRig rig = new JournalRig(context.boot("the next"))) {
+        if (!followsLog) {
+            assertThrows(DamagedJournalException.class, () -> new JournalRig(context).close());
+        }
+        try (JournalRig rig = new JournalRig(followsLog ? context : context.boot("the next"))) {
             assertEquals(FORCED_ENTRIES * COMMANDS, rig.replayed().last());
             assertEquals(followsLog, rig.log().recovery().keptAside() == null, "only a log makes the removed entries needless");
         }

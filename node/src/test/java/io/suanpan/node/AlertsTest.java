@@ -136,7 +136,8 @@ class AlertsTest {
         breakTasks();
         breakNode();
         breakCluster();
-        fired.addAll(List.of("SuanpanRestarting", "SuanpanLogCut", "SuanpanNoneReady")); // alerts-test.yml raises them
+        // alerts-test.yml raises them
+        fired.addAll(List.of("SuanpanRestarting", "SuanpanLogCut", "SuanpanNoneReady", "SuanpanArchiveLags"));
         assertEquals(new TreeSet<>(alerts()), fired);
     }
 

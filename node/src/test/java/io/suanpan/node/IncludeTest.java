@@ -1,11 +1,15 @@
 package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.settings.SettingsException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,5 +29,14 @@ class IncludeTest {
         final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(2, process.waitFor(), said);
         assertTrue(said.contains("only-in-b"), said);
+    }
+
+    @Test
+    void shouldStartWithoutAnOptionalOneUnlessAnotherLedgerWouldBegin() throws Exception {
+        Files.writeString(home.resolve("a.conf"), "include \"site.conf\"\n" + ServingNode.SETTINGS);
+        final NodeSettings settings = NodeSettings.of(home.resolve("a.conf"));
+        assertTrue(assertThrows(SettingsException.class, settings::data).getMessage().contains("site.conf"));
+
+        assertEquals(Path.of("books"), NodeSettings.parse("include \"site.conf\"\nnode.data = books").data());
     }
 }

@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,12 +22,14 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"'site.conf'", "'site'", "file('site.conf')", "classpath('site.conf')", "url('@site.conf')", "'@site.conf'"})
-    void shouldRefuseAMissingInclude(final String name) throws IOException {
-        final Path file = including(name);
-        for (final Executable read : List.<Executable>of(() -> SettingsFile.read(file), () -> SettingsFile.read(Files.readString(file)))) {
-            final String message = assertThrows(SettingsException.class, read).getMessage();
-            assertTrue(message.contains("site"), message);
-        }
+    void shouldWarnOfAMissingIncludeAndRefuseARequiredOne(final String name) throws IOException {
+        final List<String> warnings = new ArrayList<>();
+        assertTrue(SettingsFile.read(including(name), warnings::add).isEmpty());
+        assertTrue(SettingsFile.read(Files.readString(including(name)), warnings::add).isEmpty());
+        assertEquals(2, warnings.stream().filter(warning -> warning.contains("site")).count(), warnings::toString);
+
+        final Path file = including("required(" + name + ")");
+        assertTrue(assertThrows(SettingsException.class, () -> SettingsFile.read(file, Assertions::fail)).getMessage().contains("site"));
     }
 
     @ParameterizedTest
@@ -34,7 +37,7 @@ class SettingsFileTest {
         strings = {"'site.json'", "'site'", "required('site')", "url('@site.json')", "'@site.json'", "'packed'", "classpath('packed')"})
     void shouldFindAnInclude(final String name) throws IOException {
         Files.writeString(home.resolve("site.json"), "{\"data\": \"books\"}");
-        assertEquals("books", SettingsFile.read(including(name)).getString("data"));
+        assertEquals("books", SettingsFile.read(including(name), Assertions::fail).getString("data"));
     }
 
     @ParameterizedTest
@@ -48,7 +51,7 @@ class SettingsFileTest {
     @ValueSource(strings = {"UTF-8", "GBK", "UTF-16", "x-UTF-16LE-BOM"})
     void shouldReadBehindAComment(final String charset) throws IOException {
         final Path file = Files.writeString(home.resolve("node.conf"), "# 账本\rdata = books\r", Charset.forName(charset));
-        assertEquals("books", SettingsFile.read(file).getString("data"));
+        assertEquals("books", SettingsFile.read(file, Assertions::fail).getString("data"));
     }
 
     private Path including(final String name) throws IOException {

@@ -246,7 +246,8 @@ public final class Ring implements CommandSource, AutoCloseable {
         }
     }
 
-    private void wake() {
+    /** Lets the stages look for work that is no command. */
+    public void wake() {
         threads.forEach(StageThread::wake);
     }
 

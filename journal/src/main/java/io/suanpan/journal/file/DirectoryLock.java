@@ -15,10 +15,10 @@ import java.util.Set;
 /**
  * Lock that gives a data directory to one process, and records how the last process left it.
  *
- * <p>The file has four lines: the owner's process id; the boot of the machine in which the journal was last recovered;
- * {@code open}, {@code ring} (open, with a commit ring) or {@code clean}; and a sequence up to which the journal is forced. Older
- * builds drop the fourth line. The last three change only after a completed recovery, so that a crash during recovery does not hide
- * an earlier failure of the machine.
+ * <p>The file has five lines: the owner's process id; the boot of the machine in which the journal was last recovered;
+ * {@code open}, {@code ring} (open, with a commit ring) or {@code clean}; a sequence up to which the journal is forced; and the durability
+ * of a cluster's log. Older builds drop the last lines. All but the first change only after a completed recovery, so that a crash during
+ * recovery does not hide an earlier failure of the machine.
  */
 public final class DirectoryLock implements AutoCloseable {
     /** Name of the lock file. */
@@ -39,6 +39,7 @@ public final class DirectoryLock implements AutoCloseable {
     private final String lastBoot;
     private final String lastState;
     private long forcedSequence;
+    private String durability;
 
     private DirectoryLock(final Path taken, final FileChannel channel) throws IOException {
         this.taken = taken;
@@ -47,6 +48,7 @@ public final class DirectoryLock implements AutoCloseable {
         lastBoot = lines.length > 1 ? lines[1] : "";
         lastState = lines.length > 2 && !lines[2].isEmpty() ? lines[2] : OPEN;
         forcedSequence = lines.length > 3 && lines[3].matches("\\d{1,18}") ? Long.parseLong(lines[3]) : 0;
+        durability = lines.length > 4 ? lines[4] : "";
         write(lastBoot, lastState);
         DurableFiles.force(taken);
     }
@@ -138,7 +140,8 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     private void write(final String boot, final String state) throws IOException {
-        final String text = ProcessHandle.current().pid() + "\n" + boot + '\n' + state + '\n' + forcedSequence + '\n';
+        final String text = ProcessHandle.current().pid() + "\n" + boot + '\n' + state + '\n' + forcedSequence + '\n'
+            + (durability.isEmpty() ? "" : durability + '\n');
         final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
         channel.write(bytes, 0);
         channel.truncate(bytes.limit());
@@ -185,6 +188,17 @@ public final class DirectoryLock implements AutoCloseable {
     public void opened(final String boot, final boolean withRing, final long forced) {
         forcedSequence = forced;
         note(boot, withRing ? RING : OPEN);
+    }
+
+    /** Records that a cluster's log is repaired, and is written with a durability from now on. */
+    public void opened(final String boot, final String value) {
+        durability = value;
+        opened(boot, false, 0);
+    }
+
+    /** Durability with which the last owner has written a cluster's log; empty = unknown. */
+    public String durability() {
+        return durability;
     }
 
     /**

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class DiskBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(DiskBlocks.class);
     private static final int KEEP_SIZE = 1;
+    private static final int PUNCH_HOLE = 2;
     private static final int READ_WRITE = 2;
     private static final int CREATE = 0x40;
     private static final int OWNER_WRITES = 0x1A4;
@@ -45,6 +46,21 @@ public final class DiskBlocks {
         }
         if (!cannotReserve) {
             allocate(file, offset, bytes);
+        }
+    }
+
+    /** Frees the blocks of a file from an offset on, where it has only zeros. Its size stays, because readers may have mapped it. */
+    public static void release(final Path file, final long offset) throws IOException {
+        final PosixAPI posix = PosixAPI.posix();
+        final int descriptor = posix.open(file.toString(), READ_WRITE, 0);
+        if (descriptor >= 0) { // retention may have deleted it
+            try {
+                final long size = Files.size(file);
+                posix.ftruncate(descriptor, size); // frees the blocks beyond the size
+                posix.fallocate(descriptor, KEEP_SIZE | PUNCH_HOLE, offset, Math.max(0, size - offset));
+            } finally {
+                posix.close(descriptor);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.suanpan.journal.file;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.mapper.FunctionMapper;
 import net.openhft.posix.PosixAPI;
@@ -20,6 +21,8 @@ public final class PageCache {
     private static final int WAIT_BEFORE_WRITE_AND_AFTER = 1 | 2 | 4;
     private static final int START_WRITING = 2;
     private static final int DONT_NEED = 4;
+    /** EIO, ENOSPC and EDQUOT. */
+    private static final Set<Integer> WRITE_ERRORS = Set.of(5, 28, 122);
     private static final Calls CALLS = load();
 
     /** System calls. */
@@ -106,22 +109,31 @@ public final class PageCache {
      * @param descriptor file descriptor
      * @param offset     first byte
      * @param bytes      number of bytes
+     * @throws IOException if the disk has refused a write. The pages stay then, because they are the only copy
      */
-    public static void drop(final int descriptor, final long offset, final long bytes) {
-        CALLS.syncFileRange(descriptor, offset, bytes, WAIT_BEFORE_WRITE_AND_AFTER);
+    public static void drop(final int descriptor, final long offset, final long bytes) throws IOException {
+        if (CALLS.syncFileRange(descriptor, offset, bytes, WAIT_BEFORE_WRITE_AND_AFTER) != 0) {
+            final int error = PosixAPI.posix().lastError();
+            if (WRITE_ERRORS.contains(error)) { // others only say that a sandbox lacks the call
+                throw new IOException(PosixAPI.posix().strerror(error));
+            }
+        }
         CALLS.fadvise(descriptor, offset, bytes, DONT_NEED);
     }
 
     /**
      * Does the same for a whole file.
      *
-     * @throws IOException if it cannot be opened
+     * @throws IOException if it cannot be opened or written
      */
     public static void drop(final Path file) throws IOException {
         if (isControllable()) {
             final int descriptor = open(file);
-            drop(descriptor, 0, 0);
-            close(descriptor);
+            try {
+                drop(descriptor, 0, 0);
+            } finally {
+                close(descriptor);
+            }
         }
     }
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * their memory for the next ones.
  *
  * <p>A journal is written once and rarely read: without this thread, it would displace everything else from the page
- * cache. It does not affect durability.
+ * cache. A write that fails here stops the journal.
  */
 final class CacheTrimmer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheTrimmer.class);
@@ -26,6 +26,7 @@ final class CacheTrimmer implements Runnable {
     private static final int NOT_OPEN = -1;
 
     private final long cachedBytes;
+    private final UnforcedFiles files;
     private final Thread thread;
     private volatile ReservedRoom target;
     private volatile boolean closed;
@@ -39,7 +40,8 @@ final class CacheTrimmer implements Runnable {
      *
      * @param cachedBytes bytes that may stay in memory behind the appender
      */
-    CacheTrimmer(final long cachedBytes) {
+    CacheTrimmer(final long cachedBytes, final UnforcedFiles files) {
+        this.files = files;
         this.cachedBytes = cachedBytes;
         thread = new Thread(this, "suanpan-journal-trimmer");
         thread.setDaemon(true);
@@ -69,7 +71,7 @@ final class CacheTrimmer implements Runnable {
     private boolean work() throws IOException {
         if (room != target) {
             if (descriptor != NOT_OPEN) {
-                PageCache.drop(descriptor, 0, 0); // the whole previous file, including pages that were mapped before
+                drop(0, 0); // the whole previous file, including pages that were mapped before
             }
             leave();
             room = target;
@@ -85,11 +87,20 @@ final class CacheTrimmer implements Runnable {
             worked = true;
         }
         while (!closed && unmapped - dropped >= cachedBytes + STEP_BYTES) {
-            PageCache.drop(descriptor, dropped, STEP_BYTES);
+            drop(dropped, STEP_BYTES);
             dropped += STEP_BYTES;
             worked = true;
         }
         return worked;
+    }
+
+    private void drop(final long offset, final long bytes) {
+        try {
+            PageCache.drop(descriptor, offset, bytes);
+        } catch (final IOException e) {
+            files.fail(room.file(), e);
+            closed = true;
+        }
     }
 
     private void leave() {

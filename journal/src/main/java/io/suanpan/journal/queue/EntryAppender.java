@@ -5,8 +5,10 @@ import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.Parameters;
+import io.suanpan.journal.file.JournalFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -21,6 +23,10 @@ public final class EntryAppender implements AutoCloseable {
     private final EntryEncoder preambleEncoder;
     private final EntryView view = new EntryView();
     private long lastTimestamp;
+    /** Time after its first entry at which a file is closed; 0 = only when it is full. */
+    private long closeAfterNs;
+    private boolean hasEntry;
+    private long firstEntryNs;
 
     /**
      * Takes over a queue.
@@ -44,12 +50,29 @@ public final class EntryAppender implements AutoCloseable {
             begin(order.nextSequence(), order.chain());
         } else {
             rollListener.onFile(appender.file());
+            hasEntry = new JournalFile(appender.file()).firstSequence() < order.nextSequence();
+            firstEntryNs = System.nanoTime()
+                - TimeUnit.MILLISECONDS.toNanos(Math.max(0, System.currentTimeMillis() - appender.begunAtMs()));
+        }
+    }
+
+    /** Sets the time after its first entry at which {@link #closeIfOld} closes a file; 0 = never. */
+    public void closeAfterMs(final long value) {
+        closeAfterNs = TimeUnit.MILLISECONDS.toNanos(value);
+    }
+
+    /** Begins the next file if this one is old, so that it can be archived. The order must end with the last appended entry. */
+    public void closeIfOld(final EntryOrder order) {
+        if (closeAfterNs > 0 && hasEntry && System.nanoTime() - firstEntryNs >= closeAfterNs) {
+            appender.roll();
+            begin(order.nextSequence(), order.chain());
         }
     }
 
     private void begin(final long nextSequence, final long chain) {
         final int length = preambleEncoder.preamble(0, parameters, nextSequence, lastTimestamp, chain);
         appender.append(preamble, 0, length);
+        hasEntry = false;
         rollListener.onFile(appender.file());
     }
 
@@ -68,6 +91,10 @@ public final class EntryAppender implements AutoCloseable {
         }
         final int length = view.bytes();
         appender.append(buffer, offset, length);
+        if (!hasEntry) {
+            hasEntry = true;
+            firstEntryNs = System.nanoTime();
+        }
         lastTimestamp = view.lastTimestamp();
         return length;
     }
@@ -75,6 +102,11 @@ public final class EntryAppender implements AutoCloseable {
     /** Forces everything appended. Not for the hot path. */
     public void force() {
         appender.force();
+    }
+
+    /** Files that the next force writes. */
+    public UnforcedFiles unforced() {
+        return appender.unforced();
     }
 
     /** Closes the files without forcing them. */

@@ -107,8 +107,12 @@ final class PageToucher implements Runnable {
         final Target current = target;
         current.room().extend();
         if (!current.equals(touching)) {
+            final Target left = touching;
             release();
             acquire(current);
+            if (left != null && left.room().appended() < settings.rollBytes()) {
+                left.room().release();
+            }
         }
         final int pages = touch(current.room());
         unmapFilled(current.room());

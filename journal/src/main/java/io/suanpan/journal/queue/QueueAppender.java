@@ -1,12 +1,9 @@
 package io.suanpan.journal.queue;
 
 import io.suanpan.journal.entry.EntryLayout;
-import io.suanpan.journal.file.CycleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
@@ -25,7 +22,7 @@ public final class QueueAppender implements AutoCloseable {
     private final PageToucher toucher;
     private final CacheTrimmer trimmer;
     private final UnsafeBuffer document = new UnsafeBuffer(0, 0);
-    private final List<Path> unforced = new ArrayList<>();
+    private final UnforcedFiles unforced;
     private ReservedRoom room;
     private boolean fresh;
 
@@ -36,7 +33,8 @@ public final class QueueAppender implements AutoCloseable {
         queue = ChronicleFiles.open(settings, clock);
         appender = appenderOf(queue);
         toucher = new PageToucher(queue, settings);
-        trimmer = new CacheTrimmer(settings.cachedBytes());
+        unforced = new UnforcedFiles(settings.directory());
+        trimmer = new CacheTrimmer(settings.cachedBytes(), unforced);
         try {
             // Only after the appender was created: before that, it would wait for the header of an empty file.
             Files.deleteIfExists(settings.directory().resolve(PageToucher.SPARE));
@@ -145,11 +143,13 @@ public final class QueueAppender implements AutoCloseable {
      * @param length size of the entry in bytes
      */
     public void append(final UnsafeBuffer source, final int offset, final int length) {
+        unforced.requireHealthy();
         room.await(room.appended() + length + QueueSettings.SLACK_BYTES, toucher.thread());
         final long end = write(source, offset, length);
         room.appended(end);
         if (fresh) {
             fresh = false;
+            unforced.completeBefore(room.file());
             work();
         }
     }
@@ -185,14 +185,23 @@ public final class QueueAppender implements AutoCloseable {
     public void close() {
         toucher.close();
         trimmer.close();
+        unforced.close();
         appender.close();
         queue.close();
     }
 
     /** Forces every file that this appender may have written. Not for the hot path. */
     public void force() {
-        unforced.forEach(CycleFiles::force);
-        unforced.retainAll(List.of(room.file()));
-        CycleFiles.force(settings.directory());
+        unforced.force();
+    }
+
+    /** Files that the next force writes. */
+    public UnforcedFiles unforced() {
+        return unforced;
+    }
+
+    /** Start of the minute in which the file was begun, or a later time: milliseconds since 1970. */
+    long begunAtMs() {
+        return clock.currentTimeMillis();
     }
 }

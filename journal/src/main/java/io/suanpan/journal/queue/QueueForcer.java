@@ -1,15 +1,7 @@
 package io.suanpan.journal.queue;
 
-import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.journal.file.Disk;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -23,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>It forces when enough data has accumulated, when the ring is a quarter full, or after a pause without data. It
  * does not force on every commit, because two forces compete for one disk.
  */
-public final class QueueForcer implements RollListener, Runnable, AutoCloseable {
+public final class QueueForcer implements Runnable, AutoCloseable {
     private static final long BYTES_AT_ONCE = 16L << 20;
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
     /** Pause while nothing is appended. A stage that needs room in the ring ends it. */
@@ -32,11 +24,11 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
     private static final int ROUNDS_UNTIL_IDLE = 100;
     private static final int RING_PARTS = 4;
 
-    private final Path directory;
+    private final UnforcedFiles files;
     private final Disk disk;
     private final long ringBytes;
     private final Thread thread;
-    private final Queue<Path> begun = new ConcurrentLinkedQueue<>();
+
     private volatile long appendedSequence;
     private volatile long appendedBytes;
     private volatile long appendedPosition;
@@ -46,18 +38,10 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
     private volatile boolean closed;
     private long allAppendedBytes;
     private long forcedBytes;
-    private Path file;
-    private FileChannel channel;
 
-    /**
-     * Prepares the thread.
-     *
-     * @param directory directory of the queue
-     * @param disk      forces the files
-     * @param ringBytes size of the commit ring
-     */
-    public QueueForcer(final Path directory, final Disk disk, final long ringBytes) {
-        this.directory = directory;
+    /** Prepares the thread, for a commit ring of some bytes. */
+    public QueueForcer(final UnforcedFiles files, final Disk disk, final long ringBytes) {
+        this.files = files;
         this.disk = disk;
         this.ringBytes = ringBytes;
         thread = new Thread(this, "suanpan-journal-forcer");
@@ -73,11 +57,6 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
         appendedSequence = base;
         forcedSequence = base;
         thread.start();
-    }
-
-    @Override
-    public void onFile(final Path file) {
-        begun.add(file);
     }
 
     /**
@@ -141,10 +120,8 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
                 }
                 LockSupport.parkNanos(idleRounds < ROUNDS_UNTIL_IDLE ? PARK_NS : IDLE_PARK_NS);
             }
-        } catch (final IOException | RuntimeException | Error e) {
+        } catch (final RuntimeException | Error e) {
             failure = e;
-        } finally {
-            closeChannel();
         }
     }
 
@@ -158,33 +135,14 @@ public final class QueueForcer implements RollListener, Runnable, AutoCloseable 
      * Forces the files. It reads the position first: everything that it covers was written to Chronicle before it was
      * published.
      */
-    private void force() throws IOException {
+    private void force() {
         final long position = appendedPosition;
         final long bytes = appendedBytes;
         final long sequence = appendedSequence;
-        for (Path next = begun.poll(); next != null; next = begun.poll()) {
-            if (channel != null) {
-                disk.force(file, channel);
-            }
-            closeChannel();
-            file = next;
-            channel = FileChannel.open(next, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            DurableFiles.force(directory);
-        }
-        disk.force(file, channel);
+        files.force(disk);
         forcedBytes = bytes;
         forcedSequence = sequence;
         forcedPosition = position;
-    }
-
-    private void closeChannel() {
-        try {
-            if (channel != null) {
-                channel.close();
-            }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Ends the thread without a last force. */

@@ -48,6 +48,11 @@ final class ReservedRoom {
         }
     }
 
+    /** Background thread: gives back the blocks that a complete file has not used. */
+    void release() throws IOException {
+        DiskBlocks.release(file, appended + QueueSettings.SLACK_BYTES);
+    }
+
     Path file() {
         return file;
     }

@@ -7,10 +7,14 @@ package io.suanpan.journal.recovery;
  * @param hadRing        whether it ended with a commit ring in use
  * @param followedLog    whether a cluster's log has its commands too
  * @param forcedSequence sequence up to which it had certainly forced the journal, without the help of a ring; 0 = unknown
+ * @param endedCleanly   whether it has forced and closed its files
  */
-public record LastRun(boolean powerFailed, boolean hadRing, boolean followedLog, long forcedSequence) {
-    /** Whether any entry after the forced sequence can be missing, while later ones are there. */
+public record LastRun(boolean powerFailed, boolean hadRing, boolean followedLog, long forcedSequence, boolean endedCleanly) {
+    /**
+     * Whether any entry after the forced sequence can be missing, while later ones are there. A failed write and a new mount leave that
+     * too, so it is expected wherever a log has the entries.
+     */
     boolean mayHaveGaps() {
-        return powerFailed && !hadRing;
+        return (powerFailed || (followedLog && !endedCleanly)) && !hadRing;
     }
 }

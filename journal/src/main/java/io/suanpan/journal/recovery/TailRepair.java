@@ -131,7 +131,7 @@ public final class TailRepair {
 
     private void cut(final JournalWalk walk, final int index, final boolean drop, final TailScan tail) {
         final long offset = walk.place().offset();
-        final boolean keep = published && !(lastRun.powerFailed() && lastRun.followedLog());
+        final boolean keep = published && !(lastRun.mayHaveGaps() && lastRun.followedLog());
         cutBytes = walk.ended() ? 0 : tail.end() - offset;
         if (cutBytes > 0) {
             reason = published ? fault(walk) : "an entry that was not written completely";

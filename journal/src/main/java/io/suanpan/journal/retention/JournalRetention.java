@@ -2,7 +2,9 @@ package io.suanpan.journal.retention;
 
 import io.suanpan.journal.archive.ArchiveCheck;
 import io.suanpan.journal.archive.ArchivedFile;
+import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.file.StoreHeader;
 import io.suanpan.journal.queue.QueueMetadata;
 import io.suanpan.journal.queue.QueueRewrite;
 import java.nio.file.Path;
@@ -91,18 +93,23 @@ public final class JournalRetention {
     public RetentionPlan plan(final long floor, final long nowNs) {
         final List<JournalFile> files = JournalFile.list(directory);
         final List<RetentionPlan.Judged> judged = new ArrayList<>();
-        long bytesFromHere = files.stream().mapToLong(JournalFile::bytes).sum();
+        long bytesFromHere = files.stream().mapToLong(JournalRetention::usedBytes).sum();
         boolean kept = false;
         for (int i = 0; i < files.size(); i++) {
             final JournalFile file = files.get(i);
             final JournalFile next = i + 1 < files.size() ? files.get(i + 1) : null;
             final long last = next == null ? 0 : Math.max(0, next.firstSequence() - 1);
             final Verdict verdict = files.size() - i <= IN_USE ? Verdict.IN_USE : verdict(file, next, kept, floor, bytesFromHere, nowNs);
-            judged.add(new RetentionPlan.Judged(file.path(), file.firstSequence(), last, file.bytes(), verdict));
+            judged.add(new RetentionPlan.Judged(file.path(), file.firstSequence(), last, usedBytes(file), verdict));
             kept |= verdict != Verdict.DELETE;
-            bytesFromHere -= file.bytes();
+            bytesFromHere -= usedBytes(file);
         }
         return new RetentionPlan(judged);
+    }
+
+    /** A file that was closed early has the size of a whole block, but takes only the space of its entries. */
+    private static long usedBytes(final JournalFile file) {
+        return Math.min(file.bytes() - EntryLayout.MAX_BYTES, StoreHeader.writePosition(file.path())) + EntryLayout.MAX_BYTES;
     }
 
     private Verdict verdict(final JournalFile file, final JournalFile next, final boolean kept, final long floor,

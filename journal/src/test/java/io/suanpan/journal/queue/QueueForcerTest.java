@@ -18,8 +18,9 @@ class QueueForcerTest {
     @Test
     void shouldForceEachEntryAfterAPause() throws IOException {
         final AtomicInteger forces = new AtomicInteger();
-        try (QueueForcer forcer = new QueueForcer(directory, (file, channel) -> forces.incrementAndGet(), 1 << 20)) {
-            forcer.onFile(Files.createFile(directory.resolve("first")));
+        try (UnforcedFiles files = new UnforcedFiles(directory);
+            QueueForcer forcer = new QueueForcer(files, (file, channel) -> forces.incrementAndGet(), 1 << 20)) {
+            files.add(Files.createFile(directory.resolve("first")));
             forcer.start(0);
 
             for (final long sequence : new long[] {1, 2}) {

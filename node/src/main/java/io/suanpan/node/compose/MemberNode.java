@@ -130,7 +130,8 @@ public final class MemberNode extends WatchedNode {
             final LedgerContext ledger = ledger(settings, directory);
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
-                .onOutOfReach(onFault::accept).journal(settings.journal().durability(Durability.PROCESS));
+                .onOutOfReach(onFault::accept)
+                .journal(settings.journal().durability(Durability.PROCESS).closeAfterMs(settings.archiveAfterMs()));
             final ClusterDurability byDefault = DefaultDurability.note(directory);
             if (!settings.hasClusterDurability()) {
                 context.durability(byDefault);

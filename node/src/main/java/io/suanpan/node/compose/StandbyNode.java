@@ -47,7 +47,8 @@ public final class StandbyNode extends WatchedNode {
     static StandbyNode open(final NodeSettings settings, final StandbyContext context, final LongPredicate historyCopy) {
         final Path directory = context.backup().directory();
         final LedgerContext ledger = MemberNode.ledger(settings, directory);
-        context.ledger(ledger).journal(settings.journal()).history(MemberNode.history(settings, ledger, directory))
+        context.ledger(ledger).journal(settings.journal().closeAfterMs(settings.archiveAfterMs()))
+            .history(MemberNode.history(settings, ledger, directory))
             .localReads(Math.max(1, settings.http().requests() / 2));
         return new StandbyNode(Standby.launch(ledger.remembersAll() ? context.historyCopy(historyCopy) : context), context, settings);
     }

@@ -20,6 +20,10 @@ public final class SnapshotMeters {
     public static List<Meter> of(final JournalTrim trim) {
         return List.of(
             Meter.counter("suanpan_journal_archived_files_total", "Archived journal files.", trim::archived),
+            Meter.gauge("suanpan_journal_archive_lag_seconds", "Age of the oldest command that the archive lacks; 0 = there is no archive.",
+                () -> trim.lagMs() / MS_PER_S),
+            Meter.gauge("suanpan_journal_archive_after_seconds", "The setting journal.archive-after; 0 = no bound, or no archive.",
+                () -> trim.archiveAfterMs() / MS_PER_S),
             Meter.counter("suanpan_journal_trim_failures_total", "Failed attempts to archive or delete journal files.",
                 trim::failures));
     }

@@ -62,7 +62,7 @@ public final class LogDirectory implements AutoCloseable {
     /** Ends the recordings of a copy that no other process knows. */
     public static void repairCopy(final Path directory) {
         try {
-            new RecordingEnds(directory.resolve(MemberParts.ARCHIVE), false, () -> journaledPosition(directory)).store();
+            new RecordingEnds(directory.resolve(MemberParts.ARCHIVE), false, Long.MAX_VALUE, () -> journaledPosition(directory)).store();
         } catch (final IOException e) {
             throw unrepaired(directory, e);
         }
@@ -79,20 +79,25 @@ public final class LogDirectory implements AutoCloseable {
      * @throws DamagedRecordingException if no crash explains the end of a recording
      */
     public void open(final ClusterDurability durability) {
-        final boolean mayHaveGaps = powerFailed && durability == ClusterDurability.CLUSTER;
+        // Older builds have left no note. Their settings have probably not changed.
+        final String written = lock.durability().isEmpty() ? durability.text() : lock.durability();
+        final boolean wasUnforced = !lock.wasClosedCleanly() && written.equals(ClusterDurability.CLUSTER.text());
+        final boolean mayHaveGaps = powerFailed && wasUnforced;
+        final ClusterFiles files = new ClusterFiles(directory);
         if (mayHaveGaps) {
             LOG.error("ANSWERED PAYMENTS MAY BE LOST if other members lost power too: the machine stopped while this member ran with"
                 + " cluster.durability = cluster. Then let clients send their last commands again. \"cluster+disk\" prevents this");
         }
         try {
             wasLogCut = new RecordingEnds(DurableFiles.createDirectories(directory.resolve(MemberParts.ARCHIVE)), mayHaveGaps,
-                () -> mayHaveGaps ? new ClusterFiles(directory).reached().snapshot() : journaledPosition(directory)).store()
+                wasUnforced && !powerFailed && files.exist() ? files.reached().snapshot() : Long.MAX_VALUE,
+                () -> mayHaveGaps ? files.reached().snapshot() : journaledPosition(directory)).store()
                 || mayHaveGaps;
             force();
         } catch (final IOException e) {
             throw unrepaired(directory, e);
         }
-        lock.opened(Boot.id(), false, 0);
+        lock.opened(Boot.id(), durability.text());
         isOpened = true;
     }
 

@@ -42,12 +42,18 @@ final class RecordingEnds {
 
     private final Path archive;
     private final boolean mayHaveGaps;
+    private final long unforcedFrom;
     private final LongSupplier neededLogPosition;
     private boolean wasLogCut;
 
-    /** Prepares the work for a directory in which no archive runs. {@link RecordingTail} explains the other parameters. */
-    RecordingEnds(final Path archive, final boolean mayHaveGaps, final LongSupplier neededLogPosition) {
+    /**
+     * Prepares the work for a directory in which no archive runs. {@link RecordingTail} explains the other parameters.
+     *
+     * @param unforcedFrom position from which a start needs a log that nobody has forced; {@link Long#MAX_VALUE} = it was forced
+     */
+    RecordingEnds(final Path archive, final boolean mayHaveGaps, final long unforcedFrom, final LongSupplier neededLogPosition) {
         this.archive = archive;
+        this.unforcedFrom = unforcedFrom;
         this.mayHaveGaps = mayHaveGaps;
         this.neededLogPosition = neededLogPosition;
     }
@@ -130,6 +136,9 @@ final class RecordingEnds {
     private void end(final RecordingDescriptorDecoder recording, final RecordingDescriptorEncoder stored) throws IOException {
         final boolean isLog = recording.streamId() == ConsensusModule.Configuration.logStreamId();
         final RecordingTail tail = new RecordingTail(archive, recording.recordingId(), isLog ? neededLogPosition : () -> 0);
+        if (unforcedFrom != Long.MAX_VALUE) {
+            tail.writeUnwritten(isLog ? unforcedFrom : 0);
+        }
         if (recording.stopPosition() == AeronArchive.NULL_POSITION) {
             stored.stopPosition(tail.end(recording.startPosition(), mayHaveGaps)).stopTimestamp(System.currentTimeMillis());
             wasLogCut |= isLog && tail.wasCut();

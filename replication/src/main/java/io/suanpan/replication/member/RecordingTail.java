@@ -27,6 +27,8 @@ final class RecordingTail {
     private final List<Path> segments;
     private final LongSupplier neededPosition;
     private boolean wasCut;
+    /** Index of the first file that was compared with the disk. */
+    private int firstWritten = Integer.MAX_VALUE;
 
     /**
      * Lists the files of a recording.
@@ -39,6 +41,14 @@ final class RecordingTail {
         this.neededPosition = neededPosition;
     }
 
+    /** Writes the pages that the disk lacks, from the file with a position on. {@link #end} then looks for gaps from there. */
+    void writeUnwritten(final long position) throws IOException {
+        firstWritten = Math.max(0, (int) segments.stream().filter(file -> LogFrames.base(file) <= position).count() - 1);
+        for (final Path file : segments.subList(firstWritten, segments.size())) {
+            UnwrittenPages.write(file);
+        }
+    }
+
     /**
      * Ends a recording that was being written, and returns the position of its end.
      *
@@ -47,16 +57,16 @@ final class RecordingTail {
      * @throws DamagedRecordingException if no crash explains a gap; nothing has changed then
      */
     long end(final long start, final boolean mayHaveGaps) throws IOException {
-        for (int i = mayHaveGaps ? 0 : Math.max(0, segments.size() - 1); i < segments.size(); i++) {
+        if (!mayHaveGaps && firstWritten == Integer.MAX_VALUE) {
+            writeUnwritten(Long.MAX_VALUE);
+        }
+        for (int i = mayHaveGaps ? 0 : firstWritten; i < segments.size(); i++) {
             final Path file = segments.get(i);
-            if (!mayHaveGaps) {
-                UnwrittenPages.write(file);
-            }
             final long end = LogFrames.end(recordingId, file, start);
             final boolean isLast = i == segments.size() - 1;
             if (isLast || end < LogFrames.base(segments.get(i + 1))) {
                 final long strayBytes = strayBytes(file, end, Long.MAX_VALUE);
-                if (strayBytes > WRITE_BYTES && !mayHaveGaps) {
+                if ((strayBytes > WRITE_BYTES || !isLast) && !mayHaveGaps) {
                     throw damaged(file, end);
                 }
                 if (strayBytes > 0 || !isLast) {

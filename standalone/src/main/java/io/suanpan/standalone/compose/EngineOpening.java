@@ -239,6 +239,9 @@ public final class EngineOpening {
                 }
                 choice.setDamagedAside();
                 start(engine, snapshotter, choice.loaded());
+                if (trim != null) {
+                    trim.watch(engine.ring()::wake);
+                }
                 return engine;
             } catch (final SnapshotException e) {
                 choice.refuse(e);
@@ -331,7 +334,7 @@ public final class EngineOpening {
 
     private JournalContext journal(final LedgerContext ledger) {
         return settings.journal().directory(data).archives(archives).durability(durability).parameters(ledger.parameters())
-            .progress(progress);
+            .closeAfterMs(takesSnapshots ? settings.archiveAfterMs() : 0).progress(progress);
     }
 
     /** Creates the snapshots. They may use only a quarter of the heap that the ledger leaves free. */

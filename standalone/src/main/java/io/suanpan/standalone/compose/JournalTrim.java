@@ -6,7 +6,11 @@ import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchiveStep;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.entry.DamagedJournalException;
+import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryInUseException;
+import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.file.JournalWalk;
+import io.suanpan.journal.file.StoreHeader;
 import io.suanpan.journal.retention.JournalRetention;
 import io.suanpan.journal.retention.RetentionPlan;
 import io.suanpan.journal.retention.RetentionRules;
@@ -27,14 +31,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Archives the closed journal files of a running node, if configured, and deletes the oldest. It runs after each
- * snapshot, as far as the settings, the snapshots and the archive allow. Archiving takes time, so it has its own
- * thread. Failures are logged, counted, and tried again after the next snapshot.
+ * Archives the closed journal files of a running node, if configured, and deletes the oldest. A file is archived as soon as it
+ * closes. Files are deleted after each snapshot, as far as the settings, the snapshots and the archive allow. Archiving takes time, so it
+ * has its own thread. Failures are logged, counted, and tried again.
  */
 public final class JournalTrim implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalTrim.class);
     private static final long MIB = 1 << 20;
     private static final long LOOK_MS = 1_000;
+    private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Path data;
     /** Sequence up to which no recovery needs the journal. */
@@ -42,12 +47,20 @@ public final class JournalTrim implements AutoCloseable {
     private final Path queue;
     private final RetentionRules rules;
     private final Path archive;
+    private final long archiveAfterMs;
     private final long warnBytes;
     private final ScheduledThreadPoolExecutor runner = new ScheduledThreadPoolExecutor(1, JournalTrim::thread,
         new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicLong archived = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile boolean closing;
+    /** Time up to which the archive has all commands: milliseconds since 1970. */
+    private volatile long completeUpToMs = System.currentTimeMillis();
+    /** Newest file at the last complete run; the archive has all before it. */
+    private Path openFile;
+    private long firstCommandMs;
+    private long seenPosition;
+    private long nextTryNs = System.nanoTime();
 
     /** Recorded snapshots at the last run. */
     private List<Path> recordings = List.of();
@@ -63,6 +76,7 @@ public final class JournalTrim implements AutoCloseable {
         this.oldestSnapshot = oldestSnapshot;
         rules = settings.retention();
         archive = settings.archiveTo();
+        archiveAfterMs = settings.archiveAfterMs();
         warnBytes = settings.disk().warnBytes();
         queue = data.resolve(JournalContext.QUEUE_DIRECTORY);
     }
@@ -76,9 +90,30 @@ public final class JournalTrim implements AutoCloseable {
         final Recordings recorded, final LongSupplier oldestSnapshot) {
         final JournalTrim trim = new JournalTrim(data, settings, oldestSnapshot);
         if (trim.isWanted()) {
-            final var unused = trim.runner.scheduleWithFixedDelay(() -> trim.look(journaled, recorded), 0, LOOK_MS, TimeUnit.MILLISECONDS);
+            trim.everySecond(() -> trim.look(journaled, recorded));
         }
         return trim;
+    }
+
+    /** Starts to archive the files of a standalone node. Its journal closes an old file only while its thread is awake. */
+    void watch(final Runnable wakeJournal) {
+        if (archive != null) {
+            everySecond(() -> {
+                wakeJournal.run();
+                archiveClosed();
+            });
+        }
+    }
+
+    private void everySecond(final Runnable look) {
+        final var unused = runner.scheduleWithFixedDelay(() -> {
+            try {
+                look.run();
+            } catch (final RuntimeException e) { // it would end the schedule
+                failures.incrementAndGet();
+                LOG.warn("Cannot look for old journal files: {}", e.toString());
+            }
+        }, 0, LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
     private static Thread thread(final Runnable run) {
@@ -89,7 +124,7 @@ public final class JournalTrim implements AutoCloseable {
 
     /** Starts archiving and deleting files, on its own thread. */
     void begin() {
-        if (isWanted() && runner.getQueue().isEmpty()) {
+        if (isWanted() && runner.getQueue().size() <= (archive == null ? 0 : 1)) {
             runner.execute(this::run);
         }
     }
@@ -99,25 +134,47 @@ public final class JournalTrim implements AutoCloseable {
     }
 
     private void look(final LongSupplier journaled, final Recordings recorded) {
-        try {
-            final List<Path> now = journaled.getAsLong() <= 0 ? recordings : recorded.list();
-            if (!now.equals(recordings)) {
-                recordings = now;
-                run();
-            }
-        } catch (final RuntimeException e) { // it would end the schedule
-            failures.incrementAndGet();
-            LOG.warn("Cannot look for old journal files: {}", e.toString());
+        if (journaled.getAsLong() <= 0) {
+            return;
         }
+        final List<Path> now = recorded.list();
+        if (!now.equals(recordings)) {
+            recordings = now;
+            run();
+        } else if (archive != null) {
+            archiveClosed();
+        }
+    }
+
+    private void archiveClosed() {
+        final long nowMs = System.currentTimeMillis();
+        final List<Path> files = CycleFiles.list(queue);
+        if (!files.isEmpty() && !files.get(files.size() - 1).equals(openFile) && System.nanoTime() - nextTryNs >= 0) {
+            archive();
+        }
+        if (!files.isEmpty() && files.get(files.size() - 1).equals(openFile)) {
+            completeUpToMs = firstCommandMs() > 0 ? firstCommandMs : nowMs;
+        }
+    }
+
+    /** Time of the first command in the open file; 0 = it has none. A walk takes memory, so it is made only after a change. */
+    private long firstCommandMs() {
+        final long position = StoreHeader.writePosition(openFile);
+        if (firstCommandMs == 0 && position != seenPosition) {
+            try (JournalWalk walk = new JournalWalk(List.of(new JournalFile(openFile)))) {
+                firstCommandMs = walk.next() ? TimeUnit.NANOSECONDS.toMillis(walk.entry().timestamp()) : 0;
+            }
+            seenPosition = position;
+        }
+        return firstCommandMs;
     }
 
     private void run() {
         try {
-            final long floor = oldestSnapshot.getAsLong();
             if (archive != null) {
-                archive(floor);
+                archive();
             }
-            delete(floor);
+            delete(oldestSnapshot.getAsLong());
         } catch (final DamagedJournalException | UncheckedIOException e) {
             failures.incrementAndGet();
             LOG.warn("Cannot delete old journal files: {}", reason(e));
@@ -130,18 +187,26 @@ public final class JournalTrim implements AutoCloseable {
     }
 
     /** Archives files, and deletes none: the retention rules decide about that. */
-    private void archive(final long floor) {
+    private void archive() {
         try {
-            new JournalArchiver(new ArchiveSettings(queue, archive, floor, 0, null, bytes -> requireOpen(), this::onStep)).run();
+            final List<Path> files = CycleFiles.list(queue);
+            final int closed = new JournalArchiver(
+                new ArchiveSettings(queue, archive, Long.MAX_VALUE, 0, null, bytes -> requireOpen(), this::onStep)).run().size();
+            if (!files.isEmpty() && closed >= files.size() - 1) { // otherwise the last one is just closing
+                openFile = files.get(files.size() - 1);
+                firstCommandMs = 0;
+                seenPosition = 0;
+            }
             new TaskNotes(data).note(Task.ARCHIVE, true);
         } catch (final Closing e) {
             LOG.debug("The node archives the journal after its next start");
         } catch (final DamagedJournalException | DirectoryInUseException | UncheckedIOException | IllegalArgumentException e) {
+            openFile = null;
+            nextTryNs = System.nanoTime() + RETRY_NS;
             new TaskNotes(data).note(Task.ARCHIVE, false);
             failures.incrementAndGet();
             LOG.warn(
-                "Cannot archive the journal: {}. Files that are not archived stay in the data directory. The node tries again after"
-                    + " the next snapshot",
+                "Cannot archive the journal: {}. Files that are not archived stay in the data directory. The node tries again in a minute",
                 reason(e));
         }
     }
@@ -176,6 +241,16 @@ public final class JournalTrim implements AutoCloseable {
     /** Files that were archived since the start. */
     public long archived() {
         return archived.get();
+    }
+
+    /** Age of the oldest command that the archive lacks; 0 = there is no archive. */
+    public long lagMs() {
+        return archive == null ? 0 : Math.max(0, System.currentTimeMillis() - completeUpToMs);
+    }
+
+    /** Age at which a file is closed for the archive; 0 = none. */
+    public long archiveAfterMs() {
+        return archiveAfterMs;
     }
 
     /** Number of failed attempts to archive or delete files since the start. */

@@ -19,7 +19,10 @@ import io.suanpan.settings.SettingsFile;
 import io.suanpan.settings.SettingsReader;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.format.Compression;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,14 +46,21 @@ public class StandaloneSettings {
     /** Settings of the file, without the defaults. */
     protected final Config given;
     private final Config all;
+    /** Messages about the files that an include has not found. */
+    private final List<String> missingFiles;
 
     protected StandaloneSettings(final Config given) {
+        this(given, List.of());
+    }
+
+    private StandaloneSettings(final Config given, final List<String> missingFiles) {
+        this.missingFiles = missingFiles;
         this.given = given;
         this.all = given.withFallback(REFERENCE);
     }
 
     protected StandaloneSettings(final StandaloneSettings other) {
-        this(other.given);
+        this(other.given, other.missingFiles);
     }
 
     /** The settings of {@code reference.conf}. */
@@ -64,19 +74,22 @@ public class StandaloneSettings {
      * @throws SettingsException if the file cannot be read, or has an unknown or invalid setting
      */
     public static StandaloneSettings read(final Path file) {
-        return checked(SettingsFile.read(file));
+        final List<String> missing = new ArrayList<>();
+        return checked(SettingsFile.read(file, missing::add), missing);
     }
 
     /** Reads a text in HOCON, as {@link #read} does with a file. */
     public static StandaloneSettings parse(final String text) {
-        return checked(SettingsFile.read(text));
+        final List<String> missing = new ArrayList<>();
+        return checked(SettingsFile.read(text, missing::add), missing);
     }
 
-    private static StandaloneSettings checked(final Config written) {
+    private static StandaloneSettings checked(final Config written, final List<String> missingFiles) {
+        missingFiles.forEach(LOG::warn);
         try {
             final Config given = DeprecatedSettings.remove(written, LOG::warn);
             SettingsReader.refuseUnknown(given, REFERENCE);
-            final StandaloneSettings settings = new StandaloneSettings(given);
+            final StandaloneSettings settings = new StandaloneSettings(given, missingFiles);
             settings.validate();
             return settings;
         } catch (final ConfigException e) {
@@ -84,9 +97,18 @@ public class StandaloneSettings {
         }
     }
 
-    /** The directory of the journal. */
+    /**
+     * The directory of the journal.
+     *
+     * @throws SettingsException if it would be a new one in the default place, while a missing file may name the real one
+     */
     public Path data() {
-        return Path.of(reader().text("node.data"));
+        final Path data = Path.of(reader().text("node.data"));
+        if (!missingFiles.isEmpty() && !given.hasPath("node.data") && !Files.exists(data)) {
+            throw new SettingsException(
+                missingFiles.get(0) + ". Without it, another ledger would begin in " + data + "; to allow that, set node.data", null);
+        }
+        return data;
     }
 
     /** Failures that an acknowledged command survives. */
@@ -99,9 +121,11 @@ public class StandaloneSettings {
         return reader().number("node.checkpoint-commands", 0);
     }
 
-    /** Time without progress after which a node stops; 0 = never. */
+    /** Time without progress after which a node stops; 0 = never. By default, a debugger may suspend its threads for any time. */
     public long standstillTimeoutMs() {
-        return reader().time("node.standstill-timeout", TimeUnit.MILLISECONDS);
+        final long timeoutMs = reader().time("node.standstill-timeout", TimeUnit.MILLISECONDS);
+        return given.hasPath("node.standstill-timeout") || ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .noneMatch(option -> option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp")) ? timeoutMs : 0;
     }
 
     /** Times at which the node cuts the day; null = it does not. */
@@ -208,6 +232,12 @@ public class StandaloneSettings {
         return directory.isEmpty() ? null : Path.of(directory);
     }
 
+    /** Age at which a journal file is closed for the archive; 0 = only when it is full, or there is no archive. */
+    public long archiveAfterMs() {
+        final long afterMs = reader().time("journal.archive-after", TimeUnit.MILLISECONDS);
+        return archiveTo() == null ? 0 : afterMs;
+    }
+
     /** Settings of the history, without its directory. */
     public HistoryContext history() {
         final HistoryContext history = new HistoryContext();
@@ -289,7 +319,7 @@ public class StandaloneSettings {
     }
 
     private void validate() {
-        data();
+        reader().text("node.data");
         durability();
         checkpointCommands();
         standstillTimeoutMs();
@@ -298,7 +328,7 @@ public class StandaloneSettings {
         ledger(new TreeMap<>());
         journal();
         retention();
-        archiveTo();
+        archiveAfterMs();
         history();
         snapshot();
         engine();

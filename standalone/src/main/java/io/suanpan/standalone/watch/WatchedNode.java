@@ -116,6 +116,11 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         isWarming = value;
     }
 
+    @Override
+    public boolean mayHaveOldRules() {
+        return !isStandalone() && !isInService();
+    }
+
     /** Whether the node is ready, or only warms up. */
     public boolean isInService() {
         final String obstacle = obstacle();

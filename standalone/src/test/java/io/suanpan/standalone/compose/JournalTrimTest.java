@@ -13,6 +13,7 @@ import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.StructureVerifier;
 import io.suanpan.journal.VerifyReport;
+import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.snapshot.SnapshotOutcome;
@@ -24,10 +25,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Running node that deletes the oldest files of its journal after each snapshot, and only those that no snapshot and no
@@ -116,6 +119,34 @@ class JournalTrimTest {
             assertEquals(0, node.trim().failures());
         }
         assertWhole(archive);
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Durability.class, names = {"PROCESS", "DISK"})
+    void shouldArchiveAllCommandsOfAnIdleNodeWithoutASnapshot(final Durability durability) throws Exception {
+        final Path archive = home.resolve("archive");
+        final StandaloneSettings settings = settings("archive-after = 1 s, archive-to = \"" + archive + '"');
+        for (int round = 0; round < 2; round++) {
+            try (NodeEngine node = new EngineOpening(settings).keptIn(home.resolve("data"), durability).takingSnapshots().open()) {
+                node.engine().execute(List.of(account(1), account(2)));
+                pay(node, round);
+                final long sequence = node.engine().status().ledger().sequence();
+                Await.until("the archive has all", () -> ArchiveEnd.of(archive).sequence() == sequence);
+                assertEquals(sequence + 1, new JournalFile(files().get(files().size() - 1)).firstSequence());
+                assertEquals(0, node.trim().failures());
+            }
+            assertWhole(archive);
+        }
+    }
+
+    @Test
+    void shouldShowTheAgeOfTheOldestCommandThatTheArchiveLacks() throws Exception {
+        final long thenMs = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
+        try (NodeEngine node = new EngineOpening(settings("archive-after = 0 s, archive-to = \"" + home.resolve("archive") + '"'))
+            .keptIn(home.resolve("data"), Durability.PROCESS).clock(() -> TimeUnit.MILLISECONDS.toNanos(thenMs)).takingSnapshots().open()) {
+            node.engine().execute(List.of(account(1), account(2)));
+            Await.until("the lag is a day", () -> node.trim().lagMs() >= TimeUnit.DAYS.toMillis(1));
+        }
     }
 
     @Test
