@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -33,14 +32,25 @@ final class PoweredNode implements AutoCloseable {
     private final ProcessBuilder command;
     private Process process;
 
-    PoweredNode(final Path home, final String settings, final String... verb) throws IOException {
+    PoweredNode(final Path home, final String settings, final boolean isThin, final String... verb) throws IOException {
         final Path config = Files.writeString(Files.createDirectories(home).resolve("suanpan.conf"),
             settings + "\ncluster.aeron-dir = \"" + aeron + '"');
         output = Files.createFile(home.resolve("output"));
-        disk = new VolatileDisk(home);
-        command = Program.process(Stream.concat(Stream.of(verb),
+        disk = new VolatileDisk(home, isThin);
+        command = build().suanpan(Stream.concat(Stream.of(verb),
             Stream.of("--config", config.toString(), "--data", data().toString(), "--http", "127.0.0.1:" + port)).toArray(String[]::new))
             .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+    }
+
+    /** {@code -Dsuanpan.release=COMMIT} shows whether a campaign finds the faults of a release. */
+    private static Build build() throws IOException {
+        final String release = System.getProperty("suanpan.release");
+        try {
+            return release == null ? Build.THIS : Build.released(release);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(e);
+        }
     }
 
     Path data() {
@@ -89,19 +99,21 @@ final class PoweredNode implements AutoCloseable {
         process.destroy();
     }
 
-    /** Waits for the end of the process, and then cuts the power. Returns the number of lost pages. */
-    int losePower(final SplittableRandom random) throws IOException {
+    /**
+     * Waits for the end of the process. Then cuts the power, or mounts a thin disk again. Returns the number of pages that a cut has lost.
+     */
+    int loseCache(final SplittableRandom random) throws IOException {
         awaitEnd();
-        Files.writeString(output, "--- power cut\n", StandardOpenOption.APPEND);
-        return disk.cut(random);
+        Files.writeString(output, "--- the cache is lost\n", StandardOpenOption.APPEND);
+        return disk.isThin() ? disk.remount() : disk.cut(random);
     }
 
-    /** Waits for the end of the process, and then lets the last write to some files have failed. */
-    void failLastWrites(final List<Path> files) throws IOException {
-        awaitEnd();
-        for (final Path file : files) {
-            disk.failLastWrite(file);
-        }
+    VolatileDisk disk() {
+        return disk;
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
     }
 
     @Override
@@ -114,7 +126,7 @@ final class PoweredNode implements AutoCloseable {
         }
     }
 
-    private void awaitEnd() {
+    void awaitEnd() {
         Await.until("the process has ended", () -> !process.isAlive());
         IoUtil.delete(aeron.toFile(), true);
     }

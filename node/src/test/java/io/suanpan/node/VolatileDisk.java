@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.file.Boot;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.PageCache;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,29 +24,54 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * File system that can lose power: ext4 in an image file. The image has only what the kernel has written to the device. A cut continues
  * with a copy of the image, and adds a random part of the pages that were only in the cache.
+ *
+ * <p>A <em>thin</em> disk has its image in a small pool in memory. While the pool is full, the first write to each block fails, as it does
+ * on a thin volume. The file system's own blocks are always there, so it stays mounted.
  */
 final class VolatileDisk implements AutoCloseable {
     private static final int PAGE_BYTES = 4096;
     /** The file system must not save more than a program asks for. */
     private static final String OPTIONS = "loop,commit=3600,noauto_da_alloc,noinit_itable,noatime";
-    /** First and last page of an extent in its file, and its first page on the device. */
-    private static final Pattern EXTENT = Pattern.compile("\\d+: +(\\d+)\\.\\. *(\\d+): +(\\d+)\\.\\.");
+    private static final Pattern FREE_BLOCKS = Pattern.compile("(?:  Free blocks: |\\G(?!\\A), )(\\d+)-(\\d+)");
+    private static final String POOL = "size=1g";
 
+    /** Null = the disk is not thin. */
+    private final Path pool;
     private final Path image;
     private final Path root;
 
     /** Mounts an empty disk below a directory. Skips the test if this process may not mount. */
-    VolatileDisk(final Path home) throws IOException {
-        image = home.resolve("disk.img");
+    VolatileDisk(final Path home, final boolean isThin) throws IOException {
+        pool = isThin ? Files.createDirectories(home.resolve("pool")) : null;
+        image = (isThin ? pool : home).resolve("disk.img");
         root = Files.createDirectories(home.resolve("disk"));
-        assumeTrue(run("sh", "-c", "mkfs.ext4 -q -b 4096 -N 8192 -J size=16 \"$0\" 8G", image) && run("mount", "-o", OPTIONS, image, root),
+        assumeTrue(
+            (isThin ? makeThin() : run("sh", "-c", "mkfs.ext4 -q -b 4096 -N 8192 -J size=16 \"$0\" 8G", image))
+                && run("mount", "-o", OPTIONS, image, root),
             "this needs mkfs.ext4, and the right to mount a loop device");
+    }
+
+    private boolean makeThin() throws IOException {
+        final Path layout = pool.resolveSibling("layout");
+        if (!run("mount", "-t", "tmpfs", "-o", POOL, "pool", pool) || !run("sh", "-c",
+            "mkfs.ext4 -q -b 4096 -N 8192 -J size=16 \"$0\" 900M && fallocate -l 900M \"$0\" && dumpe2fs \"$0\" > \"$1\"", image, layout)) {
+            return false;
+        }
+        for (final MatchResult free : FREE_BLOCKS.matcher(Files.readString(layout)).results().toList()) {
+            final long first = Long.parseLong(free.group(1));
+            assertTrue(
+                run("fallocate", "-p", "-o", first * PAGE_BYTES, "-l", (Long.parseLong(free.group(2)) + 1 - first) * PAGE_BYTES, image));
+        }
+        return true;
+    }
+
+    boolean isThin() {
+        return pool != null;
     }
 
     Path root() {
@@ -79,24 +107,41 @@ final class VolatileDisk implements AutoCloseable {
         return lost;
     }
 
-    /** Leaves the last page of a file as a failed write does: clean in the cache, and not on the device. No process may use the disk. */
-    void failLastWrite(final Path file) throws IOException {
-        assertTrue(run("sync", "-f", root));
-        final byte[] bytes = Files.readAllBytes(file);
-        final int page = IntStream.range(0, bytes.length).filter(at -> bytes[at] != 0).max().orElseThrow() / PAGE_BYTES;
-        final String extents = new String(new ProcessBuilder("filefrag", "-e", "-b" + PAGE_BYTES, file.toString()).start().getInputStream()
-            .readAllBytes(), StandardCharsets.UTF_8);
-        final MatchResult extent = EXTENT.matcher(extents).results().filter(found -> page <= Long.parseLong(found.group(2))).findFirst()
-            .orElseThrow();
-        try (FileChannel device = FileChannel.open(image, StandardOpenOption.WRITE)) {
-            device.write(ByteBuffer.allocate(PAGE_BYTES),
-                (Long.parseLong(extent.group(3)) + page - Long.parseLong(extent.group(1))) * PAGE_BYTES);
+    /** Leaves the pool of a thin disk no room. */
+    void refuseWrites() throws IOException {
+        run("sync", "-f", root); // it also reports earlier failures
+        final FileStore store = Files.getFileStore(pool);
+        while (!run("mount", "-o", "remount,size=" + (store.getTotalSpace() - store.getUnallocatedSpace()), pool)) {
+            Thread.onSpinWait(); // the node has taken more room meanwhile
         }
+    }
+
+    /** Lets the kernel write its cache, as it does every few seconds. Programs learn nothing of a failure until they ask. */
+    void writeBack() throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                final int descriptor = PageCache.open(file);
+                PageCache.startWriting(descriptor, 0, 0);
+                PageCache.close(descriptor);
+            }
+        } catch (final IOException | UncheckedIOException e) {
+            System.out.println("a file has gone: " + e.getMessage());
+        }
+    }
+
+    void takeWrites() throws IOException {
+        assertTrue(run("mount", "-o", "remount," + POOL, pool));
+    }
+
+    /** Empties the cache, which loses only the pages whose write has failed. No process may use the disk. */
+    int remount() throws IOException {
+        assertTrue(run("umount", root) && run("mount", "-o", OPTIONS, image, root));
+        return 0;
     }
 
     @Override
     public void close() throws IOException {
-        assertTrue(run("umount", "-l", root));
+        assertTrue(run("umount", "-l", root) && (pool == null || run("umount", "-l", pool)));
     }
 
     /** A copy counts only if the kernel has not used the device meanwhile. */
