@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores of a standalone node from saved events and requests. The lost node runs in this process, on a clock of the test. */
@@ -166,6 +168,53 @@ final class LostPartTest {
             Stream.of(refund, payment, second, cancellation).map(this::send)
                 .map(answer -> answer.get("result").asText() + ' ' + answer.get("state").asText()).toList());
         assertEquals("refunded", send(refund.replace("}", ",'attempt':2}")).get("state").asText());
+    }
+
+    /** Each row has the calls of a gateway; the answers of those with a ? are lost, and those with a ! have never arrived. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ?sale, cancel                        |
+        ?sale, look                          |
+        ?fill, spend, fill                   |
+        spend0, ?fill, ?fill2, spend2, fill2, fill |
+        !fill, fill, spend                   |
+        sale, ?refund, refund2               |
+        ?sale, move                          |
+        !sale, move                          |
+        ?fill, spend                         | line 1 was done
+        ?fill, !fill2, spend                 | was done
+        """)
+    void shouldUseWhatLaterAnswersProveAboutUnansweredRequests(final String calls, final String stop) throws IOException {
+        final String order = "{'op':'pay_order','number':'%s','payer':%d,'payee':%d,'amount':%d}";
+        final String refund = "{'op':'refund_order','order_number':'S','number':'%s','amount':10}";
+        final Map<String, String> bodies = Map.ofEntries(Map.entry("sale", order.formatted("S", 1, 2, 100)),
+            Map.entry("cancel", "{'op':'cancel_order','number':'S'}"), Map.entry("look", "{'op':'lookup_order','number':'S'}"),
+            Map.entry("fill", order.formatted("F", 1, 3, 50)), Map.entry("fill2", order.formatted("G", 1, 3, 50)),
+            Map.entry("spend0", order.formatted("N", 3, 2, 1)), Map.entry("spend", order.formatted("P", 3, 2, 30)),
+            Map.entry("spend2", order.formatted("Q", 3, 2, 80)),
+            Map.entry("refund", refund.formatted("R")), Map.entry("refund2", refund.formatted("T")),
+            Map.entry("move", move("transfer", 9, 1, 2, "")));
+        begin();
+        backUp();
+        for (final String call : calls.split(", ", -1)) {
+            final String body = bodies.get(call.replaceFirst("[?!]", ""));
+            if (call.startsWith("?")) {
+                ask(body);
+            }
+            if (call.matches("[?!].*")) {
+                requests.add("{\"request\":" + body.replace('\'', '"') + ",\"answer\":null}");
+            } else {
+                send(body);
+            }
+        }
+        final String books = lose();
+
+        if (stop == null) {
+            restore("--requests @requests");
+            assertEquals(books, books());
+        } else {
+            operator.run(1, RESTORE + "--requests @requests", stop);
+        }
     }
 
     /** The references delay the last postings of the old date beyond the first time of the new date's posting. */

@@ -31,6 +31,7 @@ public final class SortedLines implements Closeable {
     private long usedBytes;
     private long count;
     private long bytes;
+    private Path whole;
     private BufferedReader sorted;
 
     /**
@@ -75,10 +76,16 @@ public final class SortedLines implements Closeable {
     public void sort(final String task, final ReconcileProgress progress) throws IOException {
         spill();
         lines = List.of();
-        final Path whole = Files.createTempFile(directory, "sorted", ".txt");
+        whole = Files.createTempFile(directory, "sorted", ".txt");
         try (BufferedWriter out = new Counting(Files.newBufferedWriter(whole, StandardCharsets.UTF_8), task, progress)) {
             ExternalSort.mergeSortedFiles(parts, out, ORDER, StandardCharsets.UTF_8, false, false);
         }
+        rewind();
+    }
+
+    /** Goes back to the first of the sorted lines. */
+    public void rewind() throws IOException {
+        close();
         sorted = new BufferedReader(Files.newBufferedReader(whole, StandardCharsets.UTF_8), BUFFER_CHARACTERS);
     }
 

@@ -7,7 +7,11 @@ public final class DifferenceException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     DifferenceException(final Saved saved, final String difference) {
-        super(saved.place() + ": " + difference + ". Nothing was restored. " + cure(saved, difference)
+        this(saved, difference, "");
+    }
+
+    DifferenceException(final Saved saved, final String difference, final String suspects) {
+        super(saved.place() + ": " + difference + ". Nothing was restored." + suspects + " " + cure(saved, difference)
             + " To restore only what came earlier, add --before " + Instant.EPOCH.plusNanos(saved.timestamp()));
     }
 

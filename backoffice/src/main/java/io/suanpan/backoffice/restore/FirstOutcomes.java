@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 final class FirstOutcomes {
     /** Members of an answer that a restore does not keep, or that are compared apart. */
     private static final Set<String> APART = Set.of("sequence", Saved.TIMESTAMP, "key", "debit_account", "credit_account");
+    private static final Set<String> BALANCES = Set.of("debits_pending", "debits_posted", "credits_pending", "credits_posted", "version");
     private static final int MOST_DOUBTS = 10_000;
     /** Members that the answer to a retry has as the first answer had them. */
     private static final Set<String> LASTING = Set.of("amount", "reversed", Saved.LEGS, "debit_account_id", "credit_account_id",
@@ -36,13 +38,15 @@ final class FirstOutcomes {
 
     private final Ledger ledger;
     private final boolean comparesBalances;
+    private final Unanswered unanswered;
     private final List<String> differences = new ArrayList<>();
     /** First doubt of each account, oldest first. */
     private final Map<Long, DifferenceException> doubts = new LinkedHashMap<>();
     /** Balances that the accounts of the current chain had after it. */
     private final Map<Long, JsonValue> accounts = new LinkedHashMap<>();
 
-    FirstOutcomes(final Ledger ledger, final boolean comparesBalances) {
+    FirstOutcomes(final Ledger ledger, final boolean comparesBalances, final Unanswered unanswered) {
+        this.unanswered = unanswered;
         this.ledger = ledger;
         this.comparesBalances = comparesBalances;
     }
@@ -63,8 +67,24 @@ final class FirstOutcomes {
         }
         if (!differences.isEmpty() || doubts.size() > MOST_DOUBTS) {
             requireNoDoubt();
-            throw new DifferenceException(first, differences.get(0));
+            throw new DifferenceException(first, differences.get(0), unanswered.suspects(first));
         }
+    }
+
+    /** Whether the answers of a dry run have the results, figures and balances that were saved. */
+    static boolean agree(final Saved saved, final List<JsonValue> answers) {
+        return IntStream.range(0, saved.outcomes().size()).allMatch(i -> {
+            final JsonValue was = saved.outcomes().get(i);
+            final JsonValue now = answers.get(i);
+            return (was.at(Saved.RESULT).equals(now.at(Saved.RESULT))
+                || (saved.source() == Saved.Source.REPEAT && now.is(Saved.RESULT, ResultCode.OK.text())))
+                && agree(was, now, Saved.isCall(now) ? OF_ORDER : Set.of("amount"))
+                && Stream.of("debit_account", "credit_account").allMatch(side -> agree(was.at(side), now.at(side), BALANCES));
+        });
+    }
+
+    private static boolean agree(final JsonValue was, final JsonValue now, final Set<String> names) {
+        return names.stream().allMatch(name -> !was.has(name) || !now.has(name) || was.is(name, now.at(name).text()));
     }
 
     void requireNoDoubt() {
@@ -156,7 +176,7 @@ final class FirstOutcomes {
             if (differences.isEmpty()) {
                 doubts.remove(id);
             } else {
-                doubts.computeIfAbsent(id, same -> new DifferenceException(saved, differences.get(0)));
+                doubts.computeIfAbsent(id, same -> new DifferenceException(saved, differences.get(0), unanswered.suspects(saved)));
                 differences.clear();
             }
         }

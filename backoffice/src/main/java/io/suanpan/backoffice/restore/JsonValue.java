@@ -28,6 +28,8 @@ record JsonValue(JsonToken token, String text, Map<String, JsonValue> members, L
         .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(InputLimits.DEPTH).build()).build();
     static final JsonValue NULL = new JsonValue(JsonToken.VALUE_NULL, "null", Map.of(), List.of());
 
+    static final JsonValue TRUE = new JsonValue(JsonToken.VALUE_TRUE, "true", Map.of(), List.of());
+
     static JsonValue parse(final String json) {
         try (JsonParser parser = FACTORY.createParser(json)) {
             return parser.nextToken() == null ? NULL : read(parser);
@@ -74,6 +76,13 @@ record JsonValue(JsonToken token, String text, Map<String, JsonValue> members, L
     /** Member of an object; {@link #NULL} if it is missing. */
     JsonValue at(final String name) {
         return members.getOrDefault(name, NULL);
+    }
+
+    /** Copy of an object with one more member. */
+    JsonValue with(final String name, final JsonValue value) {
+        final Map<String, JsonValue> more = new LinkedHashMap<>(members);
+        more.put(name, value);
+        return new JsonValue(token, text, more, items);
     }
 
     boolean has(final String name) {

@@ -44,9 +44,9 @@ public record LostPart(List<Path> events, List<Path> requests, long beforeNs, bo
             for (final Path file : requests) {
                 files.read(file, false, progress);
             }
-            final List<String> gaps = gaps(files, Instant.EPOCH.plusNanos(books.ledger().timestamp()));
+            final Instant end = Instant.EPOCH.plusNanos(books.ledger().timestamp());
             books.grow();
-            return new Replayed(new LostReplay(books, files, isIncomplete).run(progress), gaps);
+            return new Replayed(new LostReplay(books, files, isIncomplete).run(progress), gaps(files, end));
         }
     }
 
@@ -55,9 +55,10 @@ public record LostPart(List<Path> events, List<Path> requests, long beforeNs, bo
         if (!files.overlaps) {
             gaps.add("Make sure that the files have all commands since " + end + ". They have nothing from before that time.");
         }
-        if (files.unanswered > 0) {
-            gaps.add("Let the gateways repeat the requests without a result, which were left out: " + files.unanswered + ", the first in "
-                + files.firstUnanswered + ".");
+        final List<String> leftOut = files.unanswered.leftOut();
+        if (!leftOut.isEmpty()) {
+            gaps.add("Let the gateways repeat the requests without a result, which were left out: " + leftOut.size() + ", the first in "
+                + leftOut.get(0) + ".");
         }
         if (requests.isEmpty() && !files.hasDeclines) {
             gaps.add("Let no gateway repeat a declined payment: it could be paid now. The events have no declines (feed --declines).");

@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
  * Applies saved commands again, chain by chain, and compares each outcome. They get their first times, so holds expire between the same
  * commands. Within a dense batch they can come microseconds later. For one run.
  */
-final class LostReplay {
+final class LostReplay implements Unanswered.Books {
     /** The ledger's time never goes back, so one mistyped timestamp would expire every later hold at the wrong moment. */
     private static final long MOST_AHEAD_NS = TimeUnit.HOURS.toNanos(1);
 
@@ -46,6 +46,7 @@ final class LostReplay {
     private final CommandBatch batch = parsed.batch;
     private final StatementStarts starts = new StatementStarts();
     private final JsonBytes json = new JsonBytes(1_024);
+    private long proved;
     private final long latestNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + MOST_AHEAD_NS;
 
     LostReplay(final RestoredBooks books, final SavedFiles files, final boolean isIncomplete) {
@@ -53,7 +54,7 @@ final class LostReplay {
         this.ledger = books.ledger();
         this.files = files;
         this.isIncomplete = isIncomplete;
-        this.outcomes = new FirstOutcomes(ledger, !isIncomplete);
+        this.outcomes = new FirstOutcomes(ledger, !isIncomplete, files.unanswered);
     }
 
     /** Returns the number of commands. */
@@ -63,7 +64,11 @@ final class LostReplay {
         for (Saved saved = files.next(); saved != null; saved = files.next()) {
             final List<Saved> chain = chainFrom(saved);
             try {
+                files.unanswered.applyProvedBefore(saved.timestamp(), this);
                 prepare(saved);
+                if (saved.source() != Saved.Source.EVENT && ledger.rules().has(RuleChange.ORDERS)) { // older rules have no dry runs
+                    files.unanswered.applyBefore(saved, this);
+                }
                 replay(chain);
             } catch (final IllegalArgumentException e) {
                 throw new BadInputException(saved.place() + ": " + e.getMessage());
@@ -71,11 +76,45 @@ final class LostReplay {
             commands += chain.stream().mapToInt(each -> each.commands().size()).sum();
             files.report(progress);
         }
+        files.unanswered.applyProvedBefore(Long.MAX_VALUE, this);
         outcomes.requireNoDoubt();
         if (files.lastExpiryNs > ledger.timestamp() && files.lastExpiryNs < latestNs) {
             send(Command.of(Operation.LOOKUP_ACCOUNT).id(1).build(), files.lastExpiryNs);
         }
-        return commands;
+        return commands + proved;
+    }
+
+    @Override
+    public List<JsonValue> dryRun(final List<Saved> calls) {
+        final Saved last = calls.get(calls.size() - 1);
+        final TextLine line;
+        try {
+            line = parsed.parse(
+                calls.stream().flatMap(call -> call.commands().stream()).map(command -> command.with("dry_run", JsonValue.TRUE)).toList());
+        } catch (final IllegalArgumentException e) { // a request that the node has refused
+            return null;
+        }
+        final ResultBatch results = books.apply(batch, last.commandNs());
+        if (results == null) {
+            return null;
+        }
+        ResultFormatter.write(line, results, json.clear());
+        final List<JsonValue> answers = JsonValue.parse(json.toString()).items();
+        final int before = calls.stream().mapToInt(call -> call.commands().size()).sum() - last.commands().size();
+        return answers.stream().limit(before).allMatch(answer -> answer.is(Saved.RESULT, ResultCode.OK.text()))
+            ? answers.subList(before, answers.size()) : null;
+    }
+
+    @Override
+    public void apply(final Saved call, final long timeNs) {
+        final Saved timed = new Saved(call.source(), call.place(), timeNs, 0, call.author(), call.commands(), List.of(JsonValue.NULL));
+        prepare(timed);
+        final List<JsonValue> answers = apply(parsed.parse(call.commands()), timed);
+        if (!answers.stream()
+            .allMatch(answer -> answer.is(Saved.RESULT, ResultCode.OK.text()) || answer.is(Saved.RESULT, ResultCode.EXISTS.text()))) {
+            throw new DifferenceException(timed, "later answers prove that it was done, but it would be declined");
+        }
+        proved += has(answers, ResultCode.OK) ? answers.size() : 0;
     }
 
     /** A feed has an event for each payment of a chain, but the chain must come back whole or not at all. */

@@ -21,6 +21,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -57,8 +58,7 @@ final class SavedFiles implements Closeable {
     boolean overlaps;
     boolean hasDeclines;
     long lastExpiryNs;
-    long unanswered;
-    String firstUnanswered;
+    final Unanswered unanswered = new Unanswered();
 
     private final Ledger books;
     private final long beforeNs;
@@ -68,6 +68,10 @@ final class SavedFiles implements Closeable {
     private Saved last;
     private Saved ahead;
     private long takenBytes;
+    /** Time of the last answer that was read in the current file; 0 = none. */
+    private long answeredNs;
+    /** Answers that only show an order. */
+    private final List<Saved> lookups = new ArrayList<>();
 
     /** Creates an empty set, for books that do not change before {@link #sort}. It takes only the changes before a time. */
     SavedFiles(final Ledger books, final long beforeNs, final Path scratch) {
@@ -80,6 +84,7 @@ final class SavedFiles implements Closeable {
     void read(final Path file, final boolean areEvents, final JournalProgress progress) throws IOException {
         try (InputFile input = InputFile.openJson(file); JsonParser parser = JsonValue.FACTORY.createParser(input.reader())) {
             int line = 0;
+            answeredNs = 0;
             try {
                 for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                     if (token != JsonToken.START_ARRAY && token != JsonToken.END_ARRAY) {
@@ -103,6 +108,14 @@ final class SavedFiles implements Closeable {
     /** Ends the reading. */
     void sort() throws IOException {
         lines.sort("sorting", (task, rows, part, whole) -> {});
+        if (!unanswered.isEmpty()) {
+            lookups.forEach(unanswered::learn);
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                unanswered.learn(Saved.of(line));
+            }
+            unanswered.conclude();
+            lines.rewind();
+        }
         ahead = take();
     }
 
@@ -171,7 +184,7 @@ final class SavedFiles implements Closeable {
         final JsonValue answer = body(exchange.at("answer"));
         final List<JsonValue> commands = withRoute(body(exchange.at("request")), answer).asList();
         if (answer.equals(JsonValue.NULL) || (answer.has("status") && !answer.has(Saved.RESULT))) { // none, or an error of HTTP
-            firstUnanswered = unanswered++ == 0 ? place : firstUnanswered;
+            addUnanswered(commands, author(exchange), place);
             return;
         }
         final List<JsonValue> answers = answer.asList();
@@ -180,11 +193,41 @@ final class SavedFiles implements Closeable {
         int first = 0;
         for (int i = 0; i < commands.size(); i++) {
             if (i == first && READS.contains(commands.get(i).at("op").text())) {
+                addRead(commands.get(i), answers.get(i), place);
                 first++;
             } else if (i == commands.size() - 1 || !Saved.isLinked(commands.get(i))) {
                 addChain(commands.subList(first, i + 1), answers.subList(first, i + 1), author(exchange),
                     commands.size() == 1 ? place : place + ", command " + (first + 1));
                 first = i + 1;
+            }
+        }
+    }
+
+    private void addRead(final JsonValue read, final JsonValue answer, final String place) {
+        if (read.is("op", Operation.LOOKUP_ORDER.text()) && answer.has(Saved.TIMESTAMP)) {
+            final Saved lookup = new Saved(Saved.Source.ANSWER, place, timestamp(answer), 0, 0, List.of(read), List.of(answer));
+            if (lookup.timestamp() < beforeNs && unanswered.concerns(lookup)) {
+                lookups.add(lookup);
+            }
+        }
+    }
+
+    private static long timestamp(final JsonValue answer) {
+        final String time = answer.at(Saved.TIMESTAMP).text();
+        return time.contains("T") ? nanoseconds(time) : answer.number(Saved.TIMESTAMP);
+    }
+
+    /** Of the routes, only that of a new order has the whole call in its body. */
+    private void addUnanswered(final List<JsonValue> commands, final int author, final String place) {
+        final List<JsonValue> chain = new ArrayList<>();
+        for (final JsonValue command : commands) {
+            final boolean isPayment = !command.has("op") && (command.has("payer") || command.has("payers"));
+            if (!READS.contains(command.at("op").text()) && !command.is("dry_run", "true")) {
+                chain.add(isPayment ? command.with("op", JsonValue.parse('"' + Operation.PAY_ORDER.text() + '"')) : command);
+            }
+            if (!chain.isEmpty() && !Saved.isLinked(command)) {
+                unanswered.add(new Saved(Saved.Source.ANSWER, place, answeredNs, 0, author, List.copyOf(chain), List.of()));
+                chain.clear();
             }
         }
     }
@@ -203,12 +246,17 @@ final class SavedFiles implements Closeable {
             return;
         }
         final JsonValue first = answers.get(0);
-        final String time = first.at(Saved.TIMESTAMP).text();
-        final long timestamp = time.contains("T") ? nanoseconds(time) : first.number(Saved.TIMESTAMP);
+        final long timestamp = timestamp(first);
         final long sequence = first.has("sequence") ? first.number("sequence") : 0;
+        answeredNs = isRepeat && !Saved.isCall(first) ? answeredNs : timestamp;
         if ((!isRepeat || timestamp > books.timestamp()) && isLost(timestamp, sequence)) {
             first.at(Saved.LEGS).items().forEach(leg -> lastNsOfDate.merge(leg.at(Saved.BOOK_DATE).text(), timestamp, Math::max));
-            keep(new Saved(isRepeat ? Saved.Source.REPEAT : Saved.Source.ANSWER, place, timestamp, sequence, author, commands, answers));
+            final Saved saved = new Saved(isRepeat ? Saved.Source.REPEAT : Saved.Source.ANSWER, place, timestamp, sequence, author,
+                commands, answers);
+            keep(saved);
+            if (isRepeat && Saved.isCall(first)) {
+                unanswered.addRepeat(saved);
+            }
         }
     }
 
