@@ -104,6 +104,7 @@ public final class NightRun {
             plan.plans().forEach(each -> payouts.add(new Payouts(client, each, directory, report, settling)));
             clear(directory);
             final LocalDate settled = settled();
+            payouts.forEach(each -> attempt("settlement", Step.PAID_OUT, report::newest, each::setAsideReturnedFiles));
             channels.forEach(channel -> reconcile(channel, settled));
             accept(directory);
             channels.forEach(channel -> review(channel, directory));

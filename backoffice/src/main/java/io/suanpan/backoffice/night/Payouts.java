@@ -105,6 +105,13 @@ final class Payouts {
         new UnpaidList(plan, report).write(new Books(client), directory.file("unpaid-" + plan.controlAccount() + ".csv"));
     }
 
+    void setAsideReturnedFiles() throws IOException {
+        for (final String returned : new Settlement(client, plan, progress).setAsideReturnedFiles()) {
+            report.add(Outcome.STOPPED, returned);
+            report.stop(Step.PAID_OUT, report.newest());
+        }
+    }
+
     /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. */
     void settle(final LocalDate date, final Map<Long, Long> withheld) throws IOException {
         final SettleReport settled = new Settlement(client, plan, progress).withholding(withheld).run(date);

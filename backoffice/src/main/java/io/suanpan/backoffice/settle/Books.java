@@ -49,6 +49,12 @@ public final class Books {
         return client.epochNs();
     }
 
+    /** Identity of the ledger, as text. */
+    String identity() {
+        accounts(1); // any answer has it
+        return client.seen().replaceFirst("-.*", "");
+    }
+
     /** Reads, and tries again while the node has no room for the rows. */
     public <T> T read(final Request<T> request) {
         for (int tries = 1;; tries++) {

@@ -1,9 +1,11 @@
 package io.suanpan.backoffice.settle;
+import java.util.UUID;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -26,6 +28,9 @@ final class Outbox {
     static final String STATEMENTS = "statements-";
     static final String PROBLEMS = "problems-";
     static final String CHANGED = "changed-";
+    static final String RETURNED = "returned-";
+    /** Hidden file with the ledger's identity and the newest date. It stays if somebody moves all other files away. */
+    private static final String NEWEST = ".newest";
 
     private static final Pattern DATED = Pattern.compile("(?:payouts|statements)-([0-9]{4}-[0-9]{2}-[0-9]{2})(?:\\..*)?");
     private static final Pattern HIDDEN = Pattern.compile("\\.([0-9]{4}-[0-9]{2}-[0-9]{2})\\.(-?[0-9]+)");
@@ -44,9 +49,46 @@ final class Outbox {
     }
 
     /** Newest book date that has a file here, as text; empty = there is none. */
-    String newestDate() throws IOException {
-        return list(directory).stream().map(file -> DATED.matcher(file.getFileName().toString())).filter(java.util.regex.Matcher::matches)
-            .map(name -> name.group(1)).max(Comparator.naturalOrder()).orElse("");
+    String newestDate(final String identity) throws IOException {
+        final Path note = directory.resolve(NEWEST);
+        final Stream<String> noted = Files.exists(note) ? Stream.of(Files.readString(note, StandardCharsets.ISO_8859_1).strip())
+            : Stream.empty();
+        return Stream.concat(noted.filter(text -> text.startsWith(identity + ' ')).map(text -> text.substring(identity.length() + 1)),
+            list(directory).stream().map(file -> DATED.matcher(file.getFileName().toString())).filter(java.util.regex.Matcher::matches)
+                .map(name -> name.group(1)))
+            .max(Comparator.naturalOrder()).orElse("");
+    }
+
+    /** Forgets the newest date, because a person has said which files the bank has. */
+    void forgetNewest() throws IOException {
+        DurableFiles.delete(directory.resolve(NEWEST));
+    }
+
+    /** Notes which bank files were taken away, and renames those that have come back. Returns their new names. */
+    List<Path> setAsideReturned(final Runs runs) throws IOException {
+        final String newest = newestDate(runs.identity());
+        final List<Path> files = list(directory).stream().filter(Outbox::isBankFile).toList();
+        final List<Run> taken = new ArrayList<>();
+        final List<Path> returned = new ArrayList<>();
+        for (final Run run : runs.all()) {
+            final List<Path> own = files.stream()
+                .filter(file -> file.getFileName().toString().matches(PAYOUTS + run.bookDate() + "\\.(csv|xml|xlsx|txt)")).toList();
+            if (runs.remarked(run, Remark.TAKEN) > 0) {
+                for (final Path file : own) {
+                    returned.add(file.resolveSibling(RETURNED + file.getFileName() + ".do-not-send"));
+                    DurableFiles.rename(file, returned.get(returned.size() - 1));
+                }
+            } else if (own.isEmpty() && run.payouts() > 0 && runs.isDelivered(run) && newest.compareTo(run.bookDate().toString()) >= 0) {
+                taken.add(run); // a directory that has never had this date proves nothing
+            }
+        }
+        runs.markTaken(plan, taken, true);
+        return returned;
+    }
+
+    /** Bank files that have come back, and that nobody has deleted. */
+    List<Path> returned() throws IOException {
+        return list(directory).stream().filter(file -> file.getFileName().toString().startsWith(RETURNED + PAYOUTS)).toList();
     }
 
     /** Creates the hidden directory of a process. */
@@ -69,6 +111,9 @@ final class Outbox {
                 .orElse(null) : null;
             if (run != null && run.state() != Run.State.BEGUN) {
                 if (name.group(2).equals(Integer.toString(run.nonce()))) {
+                    if (newestDate(runs.identity()).compareTo(name.group(1)) < 0) {
+                        note(runs.identity() + ' ' + name.group(1));
+                    }
                     final List<Path> files = move(stage, !runs.isDelivered(run));
                     if (files.stream().anyMatch(Outbox::isBankFile)) {
                         runs.markDelivered(plan, run);
@@ -107,6 +152,12 @@ final class Outbox {
         DurableFiles.force(directory);
         discard(stage);
         return moved;
+    }
+
+    /** Two processes can do this at once, so each has a file of its own. */
+    private void note(final String newest) throws IOException {
+        DurableFiles.publish(Files.writeString(directory.resolve(NEWEST + '.' + UUID.randomUUID()), newest + '\n'),
+            directory.resolve(NEWEST));
     }
 
     /** Deletes a hidden directory. Returns false if its process still writes there, and then deletes it itself. */

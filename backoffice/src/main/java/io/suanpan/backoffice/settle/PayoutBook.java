@@ -174,7 +174,10 @@ final class PayoutBook {
             if (postings.isEmpty()) {
                 payout.obstacle = "another command than settle has captured it. Refund that capture yourself, and decide it as paid";
             } else {
-                send(payout, Step.RETURN, returns, Command.refund(postings.get(postings.size() - 1).id()));
+                final Transfer posting = postings.get(postings.size() - 1);
+                final long byHand = posting.refunded() > 0 ? 0 : ReturnsByHand.before(books, payout, posting);
+                final Command refund = Command.refund(posting.id());
+                send(payout, Step.RETURN, returns, byHand == 0 ? refund : refund.amount(posting.amount() - byHand).userData64(byHand));
             }
         }
     }

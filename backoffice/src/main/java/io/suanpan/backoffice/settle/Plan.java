@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Settlement plan of one currency, from a file in HOCON. Every setting is in docs/operate/settle.md. Immutable. */
 public final class Plan {
@@ -71,7 +72,9 @@ public final class Plan {
             "wait-days", "check-digits", "map", "answers-map", "sepa", "address"));
         calendar = calendar(plan.section("calendar", "weekend", "holidays", "workdays"));
         codes = codes(plan.section("codes", "payments", "fees", "chargebacks", "payout", "reserve"));
-        kinds = kinds(plan.section("account-codes", "merchants", "reserves"));
+        kinds = kinds(plan.section("account-codes", "merchants", "reserves"),
+            Stream.of("account-codes", "statement-issuer", "statement-language").anyMatch(plan::has)
+                || Stream.of("wait-days", "check-digits", "map", "answers-map", "sepa").anyMatch(plan.section("bank")::has));
         final Section all = plan.section("terms");
         for (final String name : all.names()) {
             all.require(terms.put(name, terms(name, all.section(name, "cycle", "minimum", "reserve", "refunds"))) == null, name,
@@ -247,9 +250,11 @@ public final class Plan {
         return Section.number(text, 1, MOST_CODE) == null ? null : Integer.valueOf(text);
     }
 
-    private static AccountKinds kinds(final Section given) {
+    /** A plan with a setting that 5dd34a37 did not know has always had the guard. */
+    private static AccountKinds kinds(final Section given, final boolean isGuarded) {
         final String rule = "must be account codes from 1 to " + MOST_CODE;
-        return new AccountKinds(given.list("merchants", List.of(), Plan::code, rule), given.list("reserves", List.of(), Plan::code, rule));
+        return new AccountKinds(given.list("merchants", List.of(), Plan::code, rule), given.list("reserves", List.of(), Plan::code, rule),
+            isGuarded);
     }
 
     private static Codes codes(final Section given) {

@@ -43,6 +43,7 @@ final class Portion implements Supplier<List<Slip>> {
     private final Books local;
     private final Schedule schedule;
     private final Plan plan;
+    private final AccountKinds kinds;
     private final Pass pass;
     private final List<Slip> slips;
 
@@ -51,7 +52,9 @@ final class Portion implements Supplier<List<Slip>> {
      *
      * @param local the books for reads that need only the state at the beginning of the run
      */
-    Portion(final Books books, final Books local, final Schedule schedule, final Pass pass, final List<Merchant> merchants) {
+    Portion(final Books books, final Books local, final Schedule schedule, final AccountKinds kinds, final Pass pass,
+        final List<Merchant> merchants) {
+        this.kinds = kinds;
         this.books = books;
         this.local = local;
         this.schedule = schedule;
@@ -75,6 +78,9 @@ final class Portion implements Supplier<List<Slip>> {
         }
         readAccounts(open(slip -> slip.account == null // a record with a stamp shows that an earlier run has checked the account's code
             && (slip.takings.previousStamp() == 0 || slip.hasSetLimit() || !plan.kinds().merchants().isEmpty())));
+        open(slip -> slip.account != null && !slip.isBooked).forEach(this::checkCode);
+        open(slip -> !slip.isBooked && slip.takings.hasPrevious() && !slip.takings.fromBank.isEmpty()).forEach(slip -> slip
+            .fail(Arrears.UNCLEAR_PAYOUT, ReturnsByHand.after(local, schedule.runs, slip.merchant.account(), slip.takings.fromBank)));
         readReserves(open(slip -> slip.merchant.reserveAccount() != 0 && !slip.isBooked));
         findLostReserves(open(slip -> !slip.isBooked && slip.takings.formerReserve() != 0
             && slip.takings.formerReserve() != slip.merchant.reserveAccount()));
@@ -161,13 +167,17 @@ final class Portion implements Supplier<List<Slip>> {
             slip.account = accounts.get(i);
             if (slip.account == null || slip.account.ledger() != plan.ledger()) {
                 slip.fail(Arrears.BAD_ACCOUNT, "the account does not exist in the plan's ledger");
-            } else if (!slip.isBooked && !plan.kinds().isMerchant(slip.account.code())) {
-                slip.fail(Arrears.BAD_ACCOUNT, "has the code " + slip.account.code()
-                    + ", which is not a merchant's. Mend the number, or name the code in account-codes.merchants");
             } else if (!slip.isBooked && !slip.isOverdue && slip.merchant.reserveAccount() == 0
                 && slip.account.creditLimit() == slip.merchant.terms().limit(0)) {
                 slip.takings.limitIfEmpty(slip.account, schedule.settledNs(slip.merchant.terms()));
             }
+        }
+    }
+
+    private void checkCode(final Slip slip) {
+        if (!(slip.takings.hasPrevious() ? kinds.unguarded() : kinds).isMerchant(slip.account.code())) {
+            slip.fail(Arrears.BAD_ACCOUNT, "has the code " + slip.account.code()
+                + ", which is not a merchant's. Mend the number, or name the code in account-codes.merchants");
         }
     }
 
@@ -193,7 +203,8 @@ final class Portion implements Supplier<List<Slip>> {
             final Slip slip = of.get(i);
             if (reserves.get(i) != null && reserves.get(i).ledger() == plan.ledger()) {
                 slip.reserve = reserves.get(i);
-                if (!slip.isBooked && !plan.kinds().isReserve(slip.reserve.code())) {
+                final boolean isKnown = slip.takings.formerReserve() == slip.reserve.id();
+                if (!slip.isBooked && !(isKnown ? kinds.unguarded() : kinds).isReserve(slip.reserve.code())) {
                     slip.fail(Arrears.BAD_ACCOUNT, "reserve_account " + slip.reserve.id() + " has the code " + slip.reserve.code()
                         + ", which is not a reserve's. Mend the number, or name the code in account-codes.reserves");
                 }

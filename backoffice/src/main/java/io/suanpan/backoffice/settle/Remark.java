@@ -17,5 +17,7 @@ enum Remark {
     /** For the console: the sum of the fees. {@code user_data_128} has those of the payments, and of refunds and chargebacks. */
     SUMS,
     /** For the console: the sum of the payouts that are rejected, returned or in doubt. */
-    FAILED
+    FAILED,
+    /** 1 = the bank file has left the output directory; 0 = it was written again. */
+    TAKEN
 }

@@ -113,6 +113,16 @@ public final class Runs {
         mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(Step.DELIVERED, run.bookDate(), control, 0).id()));
     }
 
+    /** Notes whether the bank files of some runs have left the output directory. */
+    void markTaken(final Plan plan, final List<Run> some, final boolean isTaken) {
+        some.forEach(run -> books.send(remark(plan, run, Remark.TAKEN, isTaken ? 1 : 0))); // after a decline, the next run tries again
+    }
+
+    /** Identity of the ledger, as text. */
+    String identity() {
+        return books.identity();
+    }
+
     /** Notes {@link #sentBeforeRestore}. A later note replaces it. */
     Runs markRestored(final Plan plan, final LocalDate sent) {
         final LocalDate day = LocalDate.ofEpochDay(TimeUnit.NANOSECONDS.toDays(books.epochNs()));

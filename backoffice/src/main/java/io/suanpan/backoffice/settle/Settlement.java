@@ -6,6 +6,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -62,8 +63,12 @@ public final class Settlement {
      * @throws IOException       if the files cannot be written
      */
     public SettleReport run(final LocalDate date) throws IOException {
-        final String newestFile = outbox.newestDate();
+        final String newestFile = outbox.newestDate(books.identity());
         Runs runs = knownRuns();
+        final List<Path> returned = outbox.setAsideReturned(runs);
+        if (!returned.isEmpty()) {
+            throw new SettleException(describe(returned.get(0)) + " Run this command again to settle");
+        }
         final List<Path> late = outbox.publish(runs);
         if (isSettled(runs, date)) {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
@@ -96,9 +101,20 @@ public final class Settlement {
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
     }
 
+    /** Renames the bank files that have come back into the output directory. Returns a message for each that a person must look at. */
+    public List<String> setAsideReturnedFiles() throws IOException {
+        outbox.setAsideReturned(runs());
+        return outbox.returned().stream().map(Settlement::describe).toList();
+    }
+
+    private static String describe(final Path returned) {
+        return "a bank file has come back after it was taken away, and would pay twice. It is now " + returned
+            + ". Make sure that it was not sent again, and delete it. If the bank never got it, use --rewrite bank-file.";
+    }
+
     /** Calculates what {@link #run} would pay now. Changes nothing, and writes no file. */
     public SettleReport dryRun(final LocalDate date) throws IOException {
-        final String newestFile = outbox.newestDate();
+        final String newestFile = outbox.newestDate(books.identity());
         final Runs runs = runs();
         if (isSettled(runs, date)) {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), List.of());
@@ -150,6 +166,9 @@ public final class Settlement {
             if (withBankFile) {
                 runs.markDelivered(plan, run); // the lost directory may come back
             }
+            if (withBankFile && runs.remarked(run, Remark.TAKEN) > 0) {
+                runs.markTaken(plan, List.of(run), false);
+            }
             files.addAll(outbox.move(stage, withBankFile));
             return SettleReport.ofRewrite(plan, run, sweep, files);
         } finally {
@@ -170,6 +189,11 @@ public final class Settlement {
         final LocalDate date = sent == null ? LocalDate.EPOCH : sent;
         if (!runs.markRestored(plan, date).sentBeforeRestore().equals(date)) {
             throw new SettleException("another process has just named another date. Find out which is right, and run it again");
+        }
+        try {
+            outbox.forgetNewest();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write to " + plan.output() + ": " + e.getMessage(), e);
         }
     }
 
@@ -209,7 +233,7 @@ public final class Settlement {
         }
         if (newestFile.compareTo(settled == null ? "" : settled.bookDate().toString()) > 0) {
             throw new SettleException(
-                plan.output() + " has files of " + newestFile + ", but the ledger has not settled that date with this "
+                plan.output() + " has had files of " + newestFile + ", but the ledger has not settled that date with this "
                     + "plan. If the ledger was restored, the bank may have paid them: see \"After a restore\" in docs/operate/settle.md. "
                     + "Otherwise give the plan an output of its own");
         }

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.client.Account;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -30,6 +31,7 @@ final class Sweep {
     private final Books books;
     private final Plan plan;
     private final Schedule schedule;
+    private final AccountKinds kinds;
     private final Runs runs;
     private final Run run;
     private final Portion.Pass pass;
@@ -42,6 +44,8 @@ final class Sweep {
         this.plan = plan;
         this.schedule = new Schedule(plan, runs, date, withheld,
             pass == Portion.Pass.REWRITE ? Map.of() : PayoutReview.heldBack(books, plan, runs, pass != Portion.Pass.DRY));
+        final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
+        this.kinds = own.contains(null) ? plan.kinds() : plan.kinds().inBooks(own.get(0).code(), own.get(1).code());
         this.runs = runs;
         this.run = runs.of(date);
         this.pass = pass;
@@ -94,7 +98,7 @@ final class Sweep {
             for (long done = 0; done < merchants.count();) {
                 while (started < merchants.count() && open.size() <= WORKERS) {
                     final List<Merchant> next = merchants.next(Portion.MERCHANTS);
-                    open.add(CompletableFuture.supplyAsync(new Portion(books, local, schedule, pass, next), workers));
+                    open.add(CompletableFuture.supplyAsync(new Portion(books, local, schedule, kinds, pass, next), workers));
                     started += next.size();
                 }
                 for (final Slip slip : open.remove().join()) {

@@ -5,7 +5,9 @@ import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Sums of one merchant's postings since its last settlement. Reads the account's statement backwards, page by page, and keeps no row.
@@ -22,6 +24,8 @@ final class Takings {
 
     final long[] lines = new long[Line.ALL.size()];
 
+    /** Transfers from the bank account that can be returns of payouts. */
+    final List<StatementRow> fromBank = new ArrayList<>();
     private final Schedule schedule;
     private final long account;
     /** Last book date that is due; null = {@link #cursorNs} is given. */
@@ -236,6 +240,9 @@ final class Takings {
             isDone = true;
         } else {
             add(schedule.plan.codes().line(row, change(row)), change(row));
+            if (ReturnsByHand.mayBeOne(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS) {
+                fromBank.add(row);
+            }
             hasPostings = true;
             firstDue = row;
             lastDue = lastDue == null ? row : lastDue;

@@ -65,7 +65,7 @@ public final class Unlisted {
             for (List<Merchant> rows = list.next(PayoutBook.PORTION); !rows.isEmpty(); rows = list.next(PayoutBook.PORTION)) {
                 final long[] accounts = rows.stream().mapToLong(Merchant::account).filter(id -> id != 0).toArray();
                 LongStream.concat(LongStream.of(accounts), rows.stream().mapToLong(Merchant::reserveAccount)).forEach(known::add);
-                books.accounts(accounts).stream().filter(Objects::nonNull).map(Account::code).filter(plan.kinds()::isMerchant)
+                books.accounts(accounts).stream().filter(Objects::nonNull).map(Account::code).filter(plan.kinds().guarded()::isMerchant)
                     .forEach(merchantCodes::add);
             }
         }

@@ -21,7 +21,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Books, plan and merchants of a test. Several can follow each other on one ledger; merchants have numbers from 1. */
@@ -49,7 +48,7 @@ final class Acquirer {
         channel = base + 90_001;
         bank = base + 90_002;
         control = base + 90_003;
-        LongStream.of(channel, bank, control).forEach(id -> send(Command.openAccount(id).ledger(156).code(1)));
+        Map.of(channel, 1001, bank, 1002, control, 2909).forEach((id, code) -> send(Command.openAccount(id).ledger(156).code(code)));
         today = firstDay;
         send(Command.dayCut(today));
         plan(plan);
@@ -204,7 +203,7 @@ final class Acquirer {
 
     List<String> outputs() throws IOException {
         try (Stream<Path> files = Files.list(home.resolve("out"))) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
+            return files.map(file -> file.getFileName().toString()).filter(name -> !name.equals(".newest")).sorted().toList();
         }
     }
 

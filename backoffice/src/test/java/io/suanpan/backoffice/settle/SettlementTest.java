@@ -22,6 +22,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SettlementTest extends OnLedger {
     @Test
@@ -282,6 +285,77 @@ class SettlementTest extends OnLedger {
         books.plan(Acquirer.DAILY + ", account-codes.merchants = [2004]");
         books.pay(1, 100);
         assertEquals(Map.of(4, 100L), books.night());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 100", "'bank.wait-days = 2', 0", "'account-codes.merchants = [2001]', 0"})
+    void shouldPayAPlanOfAnEarlierReleaseWithAChartOfItsOwn(final String newer, final long paid) throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY);
+        books.send(Command.openAccount(books.control + 1).ledger(156).code(900));
+        books.send(Command.openAccount(books.account(1)).ledger(156).code(3000));
+        books.plan(Acquirer.DAILY + ", control-account = " + (books.control + 1) + "\n" + newer);
+        books.list(List.of(books.account(1) + ",Tea House,1,,"));
+        books.pay(1, 100);
+
+        assertEquals(paid, books.night().getOrDefault(1, 0L));
+    }
+
+    @Test
+    void shouldSetAsideABankFileThatComesBack() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        books.night();
+        final LocalDate date = books.today.minusDays(1);
+        final Path file = books.file("payouts", date);
+        books.settlement().run(date);
+        final Path sent = Files.move(file, books.home.resolve("sent"));
+        books.settlement().run(date);
+        Files.copy(sent, file);
+
+        assertTrue(assertThrows(SettleException.class, () -> books.settlement().run(date)).getMessage().contains("has come back"));
+        assertFalse(Files.exists(file));
+        assertEquals(1, books.settlement().setAsideReturnedFiles().size());
+        books.settlement().rewrite(date, true);
+        books.settlement().run(date);
+        assertEquals(Map.of(1, 100L), books.payouts(date));
+    }
+
+    @Test
+    void shouldKnowItsNewestDateAfterAllFilesWereMovedAway() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        books.night();
+        final LocalDate date = books.today.minusDays(1);
+        Files.delete(books.file("payouts", date));
+        Files.delete(books.file("statements", date));
+        books.send(Command.openAccount(books.control + 1).ledger(156).code(2909)); // has no marks, like books that have gone back
+        books.plan(Acquirer.DAILY + ", control-account = " + (books.control + 1));
+
+        assertTrue(assertThrows(SettleException.class, () -> books.settlement().run(date)).getMessage().contains("has had files of"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldPayAReturnOnceThatAPersonBooksToo(final boolean isPersonFirst) throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        books.pay(1, 100);
+        books.night();
+        final LocalDate date = books.today.minusDays(1);
+        books.answer(date, 1, "paid");
+        final Command byHand = Acquirer.identified(Command.transfer()).debitAccountId(books.bank).creditAccountId(books.account(1))
+            .amount(100).ledger(156).code(11);
+        if (isPersonFirst) {
+            books.send(byHand);
+        }
+        books.answer(date, 1, "returned");
+        if (!isPersonFirst) {
+            final UUID second = books.send(byHand).id();
+            assertEquals(Map.of(), books.night());
+            books.send(Acquirer.identified(Command.reverse(second)));
+        }
+
+        assertEquals(Map.of(1, 100L), books.night());
+        assertEquals(0, books.free(books.account(1)));
     }
 
     @Test
