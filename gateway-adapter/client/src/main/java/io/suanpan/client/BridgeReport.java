@@ -1,7 +1,6 @@
 package io.suanpan.client;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Comparison of the bridges between {@link Clusters}, and list of the orders that are under way. It only reads, and needs no coordinator.
@@ -21,9 +22,13 @@ import java.util.UUID;
 public final class BridgeReport {
     private static final int FIRST_PAGE = 256;
     private static final int PAGE = 4_096;
+    /** Rows of a bridge among which a difference is searched. */
+    private static final int MOST_SEARCHED = 200_000;
+    private static final long CLOCK_SKEW_NS = 60_000_000_000L;
 
     private final List<Flow> flows = new ArrayList<>();
     private final List<Pending> underWay = new ArrayList<>();
+    private final List<OneSided> oneSided = new ArrayList<>();
 
     private BridgeReport() {}
 
@@ -64,6 +69,11 @@ public final class BridgeReport {
         return Collections.unmodifiableList(underWay);
     }
 
+    /** Postings that explain why bridges differ: the other cluster has lost its side, or somebody has made them by hand. Newest first. */
+    public List<OneSided> oneSided() {
+        return Collections.unmodifiableList(oneSided);
+    }
+
     private void compare(final Side one, final Side other) {
         if (one.newest == null && other.newest == null) {
             return;
@@ -74,6 +84,38 @@ public final class BridgeReport {
         flows.add(new Flow(one.ledger, one.cluster, other.cluster, one.sent, other.received));
         flows.add(new Flow(one.ledger, other.cluster, one.cluster, other.sent, one.received));
         underWay.addAll(pending.values());
+        if (one.sent != other.received || other.sent != one.received) {
+            one.findOneSided(other, oneSided);
+            other.findOneSided(one, oneSided);
+        }
+    }
+
+    /** Posting on a bridge that the cluster at its other end lacks. */
+    public static final class OneSided {
+        private final StatementRow posting;
+        private final int cluster;
+        private final int lacking;
+
+        OneSided(final StatementRow posting, final int cluster, final int lacking) {
+            this.posting = posting;
+            this.cluster = cluster;
+            this.lacking = lacking;
+        }
+
+        /** The posting, with its order number, accounts and amount. */
+        public StatementRow posting() {
+            return posting;
+        }
+
+        /** Cluster that has it. */
+        public int cluster() {
+            return cluster;
+        }
+
+        /** Cluster that lacks its side. */
+        public int lacking() {
+            return lacking;
+        }
     }
 
     /** All money that has crossed a bridge in one direction, refunds included. */
@@ -200,6 +242,8 @@ public final class BridgeReport {
         final long timeNs;
         long sent;
         long received;
+        /** Tokens of the crossings that are under way here. */
+        final Set<UUID> open = new HashSet<>();
 
         Side(final Bridges bridges, final int ledger, final int cluster, final int peer) {
             this.client = bridges.client(cluster);
@@ -219,7 +263,8 @@ public final class BridgeReport {
         /** Adds what the other side had posted and this side had not, and lists the open holds. Both sides must have been read. */
         void complete(final Side other, final Map<UUID, Pending> pending) {
             final List<StatementRow> holds = holds();
-            final Set<UUID> postedThere = other.posted(holds);
+            holds.forEach(hold -> open.add(hold.userData128()));
+            final Set<UUID> postedThere = other.posted(holds.stream().filter(Crossing::isHold), other.timeNs);
             for (final StatementRow hold : holds) {
                 final boolean isOut = hold.creditAccountId() == account;
                 final boolean isPostedThere = postedThere.contains(hold.userData128());
@@ -231,6 +276,41 @@ public final class BridgeReport {
                     order.holds.add(new Hold(cluster, hold));
                     order.isCommitted |= isPostedThere;
                 }
+            }
+        }
+
+        /**
+         * Goes back from the other cluster's last restore, and then from the newest row, while this side has posted more than the other.
+         */
+        void findOneSided(final Side other, final List<OneSided> found) {
+            final long[] surplus = {sent - other.received, received - other.sent};
+            final long restoredNs = other.client.epochNs() == 0 ? 0 : Math.min(timeNs, other.client.epochNs() + CLOCK_SKEW_NS);
+            final Statement rows = Statement.of(account).newestFirst().limit(PAGE);
+            if (restoredNs > 0) {
+                search(rows.toNs(restoredNs), other, surplus, found);
+            }
+            search(Statement.of(account).newestFirst().limit(PAGE).fromNs(restoredNs + 1).toNs(timeNs), other, surplus, found);
+        }
+
+        private void search(final Statement first, final Side other, final long[] surplus, final List<OneSided> found) {
+            Statement next = first;
+            for (int read = 0; next != null && read < MOST_SEARCHED && (surplus[0] > 0 || surplus[1] > 0); read += PAGE) {
+                final Statement.Page page = client.execute(next);
+                final List<StatementRow> postings = page.rows().stream()
+                    .filter(
+                        row -> row.amount() > 0 && row.kind().matches("transfer|capture|refund") && !other.open.contains(row.userData128()))
+                    .collect(Collectors.toList());
+                final Set<UUID> postedThere = other.posted(postings.stream(), Long.MAX_VALUE);
+                for (final StatementRow row : postings) {
+                    final int side = row.creditAccountId() == account ? 0 : 1;
+                    if (surplus[side] > 0 && !postedThere.contains(row.userData128())
+                        && other.client.execute(Transfer.read(CrossingRepair.mirrorId(row.userData128(), cluster, 1))).result()
+                            != Reason.OK) {
+                        found.add(new OneSided(row, cluster, other.cluster));
+                        surplus[side] -= row.amount();
+                    }
+                }
+                next = page.next();
             }
         }
 
@@ -260,10 +340,10 @@ public final class BridgeReport {
             return holds;
         }
 
-        /** Tokens of the crossings that this side had posted at its newest row. */
-        private Set<UUID> posted(final Collection<StatementRow> holds) {
+        /** Tokens of those records whose crossings this side had posted at a time. */
+        private Set<UUID> posted(final Stream<StatementRow> rows, final long atNs) {
             final List<UUID> tokens = new ArrayList<>();
-            holds.stream().filter(Crossing::isHold).map(Transfer::userData128).distinct().forEach(tokens::add);
+            rows.map(Transfer::userData128).distinct().forEach(tokens::add);
             final Set<UUID> posted = new HashSet<>();
             for (int from = 0; from < tokens.size(); from += FIRST_PAGE) {
                 final List<UUID> part = tokens.subList(from, Math.min(tokens.size(), from + FIRST_PAGE));
@@ -273,7 +353,7 @@ public final class BridgeReport {
                 for (int i = 0; i < part.size(); i++) {
                     final Transfer record = Records.isBurnt(records.get(i)) ? Crossing.posting(client, part.get(i), cluster).record
                         : records.get(i);
-                    if (record.result() == Reason.OK && record.timestampNs() <= timeNs) {
+                    if (record.result() == Reason.OK && record.timestampNs() <= atNs) {
                         posted.add(part.get(i));
                     }
                 }

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -87,8 +88,12 @@ final class Crossing {
         Stream.of(head[4].split(",", -1)).filter(peer -> !peer.isEmpty()).map(Integer::valueOf).forEach(crossing.peers::add);
         crossing.rule = head[5].isEmpty() ? null : head[5];
         crossing.turn = head[6].isEmpty() ? null : UUID.fromString(head[6]);
-        Stream.of(rows).skip(1).map(row -> row.split("\t", -1)).forEach(line -> crossing.lines
-            .add(new Refund.Line(Integer.parseInt(line[0]), UUID.fromString(line[1]), Long.parseLong(line[2]), line[3].equals("1"))));
+        Stream.of(rows).skip(1).map(row -> row.split("\t", -1)).forEach(cells -> {
+            final Refund.Line line = new Refund.Line(Integer.parseInt(cells[0]), UUID.fromString(cells[1]), Long.parseLong(cells[2]),
+                cells[3].equals("1"));
+            Stream.of(cells).skip(4).map(Refund.Cover::new).forEach(line.covers::add); // older clients pass over these
+            crossing.lines.add(line);
+        });
         return crossing;
     }
 
@@ -97,7 +102,8 @@ final class Crossing {
         peers.forEach(peer -> others.add(peer.toString()));
         final StringJoiner rows = new StringJoiner("\n").add(String.join("\t", number, Integer.toString(home), claim.toString(),
             token.toString(), others.toString(), rule == null ? "" : rule, turn == null ? "" : turn.toString()));
-        lines.forEach(line -> rows.add(line.cluster + "\t" + line.original + "\t" + line.amount + "\t" + (line.hasFees ? 1 : 0)));
+        lines.forEach(line -> rows.add(line.cluster + "\t" + line.original + "\t" + line.amount + "\t" + (line.hasFees ? 1 : 0)
+            + line.covers.stream().map(cover -> '\t' + cover.text()).collect(Collectors.joining())));
         return rows.toString();
     }
 

@@ -62,12 +62,16 @@ final class CrossingRepair {
     /** The peer's bridge shows the amount in both directions. The home's bridge must show the same, so it passes from a lock account. */
     private void mirror(final int peer, final long amount) {
         final Records.Found passage = Records.first(home,
-            attempt -> DerivedIds.of("crossing mirror", crossing.token + "\n" + peer, attempt), Records::isBurnt);
+            attempt -> mirrorId(crossing.token, peer, attempt), Records::isBurnt);
         if (passage.record.result() != Reason.OK) {
             final long lock = Bridges.account(claim.ledger(), 0);
             final long bridge = Bridges.account(claim.ledger(), peer);
             require(crossing.home, home.execute(Payment.of(transfer(lock, bridge, amount), transfer(bridge, lock, amount)).id(passage.id)));
         }
+    }
+
+    static UUID mirrorId(final UUID token, final int peer, final int attempt) {
+        return DerivedIds.of("crossing mirror", token + "\n" + peer, attempt);
     }
 
     /** It has no order number, because it pays no order. */

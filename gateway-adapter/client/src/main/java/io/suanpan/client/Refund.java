@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Plan of a refund: its postings in each cluster, and the holds that reserve their money. It reads the payment, so it is true only while no
@@ -53,11 +56,15 @@ final class Refund {
         }
     }
 
-    /** Refunds in one cluster. The first has the id. */
+    /** Refunds in one cluster, behind their covers. The first refund has the id. */
     static List<Command> commands(final List<Line> lines, final int cluster, final UUID id, final String number) {
         final List<Command> refunds = new ArrayList<>();
+        lines.stream().filter(line -> line.cluster == cluster).forEach(line -> {
+            final Command refund = line.command().id(refunds.isEmpty() ? id : UUID.randomUUID());
+            refunds.add(number == null ? refund : refund.reference(number));
+        });
         lines.stream().filter(line -> line.cluster == cluster)
-            .forEach(line -> refunds.add(line.command().id(refunds.isEmpty() ? id : UUID.randomUUID()).reference(number)));
+            .forEach(line -> line.covers.forEach(cover -> refunds.add(0, cover.command())));
         return refunds;
     }
 
@@ -109,26 +116,86 @@ final class Refund {
         losses.put(share.received.creditAccountId(), amount);
         final Line line = new Line(share.cluster, share.received.id(), amount, hasFees);
         if (hasFees) {
-            final Outcome dry = Records.answered(bridges.client(line.cluster).execute(line.command().id(UUID.randomUUID()).dryRun()));
+            Outcome dry = dryRun(Collections.singletonList(line));
+            final boolean lacksMoney = dry.reason() == Reason.EXCEEDS_CREDITS;
+            if (lacksMoney) { // a dry run with more than enough shows what each fee returns
+                bridges.open(share.cluster, share.received.ledger());
+                covered(share).forEach((fee, account) -> line.covers.add(new Cover(Bridges.account(fee.ledger(), 0), fee, fee.amount())));
+                dry = line.covers.isEmpty() ? dry : dryRun(Collections.singletonList(line));
+                line.covers.clear();
+            }
             if (dry.status() == Outcome.Status.DECLINED) {
                 decline = dry;
                 return;
             }
-            Records.whole(dry.legs()).stream().skip(1).forEach(fee -> move(losses, fee, fee.amount()));
+            final Map<UUID, Long> returned = new HashMap<>();
+            for (final Transfer fee : Records.whole(dry.legs()).subList(1, dry.legs().size())) {
+                move(losses, fee, fee.amount());
+                returned.put(fee.otherId(), fee.amount());
+            }
+            if (lacksMoney) {
+                cover(share, returned, Collections.singletonList(line), losses);
+            }
         }
         reserve(share, line, losses);
+    }
+
+    /** Fees of a share whose rule names a cover, the last first, each with the covering account. */
+    private Map<Transfer, Long> covered(final Share share) {
+        final Map<Transfer, Long> covered = new LinkedHashMap<>();
+        final List<Fee> rule = share.fees.isEmpty() ? Collections.emptyList()
+            : bridges.client(share.cluster).execute(Rule.read(share.legs.rule(), share.legs.ruleVersion())).fees();
+        for (int i = Math.min(rule.size(), share.fees.size()) - 1; i >= 0; i--) {
+            if (rule.get(i).coveredBy() != 0) {
+                covered.put(share.fees.get(i), rule.get(i).coveredBy());
+            }
+        }
+        return covered;
+    }
+
+    /** Lets the covering accounts give each receiver what it lacks, at most what it returns. The holds then reserve that money too. */
+    private void cover(final Share share, final Map<UUID, Long> returned, final List<Line> own, final Map<Long, Long> losses) {
+        covered(share).forEach((fee, account) -> {
+            final long has = bridges.client(share.cluster).execute(Account.read(fee.creditAccountId())).available().orElse(Long.MAX_VALUE);
+            final long lacking = Math.min(returned.getOrDefault(fee.id(), 0L),
+                Math.max(0, losses.getOrDefault(fee.creditAccountId(), 0L)) - Math.max(0, has));
+            if (lacking > 0 && account != fee.creditAccountId()) {
+                own.get(0).covers.add(new Cover(account, fee, lacking));
+                losses.merge(account, lacking, Long::sum);
+                losses.merge(fee.creditAccountId(), -lacking, Long::sum);
+            }
+        });
+        final Outcome dry = dryRun(own);
+        if (dry.status() == Outcome.Status.DECLINED) {
+            decline = dry;
+        }
+    }
+
+    /** Tries some lines of one cluster. Returns the first decline, or else the outcome of the last. */
+    private Outcome dryRun(final List<Line> own) {
+        final Batch batch = new Batch();
+        commands(own, own.get(0).cluster, UUID.randomUUID(), null).forEach(command -> batch.add(command.dryRun()));
+        final List<Outcome> outcomes = bridges.client(own.get(0).cluster).execute(batch);
+        return outcomes.stream().map(Records::answered).filter(outcome -> outcome.status() == Outcome.Status.DECLINED).findFirst()
+            .orElse(outcomes.get(outcomes.size() - 1));
     }
 
     /** Gives back all that is left of a share and of each fee, the last fee first. A proportional refund would leave the kept fees. */
     private void undo(final Share share) {
         final Map<Long, Long> losses = new LinkedHashMap<>();
         losses.put(share.received.creditAccountId(), share.left());
+        final int first = lines.size();
+        final Map<UUID, Long> returned = new HashMap<>();
         for (int i = share.fees.size() - 1; i >= 0; i--) {
             final Transfer fee = share.fees.get(i);
             if (fee.refunded() < fee.amount()) {
                 lines.add(new Line(share.cluster, fee.id(), fee.amount() - fee.refunded(), false));
                 move(losses, fee, fee.refunded() - fee.amount());
+                returned.put(fee.id(), fee.amount() - fee.refunded());
             }
+        }
+        if (!returned.isEmpty() && !covered(share).isEmpty()) {
+            cover(share, returned, lines.subList(first, lines.size()), losses);
         }
         if (share.left() > 0 || losses.size() > 1) {
             reserve(share, new Line(share.cluster, share.received.id(), share.left(), false), losses);
@@ -173,6 +240,8 @@ final class Refund {
         final UUID original;
         final long amount;
         final boolean hasFees;
+        /** Transfers that come before all refunds of the cluster. */
+        final List<Cover> covers = new ArrayList<>();
 
         Line(final int cluster, final UUID original, final long amount, final boolean hasFees) {
             this.cluster = cluster;
@@ -187,11 +256,35 @@ final class Refund {
         }
     }
 
+    /** Transfer that gives the receiver of a fee what it lacks to return the fee. */
+    static final class Cover {
+        private final long[] terms;
+
+        Cover(final long account, final Transfer fee, final long amount) {
+            terms = new long[] {account, fee.creditAccountId(), amount, fee.ledger(), fee.code()};
+        }
+
+        /** Reads a {@link #text}. */
+        Cover(final String text) {
+            terms = Stream.of(text.split(",", -1)).mapToLong(Long::parseLong).toArray();
+        }
+
+        String text() {
+            return LongStream.of(terms).mapToObj(Long::toString).collect(Collectors.joining(","));
+        }
+
+        Command command() {
+            return Command.transfer().id(UUID.randomUUID()).debitAccountId(terms[0]).creditAccountId(terms[1]).amount(terms[2])
+                .ledger((int) terms[3]).code((int) terms[4]);
+        }
+    }
+
     /** Money of one payee: its leg in the home, and its leg in the payee's cluster. */
     private static final class Share {
         final Transfer paid;
         final int cluster;
         final Transfer received;
+        final Legs legs;
         final boolean hasRule;
         final List<Transfer> fees;
 
@@ -199,6 +292,7 @@ final class Refund {
             this.paid = paid;
             this.cluster = cluster;
             this.received = received;
+            this.legs = all;
             this.hasRule = all.rule() != null;
             this.fees = hasRule && !all.isEmpty() ? all.subList(1, all.size()) : Collections.emptyList();
         }

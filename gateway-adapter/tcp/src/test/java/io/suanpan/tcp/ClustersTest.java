@@ -35,6 +35,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders between two ledgers, with a coordinator in memory. Bob and Erin are in cluster 1, Alice and the shop in cluster 2. */
 class ClustersTest {
@@ -117,6 +119,38 @@ class ClustersTest {
         assertEquals(List.of(89_000L, 0L, 0L), balances(one));
         assertEquals(List.of(FUNDS, 9_940L, 60L), balances(two));
         assertAtRest(10_000, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCoverAFeeThatItsReceiverHasWithdrawn(final boolean cancels) {
+        two.client.execute(Command.setRule("agent", Fee.to(FEES, 2).ratePpm(10_000).coveredBy(WALLET)));
+        assertEquals(Reason.OK, reason(crossing("A", 10_000).rule("agent")));
+        two.client.execute(Bank.pay(FEES, CHANNEL, 70).reference("withdrawal"));
+        if (cancels) {
+            assertEquals(Reason.OK, clusters.cancel("A", 1).reason());
+        } else {
+            coordinator.tryOnly(() -> assertEquals(Reason.OK, reason(refund("R", "A")))).forEach(coordinator.participant::confirm);
+        }
+
+        assertEquals(List.of(FUNDS, 0L, 0L), balances(one));
+        assertEquals(List.of(FUNDS - 70, 0L, 0L), balances(two));
+        assertAtRest(10_000, 10_000);
+    }
+
+    @Test
+    void shouldNameTheOrderOfWhichAClusterHasLostItsSide() {
+        try (Bank restored = new Bank(1_000)) {
+            final Account place = two.client.execute(Account.read(4_000_000_000_000_000_000L));
+            restored.client.execute(Command.openAccount(place.id()).ledger(place.ledger()).code(place.code())
+                .userData128(place.userData128()).userData64(place.userData64()).userData32(place.userData32()));
+            final List<SuanpanClient> after = List.of(one.client, restored.client);
+            assertEquals(Reason.OK, reason(crossing("lost", 700)));
+            assertEquals(Reason.OK, Clusters.of(coordinator, after).execute(crossing("kept", 800)).reason());
+
+            assertEquals(List.of("700 1 2"), BridgeReport.read(after).oneSided().stream()
+                .map(side -> side.posting().amount() + " " + side.cluster() + ' ' + side.lacking()).toList());
+        }
     }
 
     @Test

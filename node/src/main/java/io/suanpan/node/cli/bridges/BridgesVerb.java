@@ -2,6 +2,7 @@ package io.suanpan.node.cli.bridges;
 
 import io.suanpan.client.BridgeReport;
 import io.suanpan.client.Clusters;
+import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
 import io.suanpan.client.TrialBalance;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan bridges}: compares the bridge accounts of a set of clusters and lists what is under way, or creates the set. */
 @Command(name = "bridges", sortOptions = false, description = "Checks the bridges between clusters, and lists the orders under way.",
-    footer = {"", "Exit codes: 0 the bridges mirror each other and no order is overdue, 1 otherwise, 2 wrong usage or a wrong list."})
+    footer = {"", "Exit codes: 0 the bridges mirror each other and no order is overdue, 1 otherwise, 2 wrong usage or a wrong list, "
+        + "5 a cluster does not answer."})
 public final class BridgesVerb extends Verb {
     private static final int BRIDGE_CODE = 3002;
     private static final int PLACE_LEDGER = 999;
@@ -114,6 +116,13 @@ public final class BridgesVerb extends Verb {
             Integer.toUnsignedString(order.ledger()), order.from(), order.to(), order.amount(),
             Instant.ofEpochSecond(TimeUnit.NANOSECONDS.toSeconds(order.sinceNs())), order.isHalfPosted() ? "half posted" : "held",
             order.number() == null ? "" : order.number().replaceAll("\\p{Cc}", "?"))));
+        report.oneSided().stream().limit(MOST_LINES).forEach(side -> text.append(String.format(Locale.ROOT,
+            "Cluster %d lacks its side of %s, which cluster %d has posted at %s: %d from account %d to %d, id %s%n", side.lacking(),
+            side.posting().reference() == null ? "a posting without a number"
+                : "order " + side.posting().reference().replaceAll("\\p{Cc}", "?"),
+            side.cluster(),
+            Instant.ofEpochSecond(TimeUnit.NANOSECONDS.toSeconds(side.posting().timestampNs())), side.posting().amount(),
+            side.posting().debitAccountId(), side.posting().creditAccountId(), side.posting().id())));
         return text.append(String.format(Locale.ROOT, "The bridges of %d clusters %s. Under way: %d%s, overdue: %d.%n", clusters.size(),
             report.mirrors() ? "mirror each other" : "DIFFER", report.underWay().size(),
             report.underWay().size() > MOST_LINES ? " (--format json lists all)" : "", overdue)).toString();
@@ -141,10 +150,28 @@ public final class BridgesVerb extends Verb {
             }
             json.endArray().endObject();
         }
+        json.endArray().name("one_sided").startArray();
+        for (final BridgeReport.OneSided side : report.oneSided()) {
+            final StatementRow posting = side.posting();
+            json.startObject().name("ledger").plain(Integer.toUnsignedLong(posting.ledger())).name("cluster").plain(side.cluster())
+                .name("lacking").plain(side.lacking())
+                .name("id").id(posting.id().getMostSignificantBits(), posting.id().getLeastSignificantBits()).name("amount")
+                .unsigned(posting.amount())
+                .name("debit_account_id").unsigned(posting.debitAccountId()).name("credit_account_id").unsigned(posting.creditAccountId());
+            if (posting.reference() != null) {
+                json.name("reference").escaped(posting.reference());
+            }
+            json.endObject();
+        }
         return json.endArray().endObject().newLine().toString();
     }
 
     private static JsonBytes place(final JsonBytes json, final int ledger, final int from, final int to) {
         return json.startObject().name("ledger").plain(Integer.toUnsignedLong(ledger)).name("from").plain(from).name("to").plain(to);
+    }
+
+    @Override
+    public int failureCode(final Throwable failure) {
+        return ExitCode.NOT_CHECKED;
     }
 }
