@@ -15,6 +15,8 @@ import io.suanpan.engine.command.PaymentResult;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.host.BooksMark;
+import io.suanpan.engine.host.BooksVerdict;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.host.SteadyClock;
@@ -25,6 +27,7 @@ import io.suanpan.engine.ledger.LedgerRecovery;
 import io.suanpan.engine.ledger.books.BookSizes;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.NoLog;
+import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -60,6 +63,8 @@ public final class Suanpan implements AutoCloseable {
     private final Ring ring;
     private final CommandLog log;
     private final LedgerHost host;
+    /** Kept so that a program with one handler allocates nothing. It is immutable, so any thread may replace it. */
+    private WithoutScopes lastReader;
     private final SuanpanStatus status;
     private final BookSizes sizes;
 
@@ -131,7 +136,17 @@ public final class Suanpan implements AutoCloseable {
      * @return whether the batch was accepted
      */
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return host.submit(batch, handler);
+        return host.submit(batch, (batch.operations() & WithoutScopes.READS) == 0 ? handler : withoutScopes(handler));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equal handlers can have different states
+    private ResultHandler withoutScopes(final ResultHandler handler) {
+        WithoutScopes reader = lastReader;
+        if (reader == null || reader.target() != handler) {
+            reader = new WithoutScopes(handler);
+            lastReader = reader;
+        }
+        return reader;
     }
 
     /**
@@ -349,5 +364,28 @@ public final class Suanpan implements AutoCloseable {
             case READ_ONLY -> isAwaitingOpening() ? new ReadOnlyException(Resend.CLOSED) : new ReadOnlyException();
             case ACCEPTED, MALFORMED -> new IllegalStateException("submission: " + submission);
         };
+    }
+
+    /** Newest state of the books, as a short text for {@link #expect}. Store it with your own data, on another machine. */
+    public String seen() {
+        final LedgerProgress.Reading now = host.progress().read();
+        return new BooksMark(host.lineage().identity(), now.sequence(), now.timestamp()).text();
+    }
+
+    /**
+     * Requires that the books have a state that {@link #seen} has named. Call it after the opening, before any payment.
+     *
+     * @throws IllegalArgumentException if the text is not from {@link #seen}
+     * @throws IllegalStateException    if the books are foreign, or have gone back
+     */
+    public void expect(final String seen) {
+        final BooksMark mark = BooksMark.parse(seen);
+        if (mark == null) {
+            throw new IllegalArgumentException("seen: must be a text of seen(), is " + seen);
+        }
+        final BooksVerdict verdict = host.booksCheck().judge(mark, 0);
+        if (verdict.stops()) {
+            throw new IllegalStateException(verdict.explain(mark, host.lineage().identity()));
+        }
     }
 }

@@ -330,7 +330,7 @@
         <field name="debitAccountId" id="9" type="int64" offset="48"/>
         <field name="creditAccountId" id="10" type="int64" offset="56"/>
         <field name="referenceLo" id="11" type="uint64" offset="64" description="Of a hold with a reason: number of the key that sent the command"/>
-        <field name="referenceHi" id="12" type="uint64" offset="72" description="Of pay_order: the scope, in 32 bytes up to userData64. The TCP port clears it"/>
+        <field name="referenceHi" id="12" type="uint64" offset="72" description="Inside a node, pay_order has its scope in 32 bytes from here. Programs get zeros"/>
         <field name="userData128Lo" id="13" type="uint64" offset="80"/>
         <field name="userData128Hi" id="14" type="uint64" offset="88"/>
         <field name="userData64" id="15" type="uint64" offset="96"/>

@@ -98,7 +98,7 @@ public final class PastBooks implements Submitter, AutoCloseable {
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
         requireReads(batch);
-        return engine.submit(batch, handler);
+        return new Node(engine, Durability.MEMORY).submit(batch, handler); // with the scopes of orders
     }
 
     /** Time that the books show, in nanoseconds since 1970: the limit, or the time of the last command in it. */

@@ -11,6 +11,7 @@ import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
@@ -275,6 +276,17 @@ public final class ResultBatch {
         }
         copy.frames.wrap(target, kept);
         return copy;
+    }
+
+    /** Removes the scopes of orders from all records and rows. They stand where programs expect user data. */
+    @Internal
+    public void clearScopes() {
+        for (int i = 0; i < count(); i++) {
+            OrderFrames.clearScope(frames.buffer(), frames.offset(i));
+            for (int row = 0; row < rowCount(i); row++) {
+                OrderFrames.clearScope(rows, rows(i).offset(row));
+            }
+        }
     }
 
     private int copyRows(final int index, final ResultBatch copy, final int first, final UnsafeBuffer older) {

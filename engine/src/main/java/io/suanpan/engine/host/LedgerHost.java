@@ -101,6 +101,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
      */
     public void start(final Ledger started, final RecordHistory records, final long logPosition) {
         ledger = started;
+        started.timeSamples().onBreak();
         history = records;
         progress.publish(started, logPosition);
         atStart = progress.read();

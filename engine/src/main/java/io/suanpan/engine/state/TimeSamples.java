@@ -7,7 +7,8 @@ import java.lang.invoke.VarHandle;
  * is not in these books, even if they have its sequence again.
  *
  * <p>A sample is taken every 10 ms while commands flow, and on both sides of a pause. When there is no more room, a sample stays if the
- * time before it is at least 1/128 of its age. Samples are no part of the digest, and differ between a run and its replay.
+ * time before it is at least 1/128 of its age. Only a start or an election can follow a loss, so the first samples after the newest of
+ * those always stay; they stand twice in the table. Samples are no part of the digest, and differ between a run and its replay.
  *
  * <p>The ledger's thread writes, and never waits. Any thread may call {@link #contradicts}.
  */
@@ -17,6 +18,7 @@ public final class TimeSamples {
 
     private static final long STEP_NS = 10_000_000;
     private static final int PART_OF_AGE = 128;
+    private static final int MOST_BREAKS = 128;
     /** Sequence and timestamp. */
     private static final int SAMPLE = 2;
     /** A repeated payment answers the time of its first leg, which is a few nanoseconds before that of its command. */
@@ -29,6 +31,7 @@ public final class TimeSamples {
     /** Odd while the samples change. */
     private volatile int version;
     private long sampledNs = -STEP_NS;
+    private boolean isAfterBreak;
 
     /** Receiver of the words that are about to change, for a capture. */
     @FunctionalInterface
@@ -59,24 +62,32 @@ public final class TimeSamples {
         }
     }
 
+    /** Notes that commands can have been lost before the next one. */
+    public void onBreak() {
+        isAfterBreak = true;
+    }
+
     /** Takes a sample of a command if one is due, and of the command before it if that ended a pause. */
     public void onCommand(final long sequence, final long now, final long timestampBefore) {
-        if (now - sampledNs < STEP_NS) {
+        if (now - sampledNs < STEP_NS && !isAfterBreak) {
             return;
         }
         final int before = version;
         version = before + 1;
         VarHandle.storeStoreFence();
-        if (words > samples.length - 2 * SAMPLE) {
+        if (words > samples.length - 3 * SAMPLE) {
             thin(now);
         }
-        keeper.keep(table, words, 2 * SAMPLE);
+        keeper.keep(table, words, 3 * SAMPLE);
         if (sequence > 1 && timestampBefore > sampledNs && now - timestampBefore >= STEP_NS) {
             samples[words++] = sequence - 1;
             samples[words++] = timestampBefore;
         }
-        samples[words++] = sequence;
-        samples[words++] = now;
+        for (int copies = isAfterBreak ? 2 : 1; copies > 0; copies--) {
+            samples[words++] = sequence;
+            samples[words++] = now;
+        }
+        isAfterBreak = false;
         sampledNs = now;
         version = before + 2;
     }
@@ -114,13 +125,24 @@ public final class TimeSamples {
 
     private void thin(final long now) {
         keeper.keep(table, 0, words);
-        int kept = SAMPLE;
-        for (int at = SAMPLE; at < words; at += SAMPLE) {
-            if (samples[at + 1] - samples[kept - 1] >= Math.max(STEP_NS, (now - samples[at + 1]) / PART_OF_AGE)) {
+        int breaks = 0;
+        for (int at = 0; at < words; at += SAMPLE) {
+            breaks += isBreak(at) ? 1 : 0;
+        }
+        int kept = 0;
+        for (int at = 0; at < words; at += SAMPLE) {
+            if (isBreak(at) && breaks-- <= MOST_BREAKS) {
+                System.arraycopy(samples, at, samples, kept, 2 * SAMPLE);
+                kept += 2 * SAMPLE;
+            } else if (kept == 0 || samples[at + 1] - samples[kept - 1] >= Math.max(STEP_NS, (now - samples[at + 1]) / PART_OF_AGE)) {
                 samples[kept++] = samples[at];
                 samples[kept++] = samples[at + 1];
             }
         }
         words = kept;
+    }
+
+    private boolean isBreak(final int at) {
+        return at + SAMPLE < words && samples[at] == samples[at + SAMPLE];
     }
 }

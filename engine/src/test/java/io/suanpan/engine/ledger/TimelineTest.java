@@ -131,6 +131,27 @@ class TimelineTest {
         assertEquals(BooksVerdict.GONE_BACK, judge(foreign, new BooksMark(0, seen.sequence(), seen.timestamp()), 0));
     }
 
+    @Test
+    void shouldKnowAShortLossOfLongAgo() {
+        final Ledger ledger = empty();
+        BooksMark kept = null;
+        for (int i = 0; i < 100; i++) {
+            kept = apply(ledger, START_NS + i * 20 * MS, READ);
+        }
+        final Ledger restarted = copy(ledger);
+        final BooksMark lost = apply(ledger, kept.timestamp() + MS, READ);
+        restarted.timeSamples().onBreak();
+        for (int i = 0; i < 20_000; i++) {
+            apply(restarted, kept.timestamp() + 2 * MS + i * 5 * MS * (i / 100 + 1), READ);
+            if (i % 200 == 199) {
+                restarted.timeSamples().onBreak();
+            }
+        }
+
+        assertEquals(BooksVerdict.GONE_BACK, judge(copy(restarted), lost, 0));
+        assertEquals(BooksVerdict.SAME, judge(restarted, kept, 0));
+    }
+
     /** The machine's snapshot has its memory too, so the node's clock continues from there, or has been set meanwhile. */
     @ParameterizedTest
     @ValueSource(longs = {MS, 10 * MINUTE})

@@ -4,6 +4,7 @@ import io.suanpan.node.config.NodeSettings;
 import io.suanpan.replication.client.AeronSessions;
 import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.standalone.compose.OpeningException;
 import java.net.DatagramSocket;
 import java.net.Inet6Address;
@@ -26,7 +27,7 @@ public final class ClusterConnection implements AutoCloseable {
      * @throws OpeningException if the members' names cannot be resolved, or there is no leader
      */
     public ClusterConnection(final NodeSettings settings, final List<MemberAddress> members) {
-        sessions = new AeronSessions(settings.cluster().sessions(members, ownHost(members.get(0))));
+        sessions = new AeronSessions(settings.cluster().sessions(members, ownHost(members.get(0))).egressStream(EgressMessage.TOOL_STREAM));
         client = new ClusterClient(settings.cluster().client(), sessions);
     }
 

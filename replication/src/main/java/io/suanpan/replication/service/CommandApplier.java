@@ -165,6 +165,7 @@ public final class CommandApplier {
      * @throws io.suanpan.engine.command.UnknownRulesException if this build does not support these rules
      */
     public boolean onTerm(final long basePosition, final long timestampNs, final int logVersion) {
+        ledger.timeSamples().onBreak();
         final boolean isFirst = basePosition == 0 && ledger.sequence() == 0;
         if (isFirst) {
             ledger.rules(LogVersion.rules(logVersion));

@@ -11,6 +11,7 @@ import io.suanpan.replication.wire.EgressMessage;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Answers to one session. Only the leader sends them; followers drop them.
@@ -30,6 +31,7 @@ final class SessionAnswers implements HeldAnswers.Session {
     private final ExpandableRingBuffer.MessageConsumer sendQueued = (buffer, offset, length, end) -> !isLost()
         && send(buffer, offset, length);
     private final HeldAnswers held;
+    private final UnsafeBuffer answer = new UnsafeBuffer();
     private Aeron aeron;
     private long registrationId = Aeron.NULL_VALUE;
     private Publication publication;
@@ -99,6 +101,10 @@ final class SessionAnswers implements HeldAnswers.Session {
     public void onAnswer(final DirectBuffer buffer, final int offset, final int length) {
         if (!wantsAnswers()) {
             return;
+        }
+        if (session.responseStreamId() != EgressMessage.MEMBER_STREAM && session.responseStreamId() != EgressMessage.TOOL_STREAM) {
+            answer.wrap(buffer);
+            EgressMessage.clearScopes(answer, offset, length);
         }
         if (queue.isEmpty() && publication != null && send(buffer, offset, length)) {
             return;

@@ -2,9 +2,11 @@ package io.suanpan.replication.wire;
 
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.wire.OrderFrames;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Answer of a cluster to a client: one message to the session that asked, read and written in place.
@@ -50,6 +52,8 @@ public final class EgressMessage {
     public static final int CLIENT_STREAM = 102;
     /** Aeron stream of the answers to a member. It adds old rows from its own history, so no answer waits for them. */
     public static final int MEMBER_STREAM = 112;
+    /** As {@link #CLIENT_STREAM}, for a tool that finds the scopes of orders in their records. Other clients get zeros there. */
+    public static final int TOOL_STREAM = 122;
     /** Bytes before the frames. */
     public static final int HEADER_BYTES = 40;
     /** Most result frames in one message. */
@@ -131,6 +135,14 @@ public final class EgressMessage {
         target.putInt(start + CODE_OFFSET, code, ORDER);
         target.putLong(start + FIRST_SEQUENCE_OFFSET, firstSequence, ORDER);
         target.putLong(start + IDENTITY_OFFSET, 0, ORDER);
+    }
+
+    /** Removes the scopes of orders from the frames or rows of a message. */
+    public static void clearScopes(final UnsafeBuffer message, final int start, final int length) {
+        final int step = message.getShort(start + KIND_OFFSET, ORDER) == RESULTS ? ResultFrame.BYTES : RowMemory.ROW_BYTES;
+        for (int at = HEADER_BYTES; at + step <= length; at += step) {
+            OrderFrames.clearScope(message, start + at);
+        }
     }
 
     /**

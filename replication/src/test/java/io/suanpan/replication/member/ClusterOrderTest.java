@@ -7,13 +7,17 @@ import io.suanpan.engine.OldOrders;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.client.AeronSessions;
@@ -58,6 +62,33 @@ class ClusterOrderTest {
             rig.stop(rig.awaitLeader());
             orders.requireGivenBack();
             assertTrue(rig.history(first).found() > 0, "the orders were on disk");
+        });
+    }
+
+    @Test
+    void shouldShowAClientNoScopeAsUserData() {
+        run(rig -> {
+            new OldOrders(commands -> submit(commands).join()).pay();
+            final Id128 id = submit(List.of(OrderCall.pay("1001", 1, 2, 1).scope("merchant1").build())).join().get(0).id();
+            final CommandBatch batch = new CommandBatch(2);
+            Command.of(Operation.LOOKUP_TRANSFER).id(id).build().encode(batch);
+            Command.of(Operation.ACCOUNT_TRANSFERS).id(2).flags(PageFlags.CREDITS | PageFlags.REVERSED).rowLimit(1).build().encode(batch);
+            final CompletableFuture<ResultBatch> answer = new CompletableFuture<>();
+            client.submit(batch, new ResultHandler() {
+                @Override
+                public void onResults(final ResultBatch results) {
+                    answer.complete(results.copy());
+                }
+
+                @Override
+                public void onUnknown(final Throwable cause) {
+                    answer.completeExceptionally(cause);
+                }
+            });
+
+            for (final TransferResultDecoder row : List.of(answer.join().transfer(0), answer.join().rows(1).transfer(0))) {
+                assertEquals(List.of(id.lo(), 0L, 0L), List.of(row.idLo(), row.referenceHi(), row.userData128Lo()));
+            }
         });
     }
 
