@@ -9,8 +9,10 @@ import io.suanpan.backoffice.restore.DifferenceException;
 import io.suanpan.backoffice.settle.SettleException;
 import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.state.StateException;
+import io.suanpan.history.HistoryException;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
+import io.suanpan.journal.queue.JournalFullException;
 import io.suanpan.node.cli.BackupVerb;
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExecVerb;
@@ -115,7 +117,8 @@ public final class SuanpanCommand implements Terminal.Owner {
         IOException.class, UncheckedIOException.class, OpeningException.class, NoAnswerException.class, UnknownRulesException.class,
         DamagedJournalException.class, DirectoryInUseException.class, StateException.class, ScriptFailedException.class,
         AuditFailedException.class, PastFailedException.class, ExportFailedException.class, SeedException.class,
-        SettleException.class, DifferenceException.class, DamagedRecordingException.class);
+        SettleException.class, DifferenceException.class, DamagedRecordingException.class, JournalFullException.class,
+        HistoryException.class);
 
     private final Terminal terminal;
     private final PrintWriter out;
@@ -144,7 +147,12 @@ public final class SuanpanCommand implements Terminal.Owner {
         try {
             return commandLine(args.length == 0 ? HELP : args[0]).execute(args);
         } catch (final Error e) { // picocli handles exceptions. After an Error, remaining threads must not keep the process alive
-            return onFault("suanpan", e);
+            final String cause = cause(e); // a library that cannot unpack itself on a full disk
+            if (cause == null) {
+                return onFault("suanpan", e);
+            }
+            err.println("suanpan: " + cause);
+            return ExitCode.FAILED;
         }
     }
 
@@ -189,16 +197,30 @@ public final class SuanpanCommand implements Terminal.Owner {
 
     private int onFailure(final Exception failure, final CommandLine line, final ParseResult parsed) {
         out.flush();
+        final int failed = line.getCommand() instanceof Verb verb ? verb.failureCode(failure) : ExitCode.FAILED;
         if (failure instanceof VerbException end) {
             err.println(nameOf(line) + ": " + end.getMessage());
-            return end.exitCode();
+            return end.exitCode() == ExitCode.FAILED ? failed : end.exitCode();
         }
         final boolean isBadInput = BAD_INPUTS.stream().anyMatch(type -> type.isInstance(failure));
-        if (isBadInput || FAILURES.stream().anyMatch(type -> type.isInstance(failure))) {
-            err.println(nameOf(line) + ": " + failure.getMessage());
-            return isBadInput ? ExitCode.USAGE : ExitCode.FAILED;
+        final String cause = cause(failure);
+        if (isBadInput || cause != null) {
+            err.println(nameOf(line) + ": " + (isBadInput ? failure.getMessage() : cause));
+            return isBadInput ? ExitCode.USAGE : failed;
         }
-        return onFault(nameOf(line), failure);
+        onFault(nameOf(line), failure);
+        return failed;
+    }
+
+    /** Message of a failure that a user can mend, also if a thread has passed it on in another exception; null = it is a defect. */
+    private static String cause(final Throwable failure) {
+        if (failure == null || FAILURES.stream().anyMatch(type -> type.isInstance(failure))) {
+            return failure == null ? null : String.valueOf(failure.getMessage());
+        }
+        final String inner = cause(failure.getCause());
+        final String own = failure.getMessage();
+        return inner == null || own == null || own.endsWith(failure.getCause().toString()) ? inner : own.contains(inner) ? own
+            : own + ": " + inner;
     }
 
     private int onFault(final String name, final Throwable fault) {

@@ -111,7 +111,10 @@ final class KeyCheck {
         }
     }
 
-    private static Problem explain(final AccessKey key, final Refusal refusal, final int operations) {
+    private Problem explain(final AccessKey key, final Refusal refusal, final int operations) {
+        if (refusal == Refusal.BOUNDS_NEED_UPGRADE && node.mayHaveOldRules()) {
+            return Problem.replaying();
+        }
         return refusal == null ? null : Problem.locked(refusal, key.explain(refusal, operations));
     }
 }

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.text.JsonBytes;
@@ -29,6 +30,7 @@ final class PendingReply implements Entrance.Caller {
     private final boolean isLocal;
     private final Node node;
     private final HttpMetrics metrics;
+    private final RulesVersion rules;
     private final long submittedNs = System.nanoTime();
     private long answeredNs;
     private ResultBatch results;
@@ -59,6 +61,7 @@ final class PendingReply implements Entrance.Caller {
         this.kind = kind;
         this.keys = keys;
         this.metrics = metrics;
+        rules = node.host().rules();
     }
 
     @Override
@@ -86,8 +89,13 @@ final class PendingReply implements Entrance.Caller {
                 Problem.overloaded(isLocal ? "the member has too many open reads (cluster.local-reads)" : "the ring is full");
             case STOPPED -> Problem.stopped(node.status().fault());
             case READ_ONLY -> node.host().lineage().isClosed() ? Problem.closed() : Problem.readOnly();
-            case ACCEPTED, MALFORMED -> malformed(node.host().refusal(batch));
+            case ACCEPTED, MALFORMED ->
+                node.mayHaveOldRules() || hasNewerRules() ? Problem.replaying() : malformed(node.host().refusal(batch));
         });
+    }
+
+    private boolean hasNewerRules() {
+        return node.host().rules() != rules;
     }
 
     private static Problem malformed(final String rule) {

@@ -2,6 +2,7 @@ package io.suanpan.http;
 
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Refusal;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.host.BooksVerdict;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.text.JsonBytes;
@@ -126,6 +127,11 @@ record Problem(
 
     static Problem notReady(final String obstacle) {
         return new Problem(503, "not_ready", "The node accepts no commands", obstacle, null, null, 0, null);
+    }
+
+    /** Of a request that the node's present rules do not know. */
+    static Problem replaying() {
+        return new Problem(503, "not_ready", "The node accepts no commands", Node.REPLAYING, Applied.NO, null, 1, null);
     }
 
     /** Of a request that only the leader answers. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import java.io.IOException;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Routes under {@code /v1/orders}. Account 1 pays, 2 sells, 3 gets fees, and 4 is an empty wallet. */
 class HttpOrdersTest {
@@ -45,6 +48,23 @@ class HttpOrdersTest {
     void close() {
         door.close();
         engine.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 503", "false, 400"})
+    void shouldLetAClientTryAgainWhileAMemberReplaysOlderRules(final boolean replays, final int status) throws IOException {
+        try (
+            Suanpan old = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(10).holds(10))
+                .state(empty -> empty.rules(RulesVersion.V2)));
+            HttpDoor member = new HttpDoor(new HttpContext().port(0), new Node(old, Durability.MEMORY) {
+                @Override
+                public boolean mayHaveOldRules() {
+                    return replays;
+                }
+            })) {
+            member.open();
+            assertEquals(status, new DoorClient(member.port()).post("{'op':'pay_order','number':'1'," + SALE + "}").statusCode());
+        }
     }
 
     @Test

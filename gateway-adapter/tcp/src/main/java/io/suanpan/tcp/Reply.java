@@ -158,7 +158,13 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
             case STOPPED -> refuse(Wire.STOPPED, "the node shuts down or has failed");
             case READ_ONLY -> refuse(Wire.READ_ONLY,
                 node.host().lineage().isClosed() ? Resend.CLOSED : "the node is read-only, because a disk is almost full");
-            case ACCEPTED, MALFORMED -> refuse(Wire.BAD_INPUT, Faults.text(batch, node));
+            case ACCEPTED, MALFORMED -> {
+                if (node.mayHaveOldRules() && node.host().refusal(batch) != null) {
+                    refuse(Wire.NOT_LEADER, Node.REPLAYING);
+                } else {
+                    refuse(Wire.BAD_INPUT, Faults.text(batch, node));
+                }
+            }
         }
     }
 

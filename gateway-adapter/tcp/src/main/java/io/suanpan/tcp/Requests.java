@@ -6,6 +6,7 @@ import io.suanpan.access.Admission;
 import io.suanpan.access.Entrance;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.SeenBooks;
+import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.LedgerTable;
@@ -127,6 +128,9 @@ final class Requests {
         key.onRequest();
         final Refusal refusal = service.keys.check(key, operations, has(Wire.SEARCH) ? searchAsCommand(key) : batch,
             service.node.host().rules());
+        if (refusal == Refusal.BOUNDS_NEED_UPGRADE && service.node.mayHaveOldRules()) {
+            return refuse(Wire.NOT_LEADER, Node.REPLAYING);
+        }
         return refusal == null || refuse(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED
             : refusal == Refusal.NO_ROOM_FOR_BOUNDS ? Wire.BAD_INPUT : Wire.NOT_ALLOWED, key.explain(refusal, operations));
     }

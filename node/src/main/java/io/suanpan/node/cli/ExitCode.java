@@ -14,6 +14,8 @@ public final class ExitCode {
     /** The work has stopped until a person decides. */
     public static final int NEEDS_PERSON = 4;
 
+    /** A check could not be made, so it says nothing about the books. */
+    public static final int NOT_CHECKED = 5;
     /** Run it again: the work waits for a file, or a node has stood still. */
     public static final int TRY_AGAIN = 75;
 

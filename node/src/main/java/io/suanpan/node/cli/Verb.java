@@ -33,6 +33,11 @@ public abstract class Verb implements Callable<Integer> {
         throw usage("name one of: " + String.join(", ", spec.subcommands().keySet()));
     }
 
+    /** Exit code for a failure of the work. A check needs {@link ExitCode#FAILED} for what it finds. */
+    public int failureCode(final Throwable failure) {
+        return ExitCode.FAILED;
+    }
+
     /** Receiver of results. */
     protected final PrintWriter out() {
         return spec.commandLine().getOut();

@@ -26,8 +26,6 @@ public final class ClusterSettings {
     /** First port of a member whose address has no port. */
     public static final int DEFAULT_BASE_PORT = 9_100;
 
-    private static final int CORES_FOR_DEDICATED_DRIVER = 12;
-
     private final SettingsReader reader;
 
     ClusterSettings(final SettingsReader reader) {
@@ -121,9 +119,9 @@ public final class ClusterSettings {
         return Cores.ofProcess().sharedBy(members.stream().map(MemberAddress::host).distinct().count() == 1 ? members.size() : 1);
     }
 
+    /** Dedicated threads have a race in Aeron 1.51.0, so no machine gets them automatically. */
     DriverThreads driverThreads() {
-        return reader.choiceOrAuto("cluster.threading-mode",
-            cores().count() >= CORES_FOR_DEDICATED_DRIVER ? DriverThreads.DEDICATED : DriverThreads.SHARED);
+        return reader.choiceOrAuto("cluster.threading-mode", DriverThreads.SHARED);
     }
 
     private UpkeepContext upkeep() {
@@ -141,7 +139,7 @@ public final class ClusterSettings {
         final NetworkContext network = new NetworkContext();
         reader.text("cluster.aeron-dir", directory -> network.aeronDirectory(directory.isEmpty() ? null : directory));
         reader.bool("cluster.embedded-driver", network::embeddedDriver);
-        network.threadingMode(reader.choiceOrAuto("cluster.threading-mode", DriverThreads.SHARED));
+        network.threadingMode(driverThreads());
         reader.intBytes("cluster.mtu-bytes", network::mtuBytes);
         reader.intBytes("cluster.term-bytes", network::termBytes);
         reader.intBytes("cluster.window-bytes", network::windowBytes);

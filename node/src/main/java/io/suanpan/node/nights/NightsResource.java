@@ -84,7 +84,8 @@ public final class NightsResource extends ChangeResource<List<NightNote>> {
             throw new RefusedActException("the node is not ready: " + node.obstacle());
         }
         if (!node.status().ledger().rules().has(RuleChange.NIGHTS)) {
-            throw new RefusedActException("the ledger keeps notes only under newer rules. Run: suanpan upgrade");
+            throw new RefusedActException(
+                node.mayHaveOldRules() ? Node.REPLAYING : "the ledger keeps notes only under newer rules. Run: suanpan upgrade");
         }
         for (final NightNote note : notes) {
             if (note.bookDate() >= node.status().ledger().bookDate()) {

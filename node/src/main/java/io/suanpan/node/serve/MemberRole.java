@@ -13,6 +13,7 @@ import io.suanpan.node.cluster.MemberList;
 import io.suanpan.node.cluster.MemberMeters;
 import io.suanpan.node.cluster.MemberPlace;
 import io.suanpan.node.cluster.MemberView;
+import io.suanpan.node.cluster.SnapshotRetry;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.events.EventLog;
 import io.suanpan.node.roster.RosterKeeper;
@@ -51,6 +52,7 @@ public final class MemberRole extends NodeRole {
     private MemberNode node;
     private MemberView view;
     private SizesResource sizes;
+    private SnapshotRetry snapshots;
     private MemberPlace place;
     private volatile long awayMs = -1;
 
@@ -96,6 +98,7 @@ public final class MemberRole extends NodeRole {
 
     private void offer(final HttpContext http) {
         view = new MemberView(node);
+        snapshots = new SnapshotRetry(node.context().upkeep().retryNs(), () -> SnapshotRetry.askLeader(node));
         sizes = new SizesResource(node.status(), node.ledger(), new ClusterGrowth(node));
         http.health(view::write).resource(MemberView.PATH, view)
             .resource(MemberList.PATH, new MemberList(node.httpAddresses()))
@@ -168,6 +171,9 @@ public final class MemberRole extends NodeRole {
         final Throwable fault = node.status().fault();
         if (fault != null) {
             run.onFault().accept(fault);
+        }
+        if (!node.leads() && node.fullDisk() == null) { // a leader follows its schedule
+            snapshots.look(node.member().service().failedSnapshots(), node.member().service().snapshots(), System.nanoTime());
         }
         final MemberPlace now = view.place();
         if (now != null && !now.equals(place)) {

@@ -115,6 +115,11 @@ public final class LedgerService implements ClusteredService {
         return snapshots.finished();
     }
 
+    /** Number of snapshots that this member could not finish since its start. Any thread. */
+    public long failedSnapshots() {
+        return snapshots.failed();
+    }
+
     /** Whether the state of a snapshot is being written. Any thread. */
     public boolean isWritingSnapshot() {
         return snapshots.isWriting();

@@ -41,6 +41,7 @@ final class MemberSnapshots {
     private final Supplier<AeronArchive.Context> archive;
     private final ErrorHandler errorHandler;
     private final AtomicLong finished = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
 
     private Ledger ledger;
     private RecordHistory history;
@@ -134,6 +135,7 @@ final class MemberSnapshots {
             expire.run();
             finished.incrementAndGet();
         } catch (final RuntimeException | OutOfMemoryError e) {
+            failed.incrementAndGet();
             errorHandler.onError(new IllegalStateException("the snapshot was not finished, and does not count: " + e.getMessage(), e));
         } finally {
             isWriting = false;
@@ -169,6 +171,11 @@ final class MemberSnapshots {
     /** Number of snapshots whose state is whole. It rises before {@link #isWriting()} ends. Any thread. */
     long finished() {
         return finished.get();
+    }
+
+    /** Number of snapshots that were begun and not finished. Any thread. */
+    long failed() {
+        return failed.get();
     }
 
     /** Whether a state is being written. Any thread. */

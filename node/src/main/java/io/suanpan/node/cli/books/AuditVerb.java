@@ -124,4 +124,11 @@ public final class AuditVerb extends Verb {
         }
         return oldest;
     }
+
+    /** Damaged or missing parts of the books are findings. */
+    @Override
+    public int failureCode(final Throwable failure) {
+        return failure instanceof DamagedJournalException || failure instanceof AuditFailedException ? ExitCode.FAILED
+            : ExitCode.NOT_CHECKED;
+    }
 }

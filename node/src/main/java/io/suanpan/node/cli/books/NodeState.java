@@ -41,7 +41,7 @@ final class NodeState {
         final HttpResponse<String> response = new NodeClient().post(node, PATH, deadline, () -> node + " to take a snapshot");
         final String sequence = NodeJson.of(node, response).values().getOrDefault("sequence", "");
         if (response.statusCode() != OK || !sequence.matches("[1-9][0-9]{0,17}")) {
-            throw new AuditFailedException(node + ": took no snapshot: " + response.body().strip(), null);
+            throw VerbException.failed(node + ": took no snapshot: " + response.body().strip(), null);
         }
         return new SnapshotCatalog(data).file(Long.parseLong(sequence));
     }

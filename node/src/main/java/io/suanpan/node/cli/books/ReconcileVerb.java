@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan reconcile}: compares a book date's postings with a channel's bill. */
 @Command(name = "reconcile", sortOptions = false, description = "Compares the postings of a book date with the bill of a payment channel.",
-    footer = {"", "Exit codes: 0 no differences, 1 differences or a failure, 2 wrong usage or bad input.",
+    footer = {"", "Exit codes: 0 no differences, 1 differences, 2 wrong usage or bad input, 5 it could not compare.",
         "It changes no balance. Check the corrections, then run them with suanpan exec."})
 public final class ReconcileVerb extends Verb {
     @Mixin
@@ -138,5 +138,10 @@ public final class ReconcileVerb extends Verb {
             }
             return summary;
         }
+    }
+
+    @Override
+    public int failureCode(final Throwable failure) {
+        return ExitCode.NOT_CHECKED;
     }
 }

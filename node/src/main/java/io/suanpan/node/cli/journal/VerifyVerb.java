@@ -5,6 +5,7 @@ import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.StructureVerifier;
 import io.suanpan.journal.VerifyReport;
 import io.suanpan.journal.archive.ManifestKeys;
+import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.node.cli.ExitCode;
@@ -57,5 +58,10 @@ final class VerifyVerb extends Verb {
         try (ProgressReport progress = fast ? ProgressReport.ofBytes("verifying", isInteractive()) : progress("verifying")) {
             return fast ? new StructureVerifier(files, key, progress).verify() : JournalCheck.run(files, key, progress);
         }
+    }
+
+    @Override
+    public int failureCode(final Throwable failure) {
+        return failure instanceof DamagedJournalException ? ExitCode.FAILED : ExitCode.NOT_CHECKED;
     }
 }
