@@ -126,7 +126,7 @@ class ReleasedRulesTest {
         assertTrue(run(Build.THIS, "exec", "data", script.toString()).out().contains("\"exists\""));
     }
 
-    private static String script(final List<List<Stamped>> batches) {
+    static String script(final List<List<Stamped>> batches) {
         final JsonBytes json = new JsonBytes(1 << 20);
         final CommandBatch frame = new CommandBatch(1);
         for (final List<Stamped> batch : batches) {

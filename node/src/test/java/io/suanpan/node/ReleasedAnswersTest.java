@@ -1,0 +1,102 @@
+package io.suanpan.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdInputStream;
+import io.suanpan.engine.Node;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.process.Release;
+import io.suanpan.engine.stream.CommandStream;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.damage.DataDirectory;
+import io.suanpan.node.exec.Script;
+import io.suanpan.node.exec.ScriptClock;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Answers that each release has given to random commands and orders. Under the rules of that release, this build must give the same.
+ * {@code -Dsuanpan.record=COMMIT} builds a new release, and records its answers once.
+ */
+class ReleasedAnswersTest {
+    private static final int WORLDS = 4;
+    private static final int COMMANDS = 2_000;
+    /** Line between the settings, the script and the answers of a run, and behind each run. */
+    private static final String END = "\n====\n";
+
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @MethodSource(Release.WITHOUT_MIGRATION)
+    void shouldAnswerAsTheReleaseHas(final Release release) throws Exception {
+        final Path file = Path.of("src/test/resources/released", release.commit() + "-answers.zst");
+        if (release.commit().equals(System.getProperty("suanpan.record"))) {
+            Files.write(file, Zstd.compress(record(release).getBytes(StandardCharsets.UTF_8), Zstd.maxCompressionLevel()));
+        }
+        final String[] parts;
+        try (InputStream in = new ZstdInputStream(Files.newInputStream(file))) {
+            parts = new String(in.readAllBytes(), StandardCharsets.UTF_8).split(END, -1);
+        }
+
+        assertTrue(parts.length > 3 * WORLDS);
+        for (int run = 0; run + 2 < parts.length; run += 3) {
+            assertIterableEquals(parts[run + 2].lines().toList(), answers(release, parts[run], parts[run + 1]).lines().toList());
+        }
+    }
+
+    private static String answers(final Release release, final String text, final String script) throws Exception {
+        final NodeSettings settings = NodeSettings.parse(text);
+        final ScriptClock clock = new ScriptClock();
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (Suanpan engine = Suanpan.open(settings.engine().clock(clock).ledger(settings.ledger(new TreeMap<>()).remembersAll(false))
+            .state(empty -> empty.rules(RulesVersion.of(release.format()))))) {
+            final Node node = new Node(engine, Durability.MEMORY);
+            new Script(node, clock, new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)), out)
+                .on(node, settings.engine().maxDaysAhead()).run();
+        }
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private String record(final Release release) throws IOException, InterruptedException {
+        final Build old = Build.released(release.commit());
+        final RulesVersion rules = RulesVersion.of(release.format());
+        final StringBuilder runs = new StringBuilder();
+        for (int world = 0; world < WORLDS; world++) {
+            final CommandStream stream = new CommandStream(world);
+            DataDirectory.settings(home, stream.world().context());
+            runs.append(run(old, ReleasedRulesTest.script(stream.batches(COMMANDS))));
+        }
+        if (rules.has(RuleChange.ORDERS)) {
+            ServingNode.settings(home);
+            final OrderScript orders = new OrderScript(0, rules);
+            final String first = orders.next(COMMANDS, "");
+            runs.append(run(old, first + orders.next(COMMANDS, run(old, first).split(END, -1)[2])));
+        }
+        return runs.toString();
+    }
+
+    private String run(final Build old, final String script) throws IOException, InterruptedException {
+        final Path settings = home.resolve("suanpan.conf");
+        final Process process = old
+            .suanpan("exec", "--config", settings.toString(), Files.writeString(home.resolve("script"), script).toString()).start();
+        final String answers = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor());
+        return String.join(END, Files.readString(settings), script, answers, "");
+    }
+}
