@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a program that embeds the engine sees of its books. */
+/** View that an embedding program has of its books. */
 class ProgramViewTest {
     private final Suanpan engine = open();
 

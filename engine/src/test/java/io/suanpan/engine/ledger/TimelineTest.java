@@ -136,13 +136,13 @@ class TimelineTest {
         final Ledger ledger = empty();
         BooksMark kept = null;
         for (int i = 0; i < 100; i++) {
-            kept = apply(ledger, START_NS + i * 20 * MS, READ);
+            kept = apply(ledger, START_NS + i * MS * 20, READ);
         }
         final Ledger restarted = copy(ledger);
         final BooksMark lost = apply(ledger, kept.timestamp() + MS, READ);
         restarted.timeSamples().onBreak();
         for (int i = 0; i < 20_000; i++) {
-            apply(restarted, kept.timestamp() + 2 * MS + i * 5 * MS * (i / 100 + 1), READ);
+            apply(restarted, kept.timestamp() + 2 * MS + i * MS * 5 * (i / 100 + 1), READ);
             if (i % 200 == 199) {
                 restarted.timeSamples().onBreak();
             }

@@ -7,6 +7,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.CloseHelper;
@@ -67,7 +68,7 @@ public final class UnforcedFiles implements AutoCloseable {
         requireHealthy();
         Path forced = directory;
         try {
-            for (final OpenFile file : files) {
+            for (final OpenFile file : List.copyOf(files)) {
                 final boolean isLastTime = file.isComplete;
                 forced = file.path;
                 if (disk == null) {
