@@ -232,6 +232,13 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
+    @Internal
+    public boolean readAll(final long first, final long last, final RowVisitor visitor) {
+        requireWorking();
+        return store.readAll(first, last, visitor);
+    }
+
+    @Override
     public void refresh(final long[] row) {
         tryRefresh(row);
     }

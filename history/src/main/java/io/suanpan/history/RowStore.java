@@ -226,6 +226,32 @@ final class RowStore implements AutoCloseable {
         }
     }
 
+    /** As {@link RecordHistory#readAll}. Damage is left to the search that meets it. */
+    boolean readAll(final long first, final long last, final RecordHistory.RowVisitor visitor) {
+        final Catalog now = catalog;
+        final long[] rows = new long[BLOCK * RecordHistory.ROW];
+        long ordinal = first;
+        try {
+            while (ordinal <= Math.min(last, now.last()) && ordinal > now.after()) {
+                final long number = now.stretchOf(ordinal);
+                final Block found = files.ceiling(number, 0, ordinal);
+                final long blockFirst = found == null ? Long.MAX_VALUE : found.ordinal() - RowBlock.rows(found.bytes()) + 1;
+                if (blockFirst > ordinal) {
+                    return false;
+                }
+                RowBlock.readAll(found.bytes(), rows);
+                final long end = Math.min(found.ordinal(), Math.min(last, now.last()));
+                final boolean isCut = now.stretchOf(end) != number;
+                for (; ordinal <= end && (!isCut || now.stretchOf(ordinal) == number); ordinal++) {
+                    visitor.onRow(ordinal, rows, (int) (ordinal - blockFirst) * RecordHistory.ROW);
+                }
+            }
+        } catch (final DamagedHistoryException e) {
+            return false;
+        }
+        return ordinal > last;
+    }
+
     /** Block with an ordinal. Readers of statements often need the same one again. */
     private Block blockOf(final long number, final long ordinal) {
         final NumberedBlock last = lastRead;

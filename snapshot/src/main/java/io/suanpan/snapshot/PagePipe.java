@@ -71,6 +71,7 @@ final class PagePipe implements AutoCloseable {
             while (slot != end) {
                 sink.write(slot.encode(encoder));
                 free.add(slot);
+                Thread.yield(); // to calls that wait for this core
                 slot = filled.take();
             }
             final ByteBuffer last = encoder.trailer();

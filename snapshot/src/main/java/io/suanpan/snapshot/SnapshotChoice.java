@@ -2,6 +2,7 @@ package io.suanpan.snapshot;
 
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -15,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,9 @@ public final class SnapshotChoice {
     private final List<Path> damaged = new ArrayList<>();
     private CatalogEntry chosen;
     private SnapshotFacts loaded;
+    /** History of the next attempt; null = the restart point is not tried, or no longer. */
+    private Supplier<RecordHistory> history;
+    private boolean isAtRestartPoint;
 
     /**
      * Creates the choice from the snapshots of a data directory.
@@ -47,6 +52,13 @@ public final class SnapshotChoice {
         entries = catalog.list().stream()
             .filter(entry -> entry.header() == null || wanted.test(entry.header().facts())).iterator();
         chooseNext();
+    }
+
+    /** Tries the restart point of the chosen snapshot first, with a history that is open while the ledger loads. */
+    @Internal
+    public SnapshotChoice withRestartPoint(final Supplier<RecordHistory> value) {
+        history = value;
+        return this;
     }
 
     /** Moves to the next snapshot that may be usable; {@code chosen} is null if there is none. */
@@ -78,7 +90,11 @@ public final class SnapshotChoice {
      */
     public void load(final Ledger ledger) {
         loaded = null;
-        if (chosen != null) {
+        isAtRestartPoint = chosen != null && history != null; // first, so that an unreadable one is refused
+        isAtRestartPoint = isAtRestartPoint && RestartPoint.follows(catalog, chosen.sequence());
+        if (isAtRestartPoint) {
+            loaded = RestartPoint.load(catalog, ledger, parameters, history.get());
+        } else if (chosen != null) {
             try (SnapshotFile file = catalog.open(chosen.file())) {
                 loaded = SnapshotLoader.load(file, ledger, parameters);
             }
@@ -93,7 +109,7 @@ public final class SnapshotChoice {
     @Internal
     public void requireOf(final long identity, final Ledger ledger) {
         if (loaded != null && ledger.lineage().isForeign(identity)) {
-            throw SnapshotException.damaged(chosen.file().toString(), 0,
+            throw SnapshotException.damaged(source(), 0,
                 "it belongs to another journal: to that of " + ledger.lineage().describe() + ", not of ledger " + Lineage.text(identity));
         }
     }
@@ -104,6 +120,11 @@ public final class SnapshotChoice {
      * @param fault the reason
      */
     public void refuse(final SnapshotException fault) {
+        history = null;
+        if (isAtRestartPoint) {
+            LOG.warn("{}. The node starts from its newest snapshot instead, and replays more", fault.getMessage());
+            return;
+        }
         note(chosen, fault);
         chooseNext();
     }
@@ -115,7 +136,7 @@ public final class SnapshotChoice {
      * @return the exception
      */
     public SnapshotException ofOtherBooks(final long journaledTimestamp) {
-        return SnapshotException.damaged(chosen.file().toString(), 0,
+        return SnapshotException.damaged(source(), 0,
             "it belongs to another journal: this one has sequence " + loaded.sequence()
                 + " at timestamp " + journaledTimestamp + ", the snapshot at " + loaded.timestamp());
     }
@@ -134,6 +155,16 @@ public final class SnapshotChoice {
     /** Description of the loaded state; null = no snapshot was usable. */
     public SnapshotFacts loaded() {
         return loaded;
+    }
+
+    /** Complete snapshot that was loaded, or whose restart point was; null = none. */
+    @Internal
+    public SnapshotFacts complete() {
+        return loaded == null ? null : chosen.header().facts();
+    }
+
+    private String source() {
+        return (isAtRestartPoint ? RestartPoint.file(catalog) : chosen.file()).toString();
     }
 
     /** Snapshots that were not usable, with the reasons, newest first. */

@@ -30,6 +30,7 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     private int keep = 3;
     private long everyCommands;
     private boolean keepsReplayShort;
+    private boolean takesRestartPoints;
     private long everyMs;
     private boolean atDayCut = true;
     private boolean atShutdown = true;
@@ -172,6 +173,17 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     public SnapshotContext keepingReplayShort() {
         keepsReplayShort = true;
         return this;
+    }
+
+    /** Lets most of those snapshots be restart points. The journal is then needed for longer. */
+    @Internal
+    public SnapshotContext takingRestartPoints() {
+        takesRestartPoints = true;
+        return this;
+    }
+
+    boolean takesRestartPoints() {
+        return takesRestartPoints;
     }
 
     boolean keepsReplayShort() {

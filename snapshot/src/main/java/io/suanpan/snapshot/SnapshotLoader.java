@@ -75,7 +75,8 @@ public final class SnapshotLoader {
         read(file, ledger, parameters).finishUnbalanced();
     }
 
-    private static LedgerRestore read(final SnapshotFile file, final Ledger ledger, final SortedMap<String, String> parameters) {
+    /** Loads the pages, and leaves the last step to the caller. */
+    static LedgerRestore read(final SnapshotFile file, final Ledger ledger, final SortedMap<String, String> parameters) {
         final LedgerRestore restore = new LedgerRestore(file.header(), ledger, parameters, file.path().toString());
         new SnapshotLoader(file, restore, Runtime.getRuntime().availableProcessors()).load();
         return restore;

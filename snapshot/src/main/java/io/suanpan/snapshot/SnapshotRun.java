@@ -2,6 +2,7 @@ package io.suanpan.snapshot;
 
 import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.ledger.StoredRecords;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.ReferenceLog;
 import io.suanpan.engine.state.ImageMemory;
@@ -17,6 +18,7 @@ import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotFacts;
 import io.suanpan.snapshot.format.SnapshotHeader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +43,10 @@ final class SnapshotRun {
     private SnapshotFacts facts;
     private SortedMap<String, String> parameters;
     private ReferenceLog references;
+    /** Complete snapshot that a restart point may follow; 0 = a complete one is wanted. */
+    private long base;
+    /** Null = the snapshot is complete. */
+    private StoredRecords leftOut;
 
     SnapshotRun(
         final SnapshotContext context, final SnapshotCatalog catalog, final SortedMap<String, String> parameters,
@@ -56,18 +62,27 @@ final class SnapshotRun {
         this.forceLog = forceLog;
     }
 
+    /** Lets it take a {@link RestartPoint} after a complete snapshot, if the history allows that; 0 = it must not. */
+    SnapshotRun after(final long completeSequence) {
+        base = completeSequence;
+        return this;
+    }
+
+    boolean isRestartPoint() {
+        return leftOut != null;
+    }
+
     /** Takes the snapshot, unless the ledger is still at the given sequence. */
     SnapshotOutcome take(final long lastSequence, final long bytesPerSecond, final BooleanSupplier isUnwanted) {
         try {
             if (!begin(lastSequence)) {
                 return notTaken(Kind.SKIPPED, "nothing has changed since sequence " + lastSequence);
             }
-            final Path file = catalog.file(facts.sequence());
-            final long bytes = write(file, new SnapshotWriter(context, bytesPerSecond, isUnwanted));
-            phases.accept(SnapshotPhase.CHECKING);
-            check(file);
-            phases.accept(SnapshotPhase.RETIRING);
-            catalog.retire(context.keep());
+            final Path file = isRestartPoint() ? RestartPoint.file(catalog) : catalog.file(facts.sequence());
+            final long bytes = write(file, new SnapshotWriter(context, bytesPerSecond, isUnwanted).leavingOut(leftOut));
+            if (!isRestartPoint()) {
+                replaceOlder(file);
+            }
             return outcome(Kind.TAKEN, file, bytes, null);
         } catch (final StateException e) {
             return notTaken(Kind.GAVE_UP, e.getMessage());
@@ -124,6 +139,10 @@ final class SnapshotRun {
     private SnapshotFacts begin(final Ledger asked) {
         asked.begin(capture);
         parameters = new IdMemory(asked).parameters(parameters);
+        leftOut = base == 0 ? null : StoredRecords.of(asked);
+        if (leftOut != null) {
+            parameters = new RestartPoint(base, leftOut).addedTo(parameters);
+        }
         references = new IdMemory(asked).references();
         return new SnapshotFacts(capture.sequence(), capture.timestamp(), capture.digest(), capture.bookDate(),
             asked.accounts(), asked.transfers(), asked.holds(), context.clock().time());
@@ -137,6 +156,14 @@ final class SnapshotRun {
             sink.finish();
             return bytes;
         }
+    }
+
+    private void replaceOlder(final Path file) throws IOException {
+        phases.accept(SnapshotPhase.CHECKING);
+        check(file);
+        phases.accept(SnapshotPhase.RETIRING);
+        catalog.retire(context.keep());
+        Files.deleteIfExists(RestartPoint.file(catalog));
     }
 
     /** Reads the new snapshot back, so that older ones are never deleted for an unreadable one. */

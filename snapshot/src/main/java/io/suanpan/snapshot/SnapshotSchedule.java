@@ -11,6 +11,9 @@ final class SnapshotSchedule {
     /** The pause after a snapshot is this many times as long as it was. */
     private static final int REST_FACTOR = 4;
 
+    /** So many automatic snapshots have one complete one among them. */
+    private static final int POINTS_A_SNAPSHOT = 20;
+
     private final SnapshotContext context;
     private long lastSequence;
     /** {@link io.suanpan.engine.ledger.Ledger#attached} at the last question, and at the one before the last snapshot. */
@@ -21,6 +24,11 @@ final class SnapshotSchedule {
     private long notBeforeMs;
     private long lastRows;
     private long restMs;
+    /** Sequence, attached frames and time of the last restart point or snapshot. */
+    private long pointSequence;
+    private long pointAttached;
+    private long pointMs;
+    private boolean isPointEnough;
 
     /** Starts after the snapshot from which the ledger started; without one, at the ledger's current state. */
     SnapshotSchedule(final SnapshotContext context, final SnapshotFacts recovered, final int bookDate, final long nowMs) {
@@ -29,6 +37,8 @@ final class SnapshotSchedule {
         lastBookDate = recovered == null ? bookDate : recovered.bookDate();
         lastMs = nowMs;
         notBeforeMs = nowMs;
+        pointSequence = lastSequence;
+        pointMs = nowMs;
         lastRows = recovered == null ? 0 : rows(recovered);
     }
 
@@ -51,15 +61,30 @@ final class SnapshotSchedule {
                 restMs = REST_FACTOR * outcome.tookMs();
                 lastBookDate = outcome.facts().bookDate();
                 lastMs = nowMs;
+                onRestartPoint(lastSequence, outcome.tookMs(), nowMs);
             }
             case SKIPPED -> lastMs = nowMs;
             case GAVE_UP, FAILED -> notBeforeMs = nowMs + context.retryAfterMs();
         }
     }
 
+    /** Notes a restart point. The pause after it is at least that after a complete snapshot. */
+    void onRestartPoint(final long sequence, final long tookMs, final long nowMs) {
+        pointSequence = sequence;
+        pointAttached = attached;
+        pointMs = nowMs;
+        restMs = Math.max(restMs, REST_FACTOR * tookMs);
+    }
+
+    /** Whether a restart point is enough for the snapshot that is due. */
+    boolean isPointEnough() {
+        return isPointEnough;
+    }
+
     /** Reason why a snapshot is due; null = none is due. References and details do not count as commands. */
     SnapshotTrigger due(final long sequence, final long nowAttached, final int bookDate, final long nowMs) {
         attached = nowAttached;
+        isPointEnough = false;
         if (sequence == lastSequence || nowMs < notBeforeMs) {
             return null;
         }
@@ -67,14 +92,23 @@ final class SnapshotSchedule {
             return SnapshotTrigger.DAY_CUT;
         }
         final long commands = sequence - lastSequence - (attached - lastAttached);
-        if ((context.everyCommands() > 0 && commands >= context.everyCommands()) || isReplayLong(commands, nowMs)) {
+        final boolean isTime = context.everyMs() > 0 && nowMs - lastMs >= context.everyMs();
+        if (context.everyCommands() > 0 && commands >= context.everyCommands()) {
             return SnapshotTrigger.COMMANDS;
         }
-        return context.everyMs() > 0 && nowMs - lastMs >= context.everyMs() ? SnapshotTrigger.TIME : null;
+        if (isReplayLong(sequence - pointSequence - (attached - pointAttached), nowMs)) {
+            isPointEnough = context.takesRestartPoints() && !isTime && commands < POINTS_A_SNAPSHOT * longReplay();
+            return SnapshotTrigger.COMMANDS;
+        }
+        return isTime ? SnapshotTrigger.TIME : null;
     }
 
     private boolean isReplayLong(final long commands, final long nowMs) {
-        return context.keepsReplayShort() && commands >= Math.max(LEAST_COMMANDS, lastRows / ROWS_A_COMMAND) && nowMs - lastMs >= restMs;
+        return context.keepsReplayShort() && commands >= longReplay() && nowMs - pointMs >= restMs;
+    }
+
+    private long longReplay() {
+        return Math.max(LEAST_COMMANDS, lastRows / ROWS_A_COMMAND);
     }
 
     private static long rows(final SnapshotFacts facts) {

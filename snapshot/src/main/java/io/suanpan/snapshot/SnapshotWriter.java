@@ -1,5 +1,6 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.ledger.StoredRecords;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.state.StateCapture;
 import io.suanpan.engine.state.StateException;
@@ -24,6 +25,8 @@ public final class SnapshotWriter {
     private final SnapshotContext context;
     private final long bytesPerSecond;
     private final BooleanSupplier isUnwanted;
+    /** Null = it writes all records. */
+    private StoredRecords leftOut;
 
     /**
      * Creates a writer.
@@ -36,6 +39,11 @@ public final class SnapshotWriter {
         this.context = context;
         this.bytesPerSecond = bytesPerSecond;
         this.isUnwanted = isUnwanted;
+    }
+
+    SnapshotWriter leavingOut(final StoredRecords records) {
+        leftOut = records;
+        return this;
     }
 
     /**
@@ -80,6 +88,10 @@ public final class SnapshotWriter {
         final StatePages pages = new StatePages(capture, pageWords);
         final Pace pace = new Pace(bytesPerSecond, System.nanoTime());
         while (pages.next()) {
+            if (leftOut != null) {
+                leftOut.leaveOut(pages.table().name(), pages.from(), pages.words(), pages.count());
+            }
+            Thread.yield(); // a call that waits for this core would otherwise wait for a whole time slice
             final PageSlot slot = claim(pages, pipe).fill(pages);
             final int used = slot.usedBytes();
             pipe.publish(slot);

@@ -1,6 +1,7 @@
 package io.suanpan.snapshot;
 
 import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.state.ImageMemory;
@@ -74,12 +75,21 @@ public final class Snapshotter implements AutoCloseable {
      * @throws IOException if the catalogue cannot be prepared
      */
     public void start(final Suanpan engine, final SnapshotFacts recovered) throws IOException {
+        start(engine, recovered, null);
+    }
+
+    /** As {@link #start(Suanpan, SnapshotFacts)}, for an engine that has started from a later restart point; null = it has not. */
+    @Internal
+    public void start(final Suanpan engine, final SnapshotFacts recovered, final SnapshotFacts restartPoint) throws IOException {
         catalog.prepare();
         forceLog = engine::forceLog;
         ledger = LedgerThread.of(engine, () -> closing);
         try {
             final int bookDate = ledger.ask(Ledger::bookDate);
             schedule = new SnapshotSchedule(context, recovered, bookDate, context.clock().time());
+            if (restartPoint != null) {
+                schedule.onRestartPoint(restartPoint.sequence(), 0, context.clock().time());
+            }
             thread.start();
         } catch (final StateException e) {
             LOG.warn("The node takes no snapshots: {}", e.getMessage());
@@ -135,8 +145,15 @@ public final class Snapshotter implements AutoCloseable {
 
     private SnapshotOutcome take(final SnapshotTrigger trigger) {
         while (true) {
-            final SnapshotRun run = new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, forceLog);
+            final SnapshotRun run = new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, forceLog)
+                .after(trigger == SnapshotTrigger.COMMANDS && schedule.isPointEnough() ? schedule.lastSequence() : 0);
             final SnapshotOutcome outcome = run.take(schedule.lastSequence(), context.bytesPerSecond(), () -> closing);
+            if (outcome.kind() == Kind.TAKEN && run.isRestartPoint()) {
+                schedule.onRestartPoint(outcome.facts().sequence(), outcome.tookMs(), context.clock().time());
+                status = status.at(SnapshotPhase.ENDED);
+                LOG.info("Restart point of sequence {}: {} bytes in {} ms", outcome.facts().sequence(), outcome.bytes(), outcome.tookMs());
+                return outcome;
+            }
             if (outcome.kind() != Kind.GAVE_UP || !run.hasOverflowed() || !(run.hasLostItsTables() || enlargeMemory())) {
                 return ended(outcome);
             }

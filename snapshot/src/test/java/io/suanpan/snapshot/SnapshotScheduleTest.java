@@ -69,6 +69,22 @@ class SnapshotScheduleTest {
     }
 
     @Test
+    void shouldLetOneOfTwentyBeComplete() {
+        final SnapshotSchedule schedule = new SnapshotSchedule(new SnapshotContext().keepingReplayShort().takingRestartPoints()
+            .everyMs(1_000), facts(7, 10), 10, 0);
+        for (int point = 1; point < 20; point++) {
+            assertNull(schedule.due(6 + point * 1_000_000L, 0, 10, point));
+            assertEquals(SnapshotTrigger.COMMANDS, schedule.due(7 + point * 1_000_000L, 0, 10, 1_000));
+            assertFalse(schedule.isPointEnough(), "one is due by the time");
+            assertEquals(SnapshotTrigger.COMMANDS, schedule.due(7 + point * 1_000_000L, 0, 10, point));
+            assertTrue(schedule.isPointEnough());
+            schedule.onRestartPoint(7 + point * 1_000_000L, 0, point);
+        }
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(20_000_007, 0, 10, 20));
+        assertFalse(schedule.isPointEnough());
+    }
+
+    @Test
     void shouldBeNeededOnlyWhereSomethingTriggers() {
         assertFalse(new SnapshotSchedule(new SnapshotContext().atDayCut(false), null, 0, 0).isNeeded());
         assertTrue(new SnapshotSchedule(new SnapshotContext(), null, 0, 0).isNeeded());

@@ -1,5 +1,6 @@
 package io.suanpan.engine.log;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.state.Lineage;
@@ -103,6 +104,30 @@ public interface RecordHistory extends AutoCloseable {
      * @return false = the row is lost, or was deleted for its age
      */
     boolean read(long ordinal, long[] row);
+
+    /** Receiver of rows. */
+    @FunctionalInterface
+    interface RowVisitor {
+        /** Called with a row that begins at an index of an array. It is valid during the call. */
+        void onRow(long ordinal, long[] words, int at);
+    }
+
+    /**
+     * Reads the rows from one ordinal to another, in order. Any thread; reads the disk.
+     *
+     * @return false = one of them is lost, or was deleted for its age
+     */
+    @Internal
+    default boolean readAll(final long first, final long last, final RowVisitor visitor) {
+        final long[] row = new long[ROW];
+        for (long ordinal = first; ordinal <= last; ordinal++) {
+            if (!read(ordinal, row)) {
+                return false;
+            }
+            visitor.onRow(ordinal, row, 0);
+        }
+        return true;
+    }
 
     /**
      * Gives a row the newest state of its record. The balances stay. Any thread; reads the disk if the record has changed.

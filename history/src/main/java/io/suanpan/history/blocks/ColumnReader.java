@@ -66,6 +66,20 @@ public final class ColumnReader {
         }
     }
 
+    /** Reads the words of some rows from the next columns. Each row goes to its own index of an array. */
+    void readRows(final int[] places, final int width, final long[] words) {
+        for (int word = 0; word < width; word++) {
+            next();
+            for (int row = 0; row < rows; row++) {
+                words[places[row] + word] = Integer.toUnsignedLong(bits == 0 ? base + row * step : value(row));
+            }
+            next();
+            for (int row = 0; row < rows && (bits | base | step) != 0; row++) {
+                words[places[row] + word] |= (long) value(row) << Integer.SIZE;
+            }
+        }
+    }
+
     /** At least 57 bits of the values, from one on. */
     private long from(final int bit) {
         return (long) WORDS.get(block, start + (bit >>> 3)) >>> (bit & 7);

@@ -123,8 +123,11 @@ public final class Notes {
 
     /** Adds notes to a batch for the database. */
     public static void add(final List<Note> some, final WriteBatch batch, final ColumnFamilyHandle family) throws RocksDBException {
+        final ByteBuffer key = ByteBuffer.allocate(2 * Long.BYTES);
+        final ByteBuffer value = ByteBuffer.allocate(Long.BYTES);
         for (final Note note : some) {
-            batch.put(family, key(note.chain, note.timestamp), ByteBuffer.allocate(Long.BYTES).putLong(note.ordinal).array());
+            batch.put(family, key.putLong(0, note.chain).putLong(Long.BYTES, note.timestamp).array(),
+                value.putLong(0, note.ordinal).array());
         }
     }
 

@@ -105,10 +105,35 @@ public final class RowBlock {
         if (number > 1) {
             final long[] first = new long[WIDTH];
             read(block, place - number + 1, first);
-            row[ID_LO] = LegIds.legLo(first[ID_HI], first[ID_LO], number);
-            row[ID_HI] = LegIds.legHi(first[ID_HI], first[ID_LO], number);
-            addFirst(1, row, 0, first, 0);
+            completeLeg(number, row, 0, first, 0);
         }
+    }
+
+    /** Reads all rows, one behind the other. That is much faster than row by row. Any thread. */
+    public static void readAll(final ByteBuffer block, final long[] rows) {
+        final boolean isPlain = block.getInt(0) >= 0;
+        final int count = rows(block);
+        final int[] places = new int[count];
+        for (int number = 0; number < (isPlain ? 1 : TABLES); number++) {
+            int size = 0;
+            for (int row = 0; row < count; row++) {
+                if (isPlain || tableOf(block, row) == number) {
+                    places[size++] = row * WIDTH;
+                }
+            }
+            if (size > 0) {
+                new ColumnReader(block, isPlain ? 0 : block.getInt(Integer.BYTES * (1 + number))).readRows(places, WIDTH, rows);
+            }
+            for (int i = 0; i < size && number > 1; i++) {
+                completeLeg(number, rows, places[i], rows, places[i] - (number - 1) * WIDTH);
+            }
+        }
+    }
+
+    private static void completeLeg(final int number, final long[] leg, final int at, final long[] first, final int firstAt) {
+        leg[at + ID_LO] = LegIds.legLo(first[firstAt + ID_HI], first[firstAt + ID_LO], number);
+        leg[at + ID_HI] = LegIds.legHi(first[firstAt + ID_HI], first[firstAt + ID_LO], number);
+        addFirst(1, leg, at, first, firstAt);
     }
 
     private ByteBuffer packTable(final int offset, final long[] table, final int count) {

@@ -10,6 +10,7 @@ import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.FormatOneParameters;
+import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
@@ -35,7 +36,6 @@ import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotPhase;
 import io.suanpan.snapshot.format.SnapshotException;
-import io.suanpan.snapshot.format.SnapshotFacts;
 import io.suanpan.standalone.config.Cores;
 import io.suanpan.standalone.config.StandaloneSettings;
 import java.io.IOException;
@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.concurrent.EpochNanoClock;
 import org.slf4j.LoggerFactory;
@@ -210,7 +211,9 @@ public final class EngineOpening {
         final SortedMap<String, String> journaled = JournaledParameters.read(data);
         final LedgerContext ledger = fitting(settings.ledger(journaled));
         final SnapshotCatalog catalog = new SnapshotCatalog(data);
-        final SnapshotChoice choice = new SnapshotChoice(catalog, ledger.parameters(), facts -> !fromGenesis);
+        final AtomicReference<RecordHistory> opened = new AtomicReference<>();
+        final SnapshotChoice choice = new SnapshotChoice(catalog, ledger.parameters(), facts -> !fromGenesis)
+            .withRestartPoint(opened::get);
         if (fromGenesis && (ledger.remembersAll() || Files.isDirectory(data.resolve("history")))) {
             requireReadableUpTo(catalog.list().stream().mapToLong(CatalogEntry::sequence).max().orElse(0));
         }
@@ -227,6 +230,7 @@ public final class EngineOpening {
             final ChronicleCommandLog log = ChronicleCommandLog.open(journal(ledger));
             try {
                 final DiskHistory history = history(ledger, journaled, log);
+                opened.set(history);
                 final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history)),
                     history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim, data);
                 requireSameBooks(engine, choice);
@@ -238,7 +242,7 @@ public final class EngineOpening {
                     damage.report("the references of earlier payments are missing");
                 }
                 choice.setDamagedAside();
-                start(engine, snapshotter, choice.loaded());
+                start(engine, snapshotter, choice);
                 if (trim != null) {
                     trim.watch(engine.ring()::wake);
                 }
@@ -345,12 +349,12 @@ public final class EngineOpening {
         return new Snapshotter(snapshot, catalog, ledger.parameters());
     }
 
-    private static void start(final NodeEngine engine, final Snapshotter snapshotter, final SnapshotFacts recovered) {
+    private static void start(final NodeEngine engine, final Snapshotter snapshotter, final SnapshotChoice choice) {
         if (snapshotter == null) {
             return;
         }
         try {
-            snapshotter.start(engine.engine(), recovered);
+            snapshotter.start(engine.engine(), choice.complete(), choice.loaded());
         } catch (final IOException e) {
             engine.close();
             throw new UncheckedIOException("cannot take snapshots", e);

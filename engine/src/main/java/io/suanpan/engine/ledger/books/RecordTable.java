@@ -16,6 +16,10 @@ import io.suanpan.engine.wire.Extension;
  * slot.
  */
 public final class RecordTable {
+    /** Names of the two tables in a snapshot. */
+    public static final String NAME = "records";
+    public static final String BALANCES_NAME = "records.balances";
+
     public static final int ROW = 16;
     public static final int ID_LO = 0;
     public static final int ID_HI = 1;
@@ -135,9 +139,9 @@ public final class RecordTable {
         this.ringRows = ringRows;
         this.window = ringRows;
         this.words = new long[PADDING + (ringRows + holds) * ROW];
-        this.state = new StateTable("records", words, PADDING);
+        this.state = new StateTable(NAME, words, PADDING);
         this.balances = new long[PADDING + ringRows * BALANCES];
-        this.balancesState = new StateTable("records.balances", balances, PADDING);
+        this.balancesState = new StateTable(BALANCES_NAME, balances, PADDING);
     }
 
     /** Continues with the rows of a larger table, which has all records. */
