@@ -118,6 +118,10 @@ spec:
                 secretKeyRef: {name: suanpan, key: members.key}
             - name: SUANPAN_CERTIFICATE
               value: /etc/suanpan/node.pem
+            # Without a CPU limit, the node would plan its threads for all cores of the host.
+            - name: SUANPAN_CORES
+              valueFrom:
+                resourceFieldRef: {resource: requests.cpu}
             # A new pod has a new IP address. Java would remember the old one for 30 s.
             - name: SUANPAN_JAVA_OPTS
               value: -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1

@@ -1,5 +1,6 @@
 package io.suanpan.standalone.compose;
 
+import io.suanpan.standalone.config.CoreClaims;
 import io.suanpan.standalone.config.Cores;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -21,13 +22,15 @@ import org.slf4j.LoggerFactory;
  * thread unpinned: pinning affects only speed.
  *
  * <p>A new thread inherits the core of the thread that starts it, so a snapshot would take the ledger's core. Each pinned thread
- * therefore has a keeper, which pins it and then releases its heirs. The pinned thread waits for neither.
+ * therefore has a keeper, which pins it and then releases its heirs. If the node has {@linkplain CoreClaims claimed} cores, the keeper
+ * moves all other threads off the claimed cores of all nodes. The pinned thread waits for neither.
  */
 public final class ThreadPinning implements IntConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadPinning.class);
     private static final long TIMEOUT_S = 5;
     private static final long LOOK_MS = 100;
     private static final Path PROCESS = Path.of("/proc/self");
+    private static final List<Integer> ALL = Cores.allowed(PROCESS);
     /** The operating system's numbers of all pinned threads. Several can have the same core. */
     private static final Set<Path> PINNED = ConcurrentHashMap.newKeySet();
 
@@ -37,6 +40,7 @@ public final class ThreadPinning implements IntConsumer {
         try {
             final Path number = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
             final Thread keeper = new Thread(() -> keep(owner, number, core), "suanpan-core-" + core);
+            PINNED.add(number);
             keeper.setDaemon(true);
             keeper.start();
         } catch (final IOException e) {
@@ -45,21 +49,23 @@ public final class ThreadPinning implements IntConsumer {
     }
 
     private static void keep(final Thread owner, final Path number, final int core) {
-        final List<Integer> all = Cores.allowed(PROCESS);
         final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        PINNED.add(number);
         try {
-            long seen = threads.getTotalStartedThreadCount();
-            if (!move(number, List.of(core))) {
+            long seen = -1;
+            List<Integer> others = ALL;
+            if (!pin(number, core)) {
                 throw new IOException("taskset failed");
             }
             LOG.info("Pinned {} to core {}", owner.getName(), core);
             while (owner.isAlive()) {
-                owner.join(LOOK_MS);
-                if (seen != threads.getTotalStartedThreadCount() && !all.equals(List.of(core))) {
+                final List<Integer> rest = CoreClaims.ofProcess().rest();
+                final List<Integer> wanted = rest.isEmpty() ? ALL : rest;
+                if ((seen != threads.getTotalStartedThreadCount() || !wanted.equals(others)) && !ALL.equals(List.of(core))) {
                     seen = threads.getTotalStartedThreadCount();
-                    releaseHeirs(core, all);
+                    moveOthers(Set.copyOf(List.of(List.of(core), ALL, others)), wanted);
+                    others = wanted;
                 }
+                owner.join(LOOK_MS);
             }
         } catch (final IOException e) {
             LOG.warn("Cannot pin {} to core {}: {}", owner.getName(), core, e.getMessage());
@@ -67,14 +73,23 @@ public final class ThreadPinning implements IntConsumer {
             Thread.currentThread().interrupt();
         } finally {
             PINNED.remove(number);
+            CoreClaims.ofProcess().release(core);
         }
     }
 
-    private static void releaseHeirs(final int core, final List<Integer> all) throws IOException, InterruptedException {
+    /** Not while a keeper that has not seen this thread as pinned moves others. */
+    private static synchronized boolean pin(final Path thread, final int core) throws IOException, InterruptedException {
+        return move(thread, List.of(core));
+    }
+
+    /** Moves the threads that have one of some sets of cores. One with another set was placed by somebody else. */
+    private static synchronized void moveOthers(final Set<List<Integer>> from, final List<Integer> to)
+        throws IOException, InterruptedException {
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(PROCESS.resolve("task"))) {
             for (final Path task : tasks) {
-                if (Cores.allowed(task).equals(List.of(core)) && !PINNED.contains(task.getFileName())) {
-                    move(task.getFileName(), all); // fails only if the heir has ended
+                final List<Integer> now = Cores.allowed(task);
+                if (from.contains(now) && !now.equals(to) && !PINNED.contains(task.getFileName())) {
+                    move(task.getFileName(), to); // fails only if the thread has ended
                 }
             }
         }

@@ -19,9 +19,15 @@ public record Cores(int count, List<Integer> numbers) {
     public static final Cores ONE = new Cores(1, List.of());
 
     private static final String ALLOWED = "Cpus_allowed_list:";
+    /** Pinning later narrows what a thread sees. */
+    private static final Cores AT_START = read();
 
     /** Cores of this process. Under a container's quota it can run on more cores than it may keep busy. */
     public static Cores ofProcess() {
+        return AT_START;
+    }
+
+    private static Cores read() {
         final int count = Runtime.getRuntime().availableProcessors();
         final List<Integer> allowed = allowed(Path.of("/proc/self"));
         return new Cores(count, allowed.size() == count ? allowed : List.of());
@@ -31,12 +37,16 @@ public record Cores(int count, List<Integer> numbers) {
     public static List<Integer> allowed(final Path task) {
         try {
             return Files.readAllLines(task.resolve("status"), StandardCharsets.ISO_8859_1).stream().filter(line -> line.startsWith(ALLOWED))
-                .flatMap(line -> Stream.of(line.substring(ALLOWED.length()).strip().split(","))).map(range -> range.split("-"))
-                .flatMap(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])).boxed())
-                .toList();
+                .flatMap(line -> list(line.substring(ALLOWED.length()).strip()).stream()).toList();
         } catch (final IOException e) {
             return List.of();
         }
+    }
+
+    /** Reads a list of the kernel, such as {@code 0-2,5}. */
+    static List<Integer> list(final String text) {
+        return Stream.of(text.split(",")).filter(range -> !range.isEmpty()).map(range -> range.split("-"))
+            .flatMap(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])).boxed()).toList();
     }
 
     /** Share of one of several nodes on these cores. */

@@ -25,10 +25,10 @@ class ThreadPlanTest {
         8 | threading-mode = shared, cores = [3, 4] | 1 for commands on 8 cores, doorbell, pinned to [3]
         1 | latency = lowest                        | 1 for commands on 1 core, doorbell, not pinned; the lowest latency needs 3 cores
         2 | latency = lowest                        | 1 for commands on 2 cores, yield, not pinned; the lowest latency needs 3 cores
-        4 | latency = lowest                        | 1 for commands on 4 cores, busy-spin, pinned to [13]
-        5 | latency = lowest                        | 3 for commands on 5 cores, busy-spin, pinned to [12, 13, 14]
+        4 | latency = lowest                        | 1 for commands on 4 cores, busy-spin, pinned to free cores
+        5 | latency = lowest                        | 3 for commands on 5 cores, busy-spin, pinned to free cores
         5 | latency = lowest, cores = [7]           | 3 for commands on 5 cores, busy-spin, pinned to [7]
-        5 | latency = lowest, idle-strategy = yield | 3 for commands on 5 cores, yield, pinned to [12, 13, 14]
+        5 | latency = lowest, idle-strategy = yield | 3 for commands on 5 cores, yield, pinned to free cores
         """)
     void shouldChooseWhatTheSettingsLeaveOpen(final int count, final String node, final String plan) {
         assertEquals(plan, StandaloneSettings.parse("node { " + node + " }").ringThreads(cores(count)).toString());
