@@ -10,7 +10,8 @@ import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
-import java.util.concurrent.CompletableFuture;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * Entrance of event loops to a node. A batch that may need the history goes to a thread that can wait,
@@ -21,11 +22,18 @@ public final class Entrance {
     private static final int PASSABLE = 1 << Operation.REFUND.number() | 1 << Operation.REVERSE.number()
         | 1 << Operation.REFERENCE.number();
 
+    /** Batches after which other connections get the reader's thread. */
+    private static final int BATCHES_A_TURN = 16;
+
     private final Submitter target;
     private final HistoryReader reader;
     private final boolean keepsOrder;
-    /** Entering of the last batch that the next one must not pass. */
-    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+    /** Batches behind one that needs the history. It guards itself, and the changes of the next field. */
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    /** Whether a thread of the reader submits the waiting batches. */
+    private volatile boolean isAway;
+
+    private record Waiting(CommandBatch batch, Caller caller) {}
 
     /** Receiver of the answer to a batch, or of its refusal. Exactly one of its methods is called, once, on any thread. */
     public interface Caller extends ResultHandler {
@@ -86,42 +94,78 @@ public final class Entrance {
 
     /** Sends a batch. You may reuse it when this method returns. */
     public void send(final CommandBatch batch, final Caller caller) {
-        if (last.isDone() && !reader.mayWait(batch)) {
-            submit(batch, caller);
+        if (!isAway && submit(batch, caller, false)) {
             return;
         }
-        final CommandBatch copy = batch.copy();
-        final CompletableFuture<Void> entered = new CompletableFuture<>();
-        final var unused = last.thenRun(() -> submitAway(copy, caller, entered));
-        if (keepsOrder && (batch.operations() & ~PASSABLE) != 0) {
-            last = entered;
+        final Waiting copy = new Waiting(batch.copy(), caller);
+        if (!keepsOrder || (!isAway && isPassable(batch))) {
+            submitAway(copy);
+        } else if (enqueue(copy)) {
+            beginTurn();
         }
     }
 
-    private void submitAway(final CommandBatch batch, final Caller caller, final CompletableFuture<Void> entered) {
-        final boolean runs = reader.run(() -> {
-            try {
-                submit(batch, caller);
-            } finally {
-                entered.complete(null);
+    private static boolean isPassable(final CommandBatch batch) {
+        return (batch.operations() & ~PASSABLE) == 0;
+    }
+
+    private void submitAway(final Waiting one) {
+        if (!reader.run(() -> submit(one.batch, one.caller, true))) {
+            one.caller.onRefused(Submission.STOPPED, one.batch);
+        }
+    }
+
+    /** Returns whether the batch is the first that waits. */
+    private boolean enqueue(final Waiting one) {
+        synchronized (waiting) {
+            waiting.add(one);
+            final boolean isFirst = !isAway;
+            isAway = true;
+            return isFirst;
+        }
+    }
+
+    /** Null = none waits, and the event loop submits again. */
+    private Waiting takeNext() {
+        synchronized (waiting) {
+            isAway = !waiting.isEmpty();
+            return waiting.poll();
+        }
+    }
+
+    private void beginTurn() {
+        if (!reader.run(this::submitWaiting)) {
+            for (Waiting one = takeNext(); one != null; one = takeNext()) {
+                one.caller.onRefused(Submission.STOPPED, one.batch);
             }
-        });
-        if (!runs) {
-            caller.onRefused(Submission.STOPPED, batch);
-            final var unused = entered.completeAsync(() -> null); // a long queue would overflow this thread's stack
         }
     }
 
-    private void submit(final CommandBatch batch, final Caller caller) {
+    private void submitWaiting() {
+        for (int i = 0; i < BATCHES_A_TURN; i++) {
+            final Waiting one = takeNext();
+            if (one == null) {
+                return;
+            }
+            if (!submit(one.batch, one.caller, !isPassable(one.batch))) {
+                submitAway(one);
+            }
+        }
+        beginTurn();
+    }
+
+    /** Returns false if the batch needs the disk, and this thread may not wait for it. */
+    private boolean submit(final CommandBatch batch, final Caller caller, final boolean mayWait) {
         final Submission submission;
         try {
-            submission = target.submit(batch, caller);
+            submission = mayWait ? target.submit(batch, caller) : reader.submitAtOnce(target, batch, caller);
         } catch (final RuntimeException | Error e) { // the history has failed, and the client waits for its answer
             caller.onUnknown(e);
-            return;
+            return true;
         }
-        if (submission != Submission.ACCEPTED) {
+        if (submission != null && submission != Submission.ACCEPTED) {
             caller.onRefused(submission, batch);
         }
+        return submission != null;
     }
 }

@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
@@ -17,6 +18,7 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.Submission;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,6 +35,7 @@ class EntranceTest {
     private Suanpan engine;
     private Entrance entrance;
     private volatile boolean isSlow;
+    private volatile boolean areOrdersOld;
 
     @BeforeEach
     void open() {
@@ -40,9 +43,9 @@ class EntranceTest {
         final RecordHistory slow = (RecordHistory) Proxy.newProxyInstance(getClass().getClassLoader(),
             new Class<?>[] {RecordHistory.class}, (proxy, method, arguments) -> {
                 if (method.getName().equals("mayHave")) {
-                    return (long) arguments[0] == 1;
+                    return (long) arguments[0] == 1 || areOrdersOld;
                 }
-                if (isSlow && method.getName().equals("find") && (long) arguments[0] == 1) {
+                if (isSlow && method.getName().equals("find") && ((long) arguments[0] == 1 || areOrdersOld)) {
                     disk.await();
                 }
                 return method.invoke(records, arguments);
@@ -71,9 +74,9 @@ class EntranceTest {
     }
 
     private void send(final Entrance through, final String name, final Command... commands) {
-        final CommandBatch batch = new CommandBatch(commands.length);
+        final CommandBatch batch = new CommandBatch(2 * commands.length);
         List.of(commands).forEach(command -> command.encode(batch));
-        through.send(batch, new Entrance.Caller() {
+        through.send(batch.references(List.of(commands)), new Entrance.Caller() {
             @Override
             public void onResults(final ResultBatch results) {
                 heard.add(name + " " + results.result(0).code().text());
@@ -114,6 +117,25 @@ class EntranceTest {
         assertHeard("other ok");
         disk.countDown();
         assertHeard("other ok", "retry exists", "next exists");
+    }
+
+    @Test
+    void shouldSearchForAnOldOrderOnAnotherThreadAndKeepTheOrder() {
+        final Command order = OrderCall.pay("1001", 1, 2, 5).scope("shop").build();
+        engine.execute(order);
+        LongStream.rangeClosed(101, 200).forEach(id -> engine.execute(pay(id)));
+        areOrdersOld = true;
+
+        send(entrance, "retry", order); // this thread would wait for the disk for ever
+        final List<String> expected = new ArrayList<>(List.of("retry exists"));
+        for (int id = 201; id < 250; id++) {
+            send(entrance, Integer.toString(id), Command.of(Operation.LOOKUP_ACCOUNT).id(1).build());
+            expected.add(id + " ok");
+        }
+
+        assertEquals(List.of(), heard);
+        disk.countDown();
+        assertHeard(expected.toArray(String[]::new));
     }
 
     @Test

@@ -30,6 +30,21 @@ final class AwaitedAnswer implements ResultHandler {
         latch.countDown();
     }
 
+    /** As {@link #await()}, but spins first if answers are usually quick. */
+    List<Result> await(final AnswerTime usual) {
+        final long startNs = System.nanoTime();
+        final long spinNs = usual.beginSpin();
+        if (spinNs > 0) {
+            while (latch.getCount() != 0 && System.nanoTime() - startNs < spinNs) {
+                Thread.yield(); // the ring's thread may have been woken on this core
+            }
+            usual.endSpin();
+        }
+        final List<Result> answer = await();
+        usual.onAnswer(System.nanoTime() - startNs);
+        return answer;
+    }
+
     /** Waits without a time limit: the ring answers every batch that it accepted. */
     List<Result> await() {
         boolean interrupted = false;

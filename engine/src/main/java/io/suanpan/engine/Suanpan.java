@@ -63,6 +63,7 @@ public final class Suanpan implements AutoCloseable {
     private final Ring ring;
     private final CommandLog log;
     private final LedgerHost host;
+    private final AnswerTime answerTime = new AnswerTime(Runtime.getRuntime().availableProcessors());
     /** Kept so that a program with one handler allocates nothing. It is immutable, so any thread may replace it. */
     private WithoutScopes lastReader;
     private final SuanpanStatus status;
@@ -204,7 +205,7 @@ public final class Suanpan implements AutoCloseable {
         if (submission != Submission.ACCEPTED) {
             throw refusal(submission);
         }
-        return answer.await();
+        return answer.await(answerTime);
     }
 
     /**

@@ -232,6 +232,12 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     }
 
     @Override
+    @Internal
+    public boolean allowsGuests() {
+        return true;
+    }
+
+    @Override
     public Durability durability() {
         return context.durability();
     }

@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.jdi.Bootstrap;
+import com.sun.jdi.Location;
 import com.sun.jdi.ThreadReference;
+import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
+import com.sun.jdi.request.BreakpointRequest;
+import com.sun.jdi.request.EventRequest;
+import io.suanpan.client.Account;
+import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.cli.ExitCode;
@@ -41,15 +47,46 @@ class StandstillServeTest {
         }
     }
 
+    @Test
+    void shouldEndWhenThePortsThreadHangsInTheForce() throws Exception {
+        try (ServingNode node = new ServingNode(home, home.resolve("single"),
+            ServingNode.SETTINGS + SETTINGS + ", tcp.port = 0, node { threading-mode = shared, durability = disk }", DEBUGGER);
+            SuanpanClient client = SuanpanClient.connect(node.out().replaceFirst("(?s).*tcp port +([0-9.:]+).*", "$1"))) {
+            final VirtualMachine machine = attach(node);
+            client.execute(Account.read(1));
+            final Location force = machine.classesByName("io.suanpan.journal.DiskStore").get(0).methodsByName("commit").get(0).location();
+            final List<ThreadReference> ports = machine.allThreads().stream().filter(one -> one.name().startsWith("suanpan-tcp")).toList();
+            for (final ThreadReference port : ports) {
+                final BreakpointRequest hang = machine.eventRequestManager().createBreakpointRequest(force);
+                hang.addThreadFilter(port);
+                hang.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
+                hang.enable();
+            }
+            Await.until("the port's thread hangs", () -> {
+                var unused = client.submit(Account.read(1));
+                return ports.stream().anyMatch(ThreadReference::isAtBreakpoint);
+            });
+            requireEnd(node);
+        }
+    }
+
     private static void requireEnd(final ServingNode node, final String thread) throws IOException, IllegalConnectorArgumentsException {
         assertTrue(node.isAlive(), node::err);
+        final List<ThreadReference> threads = attach(node).allThreads();
+        threads.stream().filter(one -> one.name().matches(thread)).findFirst().orElseThrow(() -> new AssertionError(threads)).suspend();
+        requireEnd(node);
+    }
+
+    private static VirtualMachine attach(final ServingNode node) throws IOException, IllegalConnectorArgumentsException {
         final AttachingConnector debugger = Bootstrap.virtualMachineManager().attachingConnectors().stream()
             .filter(connector -> connector.name().endsWith("SocketAttach")).findFirst().orElseThrow();
         final Map<String, Connector.Argument> address = debugger.defaultArguments();
         address.get("hostname").setValue("127.0.0.1");
         address.get("port").setValue(node.out().replaceFirst("(?s).*dt_socket at address: (\\d+).*", "$1"));
-        final List<ThreadReference> threads = debugger.attach(address).allThreads();
-        threads.stream().filter(one -> one.name().matches(thread)).findFirst().orElseThrow(() -> new AssertionError(threads)).suspend();
+        return debugger.attach(address);
+    }
+
+    private static void requireEnd(final ServingNode node) {
         Await.until("it is not ready", () -> !isReady(node));
         assertEquals(ExitCode.TRY_AGAIN, node.exitCode(), node::err);
     }

@@ -29,4 +29,9 @@ public interface CommandSource extends Submitter {
 
     /** Time that the next command would get: nanoseconds since 1970. */
     long timeNs();
+
+    /** Way for an event loop to run this source's stage. */
+    default StageGuest guest() {
+        return StageGuest.NEVER;
+    }
 }

@@ -8,6 +8,8 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.past.PastStatements;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.ring.Submitter;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -55,6 +57,11 @@ public final class HistoryReader {
     /** Whether the submission of a batch may wait for the disk. Reads only memory, and allocates nothing. */
     public boolean mayWait(final CommandBatch batch) {
         return PreparedBatch.mayWait(batch, history.get(), progress);
+    }
+
+    /** Submits a batch of an event loop. Returns null if that could wait for the disk: nothing was submitted then. */
+    public Submission submitAtOnce(final Submitter target, final CommandBatch batch, final ResultHandler handler) {
+        return mayWait(batch) ? null : PreparedBatch.submitAtOnce(target, batch, handler);
     }
 
     /** Brings the old records of a batch into the history's cache, so that the ledger's thread need not wait for the disk. */

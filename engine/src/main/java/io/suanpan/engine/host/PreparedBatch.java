@@ -17,6 +17,9 @@ import io.suanpan.engine.ledger.recall.NamedRecords;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.ring.Submitter;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.ReferenceFrames;
 import java.util.ArrayList;
@@ -60,12 +63,15 @@ public final class PreparedBatch implements AutoCloseable {
     private boolean hasOlderRecords;
     private boolean areLegsMissing;
     private boolean isWhole;
+    /** False while {@link #submitAtOnce} runs. */
+    private boolean mayReadDisk = true;
+    private boolean isPutOff;
 
     private PreparedBatch() {}
 
     /**
      * Returns true if a batch names a record that is probably on disk, so that an event loop should not submit it. The payment of an order
-     * nearly always has a new number, and does not count. Reads only memory.
+     * does not count: {@link #submitAtOnce} finds that without hashing its number twice. Reads only memory.
      */
     static boolean mayWait(final CommandBatch batch, final RecordHistory history, final LedgerProgress progress) {
         final long pastNs = history == null ? -1 : progress.pastNs();
@@ -76,6 +82,19 @@ public final class PreparedBatch implements AutoCloseable {
             own.history = history;
             own.upTo = progress.lastToSearch();
             return own.namesOldId(batch, pastNs) || own.namesOldOrder(batch);
+        }
+    }
+
+    /** Submits a batch, unless its search would read the disk. Returns null then: nothing was submitted. */
+    static Submission submitAtOnce(final Submitter target, final CommandBatch batch, final ResultHandler handler) {
+        final PreparedBatch own = OF_THREAD.get();
+        own.mayReadDisk = false;
+        try {
+            final Submission submission = target.submit(batch, handler);
+            return own.isPutOff ? null : submission;
+        } finally {
+            own.mayReadDisk = true;
+            own.isPutOff = false;
         }
     }
 
@@ -148,6 +167,11 @@ public final class PreparedBatch implements AutoCloseable {
     /** Ids that the references of the batch lead to, in their order. */
     public FrameGuesses guesses() {
         return guesses;
+    }
+
+    /** Whether the search needed the disk, which this thread must not read. The batch must not be submitted then. */
+    public boolean isPutOff() {
+        return isPutOff;
     }
 
     /** Whether all other ids certainly have no record. */
@@ -231,6 +255,10 @@ public final class PreparedBatch implements AutoCloseable {
     }
 
     private int find(final long idLo, final long idHi) {
+        if (!mayReadDisk && (history.lost() > 0 || history.mayHave(idLo, idHi, upTo + FIRST_LEG_AFTER))) {
+            isPutOff = true;
+            return RecordRows.UNKNOWN;
+        }
         final long ordinal = history.find(idLo, idHi, upTo + FIRST_LEG_AFTER, record);
         isWhole &= ordinal != RecordHistory.LOST;
         if (ordinal > 0 && ordinals.add(ordinal)) {

@@ -67,6 +67,12 @@ public interface CommandLog extends AutoCloseable {
     @Internal
     default void forceCommitted() {}
 
+    /** Whether other threads may take turns with the journal stage's thread. Nobody interrupts them, and one follows the other. */
+    @Internal
+    default boolean allowsGuests() {
+        return false;
+    }
+
     /** Guarantee of {@link #commit}. */
     Durability durability();
 

@@ -1,5 +1,6 @@
 package io.suanpan.engine.log;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.FrameWindow;
 
 /** Log for {@link Durability#MEMORY}: keeps nothing. Logs that only replay extend it. */
@@ -23,6 +24,12 @@ public class NoLog implements CommandLog {
     @Override
     public int doDeferredWork() {
         return 0;
+    }
+
+    @Override
+    @Internal
+    public boolean allowsGuests() {
+        return true;
     }
 
     @Override

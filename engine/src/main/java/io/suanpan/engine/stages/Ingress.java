@@ -30,13 +30,16 @@ final class Ingress {
 
     private final RingMemory memory;
     private final Gate gate;
+    private final Runnable onFull;
     private final Supplier<RulesVersion> rules;
     private final long claimTimeoutNs;
     private final LongAdder overloaded = new LongAdder();
 
-    Ingress(final RingMemory memory, final Gate gate, final Supplier<RulesVersion> rules, final long claimTimeoutNs) {
+    Ingress(final RingMemory memory, final Gate gate, final Runnable onFull, final Supplier<RulesVersion> rules,
+        final long claimTimeoutNs) {
         this.memory = memory;
         this.gate = gate;
+        this.onFull = onFull;
         this.rules = rules;
         this.claimTimeoutNs = claimTimeoutNs;
     }
@@ -137,6 +140,7 @@ final class Ingress {
             final long now = System.nanoTime();
             if (deadline == 0) {
                 deadline = now + claimTimeoutNs;
+                onFull.run(); // the stage may be waiting for this thread as its guest
             }
             if (now - deadline >= 0 || gate.isClosed()) {
                 return -1;

@@ -38,7 +38,7 @@ public final class Intake implements Submitter {
         }
         memory = new RingMemory(capacity, () -> {});
         memory.slots.addGatingSequences(freed);
-        ingress = new Ingress(memory, gate, () -> RulesVersion.NEWEST, claimTimeoutNs); // the cluster knows its rules, and refuses
+        ingress = new Ingress(memory, gate, () -> {}, () -> RulesVersion.NEWEST, claimTimeoutNs); // the cluster knows its rules
     }
 
     @Override

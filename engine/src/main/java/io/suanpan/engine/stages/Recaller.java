@@ -65,6 +65,9 @@ final class Recaller {
             if (searches) {
                 found.search(history, progress.lastToSearch());
             }
+            if (found.isPutOff()) {
+                return Submission.OVERLOADED; // the port sends it again from a thread that may wait
+            }
             final boolean recalls = searches && found.isWhole()
                 && found.records().size() <= (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD;
             return ring.submit(recalls ? found.recall(0) : null, commands, found.guesses(), handler);

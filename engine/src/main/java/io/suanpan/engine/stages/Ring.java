@@ -7,6 +7,7 @@ import io.suanpan.engine.host.CommandSource;
 import io.suanpan.engine.host.Gate;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.engine.host.RingFault;
+import io.suanpan.engine.host.StageGuest;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.ring.LedgerProgress;
@@ -59,11 +60,11 @@ public final class Ring implements CommandSource, AutoCloseable {
         host.source(this);
         host.start(ledger, settings.history(), 0);
         final LedgerProgress progress = host.progress();
-        final Runnable ringFirst = () -> threads.get(0).wake();
+        final Runnable ringFirst = () -> threads.get(0).onCommands();
         this.memory = new RingMemory(settings.commands(), ringFirst);
         ledger.guessesOf(memory.commands, memory.guesses);
         ledger.omitResultsOfExtensions();
-        this.ingress = new Ingress(memory, gate, progress::rules, settings.claimTimeoutNs());
+        this.ingress = new Ingress(memory, gate, this::wake, progress::rules, settings.claimTimeoutNs());
         this.recaller = new Recaller(settings.history(), progress, ingress, host.reader());
         this.egress = new Egress(memory, ledger.rows(), recaller, host);
         final EntryIntake intake = new EntryIntake(
@@ -78,7 +79,12 @@ public final class Ring implements CommandSource, AutoCloseable {
     }
 
     private void shared(final EntryIntake intake) {
-        add(new SharedStage(memory, answered, intake, log, ledger, host, egress));
+        final SharedStage stage = new SharedStage(memory, answered, intake, log, ledger, host, egress);
+        if (log.allowsGuests() && settings.cores().isEmpty() && settings.intervalNs() == 0) { // a pinned stage stays on its core
+            threads.add(new SharedThread(this, stage, memory, newIdleStrategy()));
+        } else {
+            add(stage);
+        }
     }
 
     private void dedicated(final EntryIntake intake) {
@@ -99,14 +105,17 @@ public final class Ring implements CommandSource, AutoCloseable {
     }
 
     private void add(final Stage stage) {
-        final IdleStrategy idle = settings.idleStrategy() == null ? new Doorbell() : settings.idleStrategy().get();
         final int index = threads.size();
         final int core = index < settings.cores().size() ? settings.cores().get(index) : -1;
-        threads.add(new StageThread(this, stage, idle, () -> {
+        threads.add(new StageThread(this, stage, newIdleStrategy(), () -> {
             if (core >= 0) {
                 settings.pinning().accept(core);
             }
         }));
+    }
+
+    private IdleStrategy newIdleStrategy() {
+        return settings.idleStrategy() == null ? new Doorbell() : settings.idleStrategy().get();
     }
 
     /**
@@ -135,6 +144,11 @@ public final class Ring implements CommandSource, AutoCloseable {
         }
         host.onLedger(task);
         return true;
+    }
+
+    @Override
+    public StageGuest guest() {
+        return threads.get(0) instanceof SharedThread shared ? shared : StageGuest.NEVER;
     }
 
     /** Host of the ledger. */

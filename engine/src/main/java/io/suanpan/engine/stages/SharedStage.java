@@ -24,6 +24,7 @@ final class SharedStage extends Stage {
     /** Null = the ledger has no history. */
     private final RecordHistory history;
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
+    private long entryNs;
 
     SharedStage(
         final RingMemory memory, final Sequence done, final EntryIntake intake, final CommandLog log,
@@ -41,11 +42,38 @@ final class SharedStage extends Stage {
 
     @Override
     int doWork(final long first, final long available) {
+        final int commands = answerEntry(first, available);
+        if (commands == 0) {
+            return doDeferredWork() + host.poll();
+        }
+        final int work = commands + log.doDeferredWork() + host.poll();
+        intake.awaitInterval();
+        return work;
+    }
+
+    /** The part of the work that answers wait for. */
+    void answerEntry() {
+        final long first = done.get() + 1;
+        answerEntry(first, available(first));
+    }
+
+    /** The rest of the work, without the host's tasks, which can be long. */
+    int doDeferredWork() {
+        ledgerBusy(false);
+        return log.doDeferredWork();
+    }
+
+    /** Time of the last entry. Any thread; approximate. */
+    long entryNs() {
+        return entryNs;
+    }
+
+    private int answerEntry(final long first, final long available) {
         final FrameWindow commands = intake.take(first, available);
         if (commands == null) {
-            ledgerBusy(false);
-            return log.doDeferredWork() + host.poll();
+            return 0;
         }
+        final long startNs = System.nanoTime();
         final long last = first + commands.count() - 1;
         log.append(commands, ledger.sequence(), ledger.digest(), ledger.bookDate());
         ledgerBusy(false);
@@ -53,11 +81,10 @@ final class SharedStage extends Stage {
         ledgerBusy(commands.count() >= LONG_ENTRY);
         ledger.apply(commands, memory.results(results, first, last));
         progress.publish(ledger, 0);
+        entryNs = System.nanoTime() - startNs;
         egress.answer(last);
         done.set(last);
-        final int work = commands.count() + log.doDeferredWork() + host.poll();
-        intake.awaitInterval();
-        return work;
+        return commands.count();
     }
 
     private void ledgerBusy(final boolean value) {

@@ -24,8 +24,13 @@ abstract class Stage {
     /** Does the pending work and returns its amount. Never waits for work. An exception stops the ring. */
     final int doWork() {
         final long first = done.get() + 1;
+        return doWork(first, available(first));
+    }
+
+    /** Last ring sequence that this stage may read; below {@code first} = there is none. */
+    final long available(final long first) {
         try {
-            return doWork(first, before.waitFor(first));
+            return before.waitFor(first);
         } catch (final AlertException | InterruptedException | TimeoutException e) {
             throw new IllegalStateException("a barrier with a PollingWaitStrategy neither waits nor is alerted", e);
         }

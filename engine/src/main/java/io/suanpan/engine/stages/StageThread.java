@@ -8,8 +8,8 @@ import org.agrona.concurrent.IdleStrategy;
  * Thread of a stage. Works until all commands have passed, or until a fault stops the ring. No other thread waits for
  * its work after that, such as reporting a fault.
  */
-final class StageThread {
-    private final Ring ring;
+class StageThread {
+    final Ring ring;
     private final Stage stage;
     private final IdleStrategy idle;
     private final Runnable onStart;
@@ -33,6 +33,11 @@ final class StageThread {
 
     boolean runs(final Stage candidate) {
         return stage == candidate;
+    }
+
+    /** Call it after commands were published. */
+    void onCommands() {
+        wake();
     }
 
     void wake() {
@@ -60,6 +65,15 @@ final class StageThread {
         awaited.countDown();
     }
 
+    int doWork() {
+        return stage.doWork();
+    }
+
+    /** Called after the last work. Returns whether another thread has met the first fault in this stage. */
+    boolean endWork() {
+        return false;
+    }
+
     private void run() {
         boolean tells = false;
         try {
@@ -68,6 +82,7 @@ final class StageThread {
         } catch (final Throwable cause) { // also an Error, because every batch needs an answer
             tells = ring.stop(cause);
         }
+        tells |= endWork();
         if (ring.fault() != null) {
             ring.giveUp(stage);
         }
@@ -80,7 +95,7 @@ final class StageThread {
 
     private void work() {
         while (ring.fault() == null) {
-            final int workCount = stage.doWork();
+            final int workCount = doWork();
             if (workCount == 0 && ring.isDrained(stage)) {
                 return;
             }

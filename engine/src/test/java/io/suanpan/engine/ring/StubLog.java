@@ -23,6 +23,7 @@ public final class StubLog implements CommandLog {
     private IntConsumer onSettle = call -> {};
     private Runnable onClose = () -> {};
     private Thread thread;
+    private boolean allowsGuests;
     private int appends;
     private int commits;
     private int settles;
@@ -125,6 +126,16 @@ public final class StubLog implements CommandLog {
      *
      * @return calls
      */
+    public StubLog allowingGuests() {
+        allowsGuests = true;
+        return this;
+    }
+
+    @Override
+    public boolean allowsGuests() {
+        return allowsGuests;
+    }
+
     public int closes() {
         return closes.get();
     }
@@ -197,7 +208,7 @@ public final class StubLog implements CommandLog {
     }
 
     private void requireOrder() {
-        if (thread == null) {
+        if (thread == null || allowsGuests) {
             thread = Thread.currentThread();
         }
         if (thread != Thread.currentThread() || closes() != 0) {

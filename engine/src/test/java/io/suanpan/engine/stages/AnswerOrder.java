@@ -3,22 +3,24 @@ package io.suanpan.engine.stages;
 import java.util.function.LongSupplier;
 
 /**
- * Checks the order of a ring's answers: they come on one thread, in the order of the journal, and none before its entry
- * is durable.
+ * Checks the order of a ring's answers: they come on one thread unless there are guests, in the order of the journal, and none before its
+ * entry is durable.
  */
 public final class AnswerOrder {
     private final LongSupplier committed;
+    private final boolean hasGuests;
     private Thread thread;
     private long last;
     private volatile String wrong;
 
-    AnswerOrder(final long lastSequence, final LongSupplier committed) {
+    AnswerOrder(final long lastSequence, final LongSupplier committed, final boolean hasGuests) {
+        this.hasGuests = hasGuests;
         this.last = lastSequence;
         this.committed = committed;
     }
 
     public void answered(final long firstSequence, final int count) {
-        if (thread == null) {
+        if (thread == null || hasGuests) {
             thread = Thread.currentThread();
         }
         if (thread != Thread.currentThread()) {

@@ -113,7 +113,7 @@ public final class RingRig implements AutoCloseable {
         final Ticket ticket = new Ticket(1, 2, null);
         ticket.submitted(ring.submit(Batches.accounts(2), ticket));
         answered(ticket);
-        order = new AnswerOrder(2, log::committed);
+        order = new AnswerOrder(2, log::committed, log.allowsGuests());
         return this;
     }
 

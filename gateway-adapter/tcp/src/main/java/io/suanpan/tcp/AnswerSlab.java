@@ -15,25 +15,48 @@ final class AnswerSlab {
 
     final UnsafeBuffer memory;
     private final ByteBuf buffer;
+    /** Whether {@link LoopBuffers} keeps it. */
+    private boolean isKept = true;
+    private int limit;
     private int used;
     /** Reserved places, and one more until {@link #close}. */
-    private int users = 1;
+    private int users;
 
-    /**
-     * Allocates a slab.
-     *
-     * @param first size of the first answer
-     * @param more  expected size of the answers after it
-     */
-    AnswerSlab(final ByteBufAllocator allocator, final int first, final int more) {
-        final int bytes = Math.max(first, Math.min(SHARED_BYTES, first + more));
-        buffer = allocator.directBuffer(bytes, bytes);
-        final ByteBuffer view = buffer.internalNioBuffer(0, bytes);
-        memory = new UnsafeBuffer(view, view.position(), bytes);
+    /** Creates a slab that is not open. The caller keeps its reference to the buffer. */
+    AnswerSlab(final ByteBuf buffer) {
+        this.buffer = buffer;
+        final ByteBuffer view = buffer.internalNioBuffer(0, buffer.capacity());
+        memory = new UnsafeBuffer(view, view.position(), buffer.capacity());
+    }
+
+    /** Size of a slab for a first answer, and for the answers that probably follow. */
+    static int bytes(final int first, final int more) {
+        return Math.max(first, Math.min(SHARED_BYTES, first + more));
+    }
+
+    /** Allocates an open slab for one use. */
+    static AnswerSlab allocate(final ByteBufAllocator allocator, final int bytes) {
+        final AnswerSlab slab = new AnswerSlab(allocator.directBuffer(bytes, bytes)).open(bytes);
+        slab.isKept = false;
+        slab.buffer.release();
+        return slab;
+    }
+
+    /** Whether no answer is in it, and none is on its way to the socket. */
+    boolean isFree() {
+        return buffer.refCnt() == 1;
+    }
+
+    AnswerSlab open(final int bytes) {
+        buffer.retain();
+        limit = bytes;
+        used = 0;
+        users = 1;
+        return this;
     }
 
     boolean hasRoom(final int bytes) {
-        return used + bytes <= memory.capacity();
+        return used + bytes <= limit;
     }
 
     /** Reserves the place of an answer, and returns its offset. The caller must {@link #release} it. */
@@ -43,9 +66,9 @@ final class AnswerSlab {
         return used - bytes;
     }
 
-    /** Finished answers, in a buffer that the caller must write or release. */
+    /** Finished answers, in a buffer that the caller must write or release. It is no slice if no other write uses the buffer. */
     ByteBuf slice(final int offset, final int bytes) {
-        return buffer.slice(offset, bytes).retain();
+        return (isKept && buffer.refCnt() == 2 ? buffer.setIndex(offset, offset + bytes) : buffer.slice(offset, bytes)).retain();
     }
 
     /** Gives up one place. */
@@ -58,6 +81,6 @@ final class AnswerSlab {
     /** Reserves no more places. Returns the number of bytes that stay unused. */
     int close() {
         release();
-        return memory.capacity() - used;
+        return limit - used;
     }
 }

@@ -3,6 +3,7 @@ package io.suanpan.tcp;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.suanpan.access.AccessKey;
@@ -26,7 +27,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     /** Time for a client to read why its connection ends. */
     private static final long LAST_WORDS_MS = 1_000;
     /** Most bytes that one read can add behind a request. */
-    private static final int CHUNK = 65_536;
+    private static final int CHUNK = LoopBuffers.INPUT_BYTES;
     /** The only request in HTTP that gets an answer in HTTP. Released programs recognise this port by their failing GET. */
     private static final String PORTS_QUESTION = "OPTIONS ";
 
@@ -41,6 +42,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private final ReadyReplies ready = new ReadyReplies();
     private final Runnable writeReady = this::writeReady;
     private ChannelHandlerContext context;
+    private LoopStage stage;
+    /** Null = the connection is encrypted. */
+    private LoopBuffers buffers;
+    /** Room in the channel while no bytes wait for the socket. */
+    private long roomWhenWritten;
     private State state = State.GREETING;
     /** Key of the client; null = it has not greeted yet. */
     private volatile AccessKey key;
@@ -67,6 +73,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(final ChannelHandlerContext ctx) {
         context = ctx;
+        stage = service.stage(ctx.executor());
+        buffers = service.buffers();
+        roomWhenWritten = ctx.channel().bytesBeforeUnwritable();
         owesInputSinceNs = now();
         service.connections.add(this);
         if (service.isStopping || service.connections.size() > service.context.connections()) {
@@ -187,6 +196,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         }
         expected = 0;
         owesInputSinceNs = 0;
+        stage.onRequest();
         requests.run(key, received, taken);
         return true;
     }
@@ -244,13 +254,19 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         if (rest > 0 && owesInputSinceNs == 0 && !isPaused) {
             owesInputSinceNs = now();
         }
-        if (rest > 0 && received.readerIndex() == 0 && received.capacity() >= expected) {
+        if (rest > 0 && received.readerIndex() == 0 && received.capacity() >= expected && (buffers == null || !buffers.isInput(received))) {
             return;
         }
         final ByteBuf kept = rest == 0 ? null : context.alloc()
             .directBuffer(Math.max(rest, expected + Math.min(expected, CHUNK))).writeBytes(received);
         received.release();
         received = kept;
+    }
+
+    /** Opens a slab for answers. */
+    AnswerSlab slab(final int bytes) {
+        final AnswerSlab kept = buffers == null ? null : buffers.slab(bytes);
+        return kept != null ? kept : AnswerSlab.allocate(context.alloc(), bytes);
     }
 
     /** Any thread. */
@@ -262,7 +278,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     void answer(final Reply reply) {
         if (ready.add(reply)) {
             try {
-                context.executor().execute(writeReady);
+                if (context.executor().inEventLoop()) {
+                    stage.write(writeReady);
+                } else {
+                    context.executor().execute(writeReady);
+                }
             } catch (final RejectedExecutionException e) {
                 LOG.warn("Answers came after the TCP server had stopped");
             }
@@ -280,7 +300,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         admission.leave(commands);
         while (reply != null) {
             final Reply following = reply.gather();
-            write(reply);
+            if (following == null && unwritten == 0 && buffers != null) {
+                writeAtOnce(reply);
+            } else {
+                write(reply);
+            }
             reply = following;
         }
         flush();
@@ -289,6 +313,17 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private void write(final Reply reply) {
         unwritten++;
         context.write(reply.take()).addListener(reply);
+    }
+
+    /** The socket nearly always takes a lone answer at once. Only otherwise it needs a promise, which is garbage. */
+    private void writeAtOnce(final Reply reply) {
+        unwritten++;
+        context.writeAndFlush(reply.take(), context.voidPromise());
+        if (context.channel().bytesBeforeUnwritable() == roomWhenWritten) {
+            onWritten(reply);
+        } else {
+            context.write(Unpooled.EMPTY_BUFFER).addListener(reply);
+        }
     }
 
     private void flush() {

@@ -57,7 +57,7 @@ final class OpenRequests {
         final int answerBytes = Wire.answerBytes(results, 0);
         if (slab == null || !slab.hasRoom(answerBytes)) {
             onEndOfInput();
-            slab = new AnswerSlab(connection.allocator(), answerBytes, unread + unread / 2); // results are larger than commands
+            slab = connection.slab(AnswerSlab.bytes(answerBytes, unread + unread / 2)); // results are larger than commands
         }
         last = reply;
         return reply.reserve(slab, answerBytes);

@@ -16,6 +16,10 @@ final class Polling {
     /** Lets each event loop ask its own instance. */
     static final SelectStrategy STRATEGY = (selectNow, hasTasks) -> ofLoop().select(selectNow, hasTasks);
 
+    /** For loops with cores of their own. */
+    static final SelectStrategy SPINNING = (selectNow, hasTasks) -> ofLoop().spin(selectNow, hasTasks);
+    static final long SPIN_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private static final FastThreadLocal<Polling> OF_LOOP = new FastThreadLocal<>() {
         @Override
         protected Polling initialValue() {
@@ -49,6 +53,11 @@ final class Polling {
         }
         Thread.yield();
         return selectNow.get();
+    }
+
+    /** As {@link #select}, but polls whenever it has or has just had a request. */
+    int spin(final IntSupplier selectNow, final boolean hasTasks) throws Exception {
+        return hasTasks || requests > 0 || clock.nanoTime() - sinceNs < SPIN_NS ? selectNow.get() : SelectStrategy.SELECT;
     }
 
     void onRequest() {

@@ -6,9 +6,12 @@ import io.suanpan.access.Keys;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.host.CommandSource;
+import io.suanpan.engine.host.StageGuest;
 import io.suanpan.engine.metrics.Durations;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** Parts of the server that all connections share. */
@@ -30,6 +33,14 @@ final class Service {
         }
     };
 
+    private final FastThreadLocal<LoopStage> stages = new FastThreadLocal<>();
+    private final FastThreadLocal<LoopBuffers> buffers = new FastThreadLocal<>() {
+        @Override
+        protected LoopBuffers initialValue() {
+            return new LoopBuffers();
+        }
+    };
+
     Service(final TcpContext context, final Node node, final ScheduledExecutorService timer) {
         this.context = context;
         this.node = node;
@@ -41,5 +52,19 @@ final class Service {
     /** Empty batch of the calling event loop. */
     CommandBatch batch() {
         return batches.get().clear();
+    }
+
+    /** Stage of an event loop, which must be the calling thread. */
+    LoopStage stage(final Executor loop) {
+        if (!stages.isSet()) {
+            final CommandSource source = node.host().source();
+            stages.set(new LoopStage(source == null ? StageGuest.NEVER : source.guest(), loop));
+        }
+        return stages.get();
+    }
+
+    /** Buffers of the calling event loop; null = the port is encrypted. Encryption keeps buffers, and writes into them. */
+    LoopBuffers buffers() {
+        return context.tls() == null ? buffers.get() : null;
     }
 }

@@ -43,7 +43,7 @@ public final class TcpContext extends PortContext<TcpContext> {
         return httpPort.getAsInt();
     }
 
-    /** Sets whether the threads never sleep. Each needs a core then. */
+    /** Sets whether a thread spins while it has requests, and for some milliseconds after the last. Each needs a core then. */
     public TcpContext spins(final boolean value) {
         spins = value;
         return this;

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SelectStrategy;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
@@ -40,7 +39,6 @@ public final class TcpDoor implements AutoCloseable {
     private static final int KEEP_COUNT = 3;
     /** Unwritten bytes at which a connection is not read until the client has taken most of them. */
     private static final WriteBufferWaterMark UNWRITTEN = new WriteBufferWaterMark(1 << 19, 1 << 21);
-    private static final SelectStrategy SPINNING = (selectNow, hasTasks) -> selectNow.get();
 
     private final TcpContext context;
     private final Service service;
@@ -52,7 +50,7 @@ public final class TcpDoor implements AutoCloseable {
     public TcpDoor(final TcpContext context, final Node node) {
         this.context = context.conclude();
         this.loops = new MultiThreadIoEventLoopGroup(this.context.threads(), new DefaultThreadFactory("suanpan-tcp", true),
-            NioIoHandler.newFactory(SelectorProvider.provider(), () -> this.context.spins() ? SPINNING : Polling.STRATEGY));
+            NioIoHandler.newFactory(SelectorProvider.provider(), () -> this.context.spins() ? Polling.SPINNING : Polling.STRATEGY));
         this.service = new Service(this.context, node, loops);
     }
 
@@ -73,6 +71,9 @@ public final class TcpDoor implements AutoCloseable {
                 @Override
                 protected void initChannel(final SocketChannel channel) {
                     Encryption.add(channel, context);
+                    if (service.buffers() != null) {
+                        channel.config().setRecvByteBufAllocator(service.buffers());
+                    }
                     channel.pipeline().addLast(new ClientHandler(service));
                 }
             })

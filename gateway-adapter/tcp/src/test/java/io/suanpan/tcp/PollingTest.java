@@ -58,6 +58,17 @@ class PollingTest {
     }
 
     @Test
+    void shouldSpinOnItsOwnCoreOnlyWhileItHasAClient() throws Exception {
+        polling.onRequest();
+        nowNs += Polling.SPIN_NS;
+        assertEquals(READY, polling.spin(() -> READY, false));
+        polling.onAnswer();
+        assertEquals(READY, polling.spin(() -> READY, false));
+        nowNs += Polling.SPIN_NS;
+        assertEquals(SelectStrategy.SELECT, polling.spin(() -> READY, false));
+    }
+
+    @Test
     void shouldSleepBetweenRareRequests() {
         for (int i = 0; i < 3; i++) {
             pollsAfterRequest(LONG);

@@ -34,14 +34,21 @@ final class ScratchLoad {
     private static final int STEPS = 16;
     private static final int MOST_CALLERS = 256;
     private static final int HTTP_CALLS = 4;
+    private static final int SINGLE_CALLS = 16;
+    private static final int BURST = 8;
+    /** One call of so many is a retry, one a refund, and one a decline. */
+    private static final int KINDS = 32;
 
     private final ScratchNode node;
     private final BooleanSupplier isToEnd;
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<CompletableFuture<?>> open = new ArrayList<>();
 
+    private final Earlier[] earlier = new Earlier[4_096];
     private long accounts;
     private long numbers;
+
+    private record Earlier(String number, String scope, OrderCommand payment) {}
 
     ScratchLoad(final ScratchNode node, final BooleanSupplier isToEnd) {
         this.node = node;
@@ -54,6 +61,9 @@ final class ScratchLoad {
             openAccounts(client);
             for (int step = 0; step < STEPS && !isToEnd.getAsBoolean(); step++) {
                 sendBatch(client, step == 0 ? 1_000 : 1 + random.nextInt(50));
+                for (int batch = 0; batch < BURST && step == 1; batch++) { // more than the port reads at once
+                    sendBatch(client, 1_000);
+                }
                 for (int callers = random.nextInt(MOST_CALLERS); callers > 0; callers--) {
                     open.add(client.submit(order(number())).thenAccept(ScratchLoad::require));
                 }
@@ -61,7 +71,9 @@ final class ScratchLoad {
                 sendHttp(http);
                 open.forEach(CompletableFuture::join);
                 open.clear();
-                require(client.execute(order(number())));
+                for (int call = 0; call < SINGLE_CALLS; call++) {
+                    client.execute(call());
+                }
                 require(client.execute(order(number())));
             }
         }
@@ -85,9 +97,36 @@ final class ScratchLoad {
     private void sendBatch(final SuanpanClient client, final int orders) {
         final Batch batch = new Batch();
         for (int i = 0; i < orders; i++) {
-            batch.add(order(number()));
+            batch.add(call());
         }
         open.add(client.submit(batch));
+    }
+
+    /** Mostly a new order. Otherwise a decline, or the retry or refund of an earlier order, which may have left the memory. */
+    private OrderCommand call() {
+        final int place = random.nextInt(earlier.length);
+        final Earlier old = earlier[place];
+        final int kind = random.nextInt(KINDS);
+        if (kind < 2 && old != null) {
+            return kind == 0 ? old.payment : OrderCommand.refund(old.number, number()).scope(old.scope);
+        }
+        if (kind == 2) {
+            return OrderCommand.pay(number(), wallet(), CHANNEL, 2 * FUNDS).rule(RULE).scope(scope());
+        }
+        final String number = number();
+        if (kind % 4 == 0) {
+            return order(number);
+        }
+        final String scope = scope();
+        final OrderCommand payment = OrderCommand.pay(number, wallet(), wallet(), amount()).rule(RULE).scope(scope);
+        if (old == null || random.nextInt(KINDS) == 0) {
+            earlier[place] = new Earlier(number, scope, payment);
+        }
+        return payment;
+    }
+
+    private String scope() {
+        return "shop-" + random.nextInt(1 << random.nextInt(20));
     }
 
     /** The life of two orders, a decline, and the commands with ids. */
