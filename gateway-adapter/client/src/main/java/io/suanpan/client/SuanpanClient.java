@@ -44,15 +44,17 @@ public final class SuanpanClient implements AutoCloseable {
     private final long patienceNs;
     /** Least sequence of local reads; -1 = reads are not local. */
     private final long minSequence;
+    private final Executor callbacks;
 
     SuanpanClient(final Dispatcher dispatcher) {
-        this(dispatcher, DEADLINE.toNanos(), -1);
+        this(dispatcher, DEADLINE.toNanos(), -1, ForkJoinPool.commonPool());
     }
 
-    private SuanpanClient(final Dispatcher dispatcher, final long patienceNs, final long minSequence) {
+    private SuanpanClient(final Dispatcher dispatcher, final long patienceNs, final long minSequence, final Executor callbacks) {
         this.dispatcher = dispatcher;
         this.patienceNs = patienceNs;
         this.minSequence = minSequence;
+        this.callbacks = callbacks;
     }
 
     /**
@@ -78,7 +80,7 @@ public final class SuanpanClient implements AutoCloseable {
      * outcomes that are unknown rarer, and costs nothing while the node answers.
      */
     public SuanpanClient within(final Duration deadline) {
-        return new SuanpanClient(dispatcher, deadline.toNanos(), minSequence);
+        return new SuanpanClient(dispatcher, deadline.toNanos(), minSequence, callbacks);
     }
 
     /**
@@ -88,7 +90,15 @@ public final class SuanpanClient implements AutoCloseable {
      * @param minSequence {@link Outcome#sequence()} of another client's payment that the answers must include; 0 = none
      */
     public SuanpanClient local(final long minSequence) {
-        return new SuanpanClient(dispatcher, patienceNs, Layout.inRange("min_sequence", minSequence, 0, Long.MAX_VALUE));
+        return new SuanpanClient(dispatcher, patienceNs, Layout.inRange("min_sequence", minSequence, 0, Long.MAX_VALUE), callbacks);
+    }
+
+    /**
+     * Returns the same client, whose futures complete on the thread that has read the answer. That saves waking a thread of the common
+     * pool. A callback must then be short, and must never wait, also not in {@link #execute}: no other answer is read meanwhile.
+     */
+    public SuanpanClient directCallbacks() {
+        return new SuanpanClient(dispatcher, patienceNs, minSequence, Runnable::run);
     }
 
     /**
@@ -123,7 +133,7 @@ public final class SuanpanClient implements AutoCloseable {
      * @return completes on the common pool, with the answer or with an exception of {@link #execute}
      */
     public <T> CompletableFuture<T> submit(final Request<T> request) {
-        return send(request, ForkJoinPool.commonPool());
+        return send(request, callbacks);
     }
 
     private <T> CompletableFuture<T> send(final Request<T> request, final Executor executor) {

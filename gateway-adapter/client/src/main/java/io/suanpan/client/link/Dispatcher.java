@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class Dispatcher implements Runnable {
     private final Selector selector;
     private final ReadingTurn turn = new ReadingTurn();
     private final SharedWrites writes = new SharedWrites();
+    private final Connection.Receiver receiver = this::onAnswer;
     private volatile boolean isClosed;
     private volatile long sequence;
     /** Why no call is sent any more; null = the books are those that the client knows. */
@@ -43,6 +45,8 @@ public final class Dispatcher implements Runnable {
     private final BooksGuard books = new BooksGuard();
     private long openBytes;
     private long lastNumber;
+    /** Whether the last call since the last tick was not awaited. The client's thread then keeps the turn, and need not be woken. */
+    private boolean expectsFutures;
     /** Connection that takes requests; null = there is none. */
     private Connection ready;
 
@@ -102,6 +106,7 @@ public final class Dispatcher implements Runnable {
                 throw new IllegalStateException("the client is closed");
             }
             isAlone = open.isEmpty();
+            expectsFutures = !call.isAwaited();
             to = openBytes > MAX_OPEN_BYTES ? null : ready;
             if (openBytes <= MAX_OPEN_BYTES && stopReason == null) {
                 call.number = ++lastNumber;
@@ -184,22 +189,27 @@ public final class Dispatcher implements Runnable {
     }
 
     private void select() throws IOException {
-        selector.select(TICK_MS);
-        selector.selectedKeys().clear();
+        selector.select(TICK_MS); // the selected key stays in its set, because adding it again would allocate
     }
 
     private boolean needsReader() {
         synchronized (open) {
-            return !open.isEmpty() || (ready == null && stopReason == null) || books.isAsking() || isClosed;
+            return !open.isEmpty() || expectsFutures || (ready == null && stopReason == null) || books.isAsking() || isClosed;
         }
     }
 
     /** Gives the turn up before it tells the callers their answers, so that a lone one can take it for its next call. */
     private void passTurn() {
-        final List<Runnable> due = answered;
-        answered = new ArrayList<>();
+        final Runnable lone = answered.size() == 1 ? answered.remove(0) : null;
+        final List<Runnable> due = answered.isEmpty() ? Collections.emptyList() : answered;
+        if (!due.isEmpty()) {
+            answered = new ArrayList<>();
+        }
         synchronized (open) {
             turn.pass(needsReader());
+        }
+        if (lone != null) {
+            lone.run();
         }
         due.forEach(Runnable::run);
     }
@@ -207,7 +217,7 @@ public final class Dispatcher implements Runnable {
     private void receive() {
         try {
             if (connection != null) {
-                connection.proceed(this::onAnswer);
+                connection.proceed(receiver);
                 sendAllIfReady();
             }
         } catch (final IOException | RuntimeException e) {
@@ -327,6 +337,7 @@ public final class Dispatcher implements Runnable {
         final Connection to;
         synchronized (open) {
             to = ready;
+            expectsFutures = false;
             for (final Iterator<Call<?>> calls = open.values().iterator(); calls.hasNext();) {
                 final Call<?> call = calls.next();
                 call.noticedNs = call.noticedNs == 0 ? now : call.noticedNs;

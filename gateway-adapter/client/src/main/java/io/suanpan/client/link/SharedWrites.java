@@ -12,6 +12,10 @@ final class SharedWrites {
     private static final int MOST_YIELDS = 12;
     private static final long SHORT_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
+    /** A caller that does not wait, and sends again within this time, probably has more calls. */
+    private static final long BURST_NS = TimeUnit.MICROSECONDS.toNanos(10);
+
+    private volatile long lastFutureNs;
     private volatile boolean areAnswersQuick;
 
     /**
@@ -21,7 +25,8 @@ final class SharedWrites {
      * @param isAlone whether no other call is open
      */
     void write(final Call<?> call, final Connection to, final long place, final boolean isAlone) {
-        if (isAlone) {
+        final boolean isBurst = !call.isAwaited() && call.sentNs - lastFutureNs < BURST_NS;
+        if (isAlone || !(call.isAwaited() || isBurst)) {
             to.flush();
         } else if (call.isAwaited()) {
             final long startNs = System.nanoTime();
@@ -34,6 +39,9 @@ final class SharedWrites {
             stayAwake(call, startNs);
         } else {
             to.flushSoon(); // this caller may add more
+        }
+        if (!call.isAwaited()) {
+            lastFutureNs = System.nanoTime();
         }
     }
 
