@@ -268,6 +268,10 @@ final class BenchOptions {
         return shared;
     }
 
+    boolean hasTail() {
+        return !orders.lanes.isEmpty();
+    }
+
     boolean isEmbedded() {
         return orders.embedded;
     }

@@ -17,6 +17,7 @@ import io.suanpan.benchmarks.remote.Postgres;
 import io.suanpan.benchmarks.remote.Redis;
 import io.suanpan.benchmarks.remote.SettleRun;
 import io.suanpan.benchmarks.remote.SqlRun;
+import io.suanpan.benchmarks.remote.TailLanes;
 import io.suanpan.benchmarks.remote.TcpEcho;
 import io.suanpan.benchmarks.report.Comparison;
 import io.suanpan.benchmarks.report.Gains;
@@ -37,6 +38,7 @@ import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.SearchGoal;
 import io.suanpan.benchmarks.run.SnapshotBench;
+import io.suanpan.benchmarks.run.TailRun;
 import io.suanpan.benchmarks.run.Target;
 import io.suanpan.benchmarks.statement.StatementRun;
 import io.suanpan.benchmarks.suite.ChildRuns;
@@ -209,13 +211,22 @@ public final class BenchVerb extends Verb {
     private List<Report> repeat(final Map<String, List<String>> runs) throws IOException, InterruptedException {
         final Map<String, List<String>> commands = new LinkedHashMap<>();
         runs.forEach((name, words) -> commands.putAll(ChildRuns.commands(!options.hasOrders() ? JavaCommand.of()
-            : report.latency && !words.contains("--embedded") ? JavaCommand.ofLoad() : JavaCommand.shipped(), Map.of(name, words))));
+            : (report.latency || options.hasTail()) && !words.contains("--embedded") ? JavaCommand.ofLoad() : JavaCommand.shipped(),
+            Map.of(name, words))));
         return ChildRuns.repeat(commands, report.repeat(), err());
+    }
+
+    /** The garbage of a load would pause this JVM, and count as the server's latency. */
+    private boolean needsJvmOfLoad() {
+        return options.hasTail() && !options.isEmbedded() && !JavaCommand.isOfLoad();
     }
 
     private int runOnce() throws IOException, InterruptedException {
         final ProgressLine progress = new ProgressLine(err(), Terminal.of(spec).errInteractive());
-        final Report result = report.repeat() == 1 ? run(progress).put("version", BuildInfo.load().version())
+        if (options.hasTail()) {
+            report.onceByDefault();
+        }
+        final Report result = report.repeat() == 1 && !needsJvmOfLoad() ? run(progress).put("version", BuildInfo.load().version())
             : repeat(Map.of("run", ReportOptions.arguments(spec))).get(0);
         progress.clear();
 
@@ -271,6 +282,9 @@ public final class BenchVerb extends Verb {
         }
         if (options.hasOrders()) {
             final RunSettings run = options.settings(directory, cluster.members);
+            if (!run.orders().lanes().isEmpty()) {
+                return runTail(run, progress);
+            }
             final OrderTarget target = run.isRival() ? openRival(directory)
                 : options.isEmbedded() ? new EmbeddedOrders(run) : OrderNodes.start(run, cluster.patience);
             return new OrderRun(run, progress).run(target, (same, logs) -> same.members() > 0 ? new EchoCluster(same) : new TcpEcho(same));
@@ -284,6 +298,16 @@ public final class BenchVerb extends Verb {
         }
         return snapshots.snapshots && settings.via() == null ? new SnapshotBench(settings, snapshots.context(), progress).run()
             : BenchRun.run(settings, this::open, LogSource::journal, progress);
+    }
+
+    private Report runTail(final RunSettings settings, final Progress progress) throws IOException, InterruptedException {
+        BenchOptions.require(!settings.isRival() && settings.shape().isClosed() && settings.search() == null, "--tail",
+            "names its servers and takes --rates; remove --engine, --rate, --payments and search");
+        try (TailLanes lanes = new TailLanes(settings)) {
+            final TailRun run = new TailRun(settings, progress);
+            lanes.open(run, options.isEmbedded(), (same, logs) -> new EchoCluster(same));
+            return run.run(lanes);
+        }
     }
 
     private Target open(final RunSettings settings, final LogSource logs) throws IOException {

@@ -15,6 +15,8 @@ import picocli.CommandLine.Option;
 
 /** Options that only the scenario {@code orders} has, for {@code @Mixin}. */
 final class OrderOptions {
+    private static final int TAIL_RATE = 20_000;
+
     @Option(names = "--fees", paramLabel = "rule|legs", hidden = true,
         description = "Who calculates the fees: rule (default): the ledger; legs: the client, which sends each leg. Builds without fee "
             + "rules need legs.")
@@ -37,6 +39,12 @@ final class OrderOptions {
         description = "Also measures the latency at these rates, with 1 and 64 callers, and in the first 5 s after a restart. Each load "
             + "lasts a quarter of --seconds. Rates near the highest or above it are left out.")
     private List<Integer> rates = new ArrayList<>();
+
+    @Option(names = "--tail", paramLabel = "LANE", split = ",", hidden = true,
+        description = "Measures only the latency of single orders at the --rates (default 20000). The lanes take turns, for --seconds "
+            + "each: echo, socket, client, direct (the client with directCallbacks), http, redis, postgresql, and other: a socket to a "
+            + "node of --program. With --embedded: execute, spin. Also names the causes of the first node's slowest calls.")
+    List<String> lanes = new ArrayList<>();
 
     @Option(names = "--embedded", hidden = true, description = "Measures a node in this process, without ports.")
     boolean embedded;
@@ -69,7 +77,7 @@ final class OrderOptions {
     void checkUnused() {
         require(!feed && kafka == null, "--feed and --kafka", "need --scenario orders");
         require(!turns, "--turns", "needs --scenario orders");
-        require(rates.isEmpty() && !embedded, "--rates and --embedded", "need --scenario orders");
+        require(rates.isEmpty() && lanes.isEmpty() && !embedded, "--rates, --tail and --embedded", "need --scenario orders");
         require(preload == 0 && !echo && Stream.of(fees, call, durability, config, program).allMatch(Objects::isNull),
             "--fees, --call, --preload, --cluster-durability, --echo, --config and --program", "need --scenario orders");
     }
@@ -83,7 +91,7 @@ final class OrderOptions {
         final boolean canOrder = byRule && ids == IdKind.NUMBERS;
         require(call == null || call.equals("pay") || (call.equals("pay_order") && canOrder), "--call",
             "must be pay or pay_order; pay_order needs order numbers and --fees rule");
-        final boolean isOrderCall = call == null ? canOrder && program == null : call.equals("pay_order");
+        final boolean isOrderCall = call == null ? canOrder && (program == null || !lanes.isEmpty()) : call.equals("pay_order");
         require(preload >= 0, "--preload", "must be 0 or more");
         require(durability == null || durability.matches("cluster(\\+disk)?"), "--cluster-durability", "must be cluster or cluster+disk");
         require(members > 0 || (durability == null && (!echo || !rates.isEmpty())), "--cluster-durability and --echo",
@@ -95,8 +103,12 @@ final class OrderOptions {
         require(!feed || members == 0, "--feed", "measures a standalone node; remove --members");
         require(!turns || !(echo || feed), "--turns", "is not possible with --echo or --feed");
         require(kafka == null || (feed && kafka.matches("[\\w.-]+:\\d{1,5}")), "--kafka", "must be HOST:PORT, and needs --feed");
+        final String known = embedded ? "execute|spin" : "echo|socket|client|direct|http|other" + (members == 0 ? "|redis|postgresql" : "");
+        require(lanes.stream().allMatch(lane -> lane.matches(known)), "--tail", "must be some of " + known.replace("|", ", ") + " here");
+        require(lanes.isEmpty() || (isOrderCall && !echo && !turns && !feed && lanes.contains("other") == (program != null)), "--tail",
+            "sends pay_order; remove --call, --ids, --fees, --echo, --turns and --feed. The lane other and --program need each other");
         return new OrderSettings(legs, byRule, isOrderCall, preload, durability == null ? "cluster+disk" : durability, echo,
-            rates.stream().sorted().distinct().toList(),
-            program == null ? null : ReportOptions.launcher("--program", program), config, feed, kafka);
+            rates.isEmpty() && !lanes.isEmpty() ? List.of(TAIL_RATE) : rates.stream().sorted().distinct().toList(),
+            program == null ? null : ReportOptions.launcher("--program", program), config, feed, kafka, List.copyOf(lanes));
     }
 }

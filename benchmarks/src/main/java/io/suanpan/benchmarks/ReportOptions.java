@@ -35,7 +35,8 @@ final class ReportOptions {
 
     @Option(names = "--latency", hidden = true,
         description = "With --scenario orders: measures latency against rate: embedded, over TCP and in a cluster, beside bare echoes, "
-            + "Redis and PostgreSQL. --seconds is 40; about 25 minutes. With --data in /dev/shm, the files are in memory.")
+            + "Redis and PostgreSQL. Then the same take turns, see --tail. About 55 minutes; --only chooses runs. With "
+            + "--data in /dev/shm, the files are in memory.")
     boolean latency;
 
     @Option(names = "--against", paramLabel = "LAUNCHER", hidden = true,

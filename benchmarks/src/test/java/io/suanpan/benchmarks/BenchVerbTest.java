@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag(Campaign.LONG)
 class BenchVerbTest {
@@ -92,6 +93,8 @@ class BenchVerbTest {
         "bench --scenario orders --rates 5 --rate 5        | --rates: needs the highest rate",
         "bench --scenario orders --embedded --members 3    | --embedded: sends pay_order to this build",
         "bench --scenario orders --call transfer           | --call: must be pay or pay_order",
+        "bench --scenario orders --tail execute            | --tail: must be some of echo, socket",
+        "bench --scenario orders --tail other              | The lane other and --program need each other",
         "bench --turns                                     | --turns: needs --scenario orders",
         "bench --scenario orders --turns --ids uuidv7      | --turns: compares the highest rates",
         "bench --scenario orders --turns --suite           | --turns: is a single run",
@@ -307,6 +310,18 @@ class BenchVerbTest {
                 assertTrue(run.parts("checks").stream().anyMatch(check -> check.text("name").contains("replay")), run::name);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo,socket,client,direct,http", "execute,spin --embedded"})
+    void shouldMeasureLanesInTurns(final String lanes) throws IOException {
+        assertEquals(0, run(SHORT + "--scenario orders --rates 200 --format json --tail " + lanes + " --data " + directory.resolve("data")),
+            () -> out + "\n" + err);
+        final Report report = Report.read("run", out.toString());
+        for (final String lane : lanes.replaceFirst(" .*", "").split(",", -1)) {
+            assertTrue(report.number(lane + "_at_200_p50_us") > 0, out::toString);
+        }
+        assertEquals(lanes.contains("socket"), !report.numbers("causes_in_percent_at_200").isEmpty(), out::toString);
     }
 
     @Test

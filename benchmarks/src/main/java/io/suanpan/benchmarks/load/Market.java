@@ -5,7 +5,7 @@ package io.suanpan.benchmarks.load;
  * (a tenth of all accounts), customers, and customers without money (a hundredth). One merchant in a hundred is
  * popular; together these merchants receive half of all payments. Owned by one driver thread; allocates nothing.
  */
-final class Market {
+public final class Market {
     /** Account that earns a fee from every payment. */
     static final int PLATFORM = 1;
     /** Account that pays subsidies to the merchants. */
@@ -25,7 +25,7 @@ final class Market {
     private final int penniless;
     private final SplitMix random;
 
-    Market(final int accounts, final SplitMix random) {
+    public Market(final int accounts, final SplitMix random) {
         this.merchants = Math.max(1, accounts / ACCOUNTS_A_MERCHANT);
         this.popular = Math.max(1, merchants / MERCHANTS_A_POPULAR_ONE);
         this.penniless = penniless(accounts);
@@ -43,11 +43,11 @@ final class Market {
         return Math.max(1, accounts / ACCOUNTS_A_PENNILESS_ONE);
     }
 
-    int merchant() {
+    public int merchant() {
         return FIRST_MERCHANT + random.below(random.happens(HALF) ? popular : merchants);
     }
 
-    int customer() {
+    public int customer() {
         return firstCustomer + random.below(customers);
     }
 

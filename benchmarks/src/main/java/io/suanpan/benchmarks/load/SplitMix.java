@@ -3,12 +3,12 @@ package io.suanpan.benchmarks.load;
 /**
  * SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators, 2014). Owned by one thread; allocates nothing.
  */
-final class SplitMix {
+public final class SplitMix {
     private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
     private long state;
 
-    SplitMix(final long seed) {
+    public SplitMix(final long seed) {
         this.state = mix(seed);
     }
 
@@ -32,7 +32,7 @@ final class SplitMix {
         return (mix(seed + n * GAMMA) >>> 11) * 0x1p-53;
     }
 
-    static long mix(final long value) {
+    public static long mix(final long value) {
         long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
         z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
         return z ^ (z >>> 31);

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** CPU time of each thread of a node at one moment, as Linux counts it. Immutable. */
@@ -48,6 +49,11 @@ public final class ThreadTimes {
     /** CPU time of the JIT compiler of a process. */
     public static long compilerNs(final ProcessHandle process) {
         return new ThreadTimes(process).total().getOrDefault("compiler", 0L);
+    }
+
+    /** Stage of each thread, by its directory in {@code /proc}. */
+    public Map<Path, String> stages() {
+        return threads.keySet().stream().collect(Collectors.toMap(task -> task, task -> stage(threads.get(task).name)));
     }
 
     /** Nanoseconds of each stage since its threads began. */

@@ -131,6 +131,11 @@ final class NodeProcess implements AutoCloseable {
         return (tls == null ? client : client.tls(tls.trust())).connect();
     }
 
+    /** Address of the TCP port. */
+    InetSocketAddress tcp() {
+        return tcp;
+    }
+
     /** Address of the HTTP port. */
     InetSocketAddress http() {
         return http;

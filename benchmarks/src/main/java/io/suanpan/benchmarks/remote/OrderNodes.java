@@ -65,9 +65,13 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
 
     /** Starts the nodes of a run, and waits until they take commands. */
     public static OrderNodes start(final RunSettings settings, final TimeoutsName patience) throws IOException {
+        return start(settings, patience, settings.orders().program());
+    }
+
+    /** Starts them with a launcher; null = with this build. */
+    static OrderNodes start(final RunSettings settings, final TimeoutsName patience, final Path program) throws IOException {
         final List<NodeProcess> nodes = new ArrayList<>();
         try {
-            final Path program = settings.orders().program();
             for (int id = 0; id < Math.max(1, settings.members()); id++) {
                 final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"),
                     config(settings, id, patience));
@@ -87,10 +91,18 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         }
     }
 
+    /** The only node, or the leader. */
+    NodeProcess leader() {
+        return nodes.get(0);
+    }
+
     /** Settings file of a node. */
     static String config(final RunSettings settings, final int id, final TimeoutsName patience) {
         final OrderSettings orders = settings.orders();
         final List<String> lines = new ArrayList<>();
+        if (!orders.lanes().isEmpty() && settings.warmupSeconds() > 0) {
+            lines.add(WARM_UP);
+        }
         if (orders.config() != null) {
             lines.add("include required(file(" + quoted(orders.config().toAbsolutePath()) + "))");
         }

@@ -4,6 +4,7 @@ import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
+import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultBatch;
@@ -89,6 +90,14 @@ public final class TcpEcho implements Target {
         CloseHelper.closeAll(callers, shared, listener, file);
     }
 
+    /** Opens a connection, and starts the thread that answers it. */
+    synchronized SocketChannel connect() throws IOException {
+        final SocketChannel socket = SocketChannel.open(listener.getLocalAddress()).setOption(StandardSocketOptions.TCP_NODELAY, true);
+        final SocketChannel accepted = listener.accept().setOption(StandardSocketOptions.TCP_NODELAY, true);
+        start(() -> echo(accepted));
+        return socket;
+    }
+
     private void takeAnswers() {
         try {
             while (isRunning()) {
@@ -133,9 +142,7 @@ public final class TcpEcho implements Target {
         private int receivedBytes;
 
         Connection() throws IOException {
-            socket = SocketChannel.open(listener.getLocalAddress()).setOption(StandardSocketOptions.TCP_NODELAY, true);
-            final SocketChannel accepted = listener.accept().setOption(StandardSocketOptions.TCP_NODELAY, true);
-            start(() -> echo(accepted));
+            socket = connect();
         }
 
         @Override

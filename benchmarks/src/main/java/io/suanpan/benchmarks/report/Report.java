@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -291,6 +292,9 @@ public final class Report {
             case Gains.SCENARIO -> Gains.headline(this);
             case "turns" -> Unit.NONE.text(number("orders_per_s")) + " orders/s with numbers: "
                 + Math.round(100 * number("share_of_uuidv7")) + " % of the rate with UUIDv7 ids";
+            case "tail" -> members.keySet().stream().filter(figure -> figure.matches("[a-z]+_at_\\d+_p99_us"))
+                .map(figure -> figure.replace("_p99_us", "").replace('_', ' ') + ' ' + Unit.MICROSECONDS.text(number(figure)))
+                .collect(Collectors.joining(", ", "p99: ", ""));
             case "orders" -> throughput(number("orders_per_s")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
             default -> throughput(number("tps")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
         };

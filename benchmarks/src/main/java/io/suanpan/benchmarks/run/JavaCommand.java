@@ -27,6 +27,11 @@ public final class JavaCommand {
         return command;
     }
 
+    /** Whether this JVM was started by {@link #ofLoad}. */
+    public static boolean isOfLoad() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().containsAll(OF_LOAD);
+    }
+
     /** Returns the command line of a verb, without the range checks of buffers. The caller may add more arguments. */
     public static List<String> of(final String... arguments) {
         final List<String> command = shipped(arguments);

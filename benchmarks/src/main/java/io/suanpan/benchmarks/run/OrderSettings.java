@@ -16,13 +16,14 @@ import java.util.List;
  * @param program           launcher of the build whose nodes are measured; null = this build
  * @param config            more settings of the nodes; null = none
  * @param feed              whether a feed is measured afterwards
+ * @param lanes ways to servers that take turns at the rates; empty = none
  * @param kafka             address of a broker for that feed; null = none
  */
 public record OrderSettings(
     int legs, boolean byRule, boolean isOrderCall, long preload, String clusterDurability, boolean echo, List<Integer> rates,
-    Path program, Path config, boolean feed, String kafka) {
+    Path program, Path config, boolean feed, String kafka, List<String> lanes) {
     /** Whether latency is measured against the rate. */
     public boolean hasCurve() {
-        return !rates.isEmpty();
+        return !rates.isEmpty() && lanes.isEmpty();
     }
 }

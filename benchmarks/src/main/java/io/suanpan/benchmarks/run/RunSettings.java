@@ -11,6 +11,8 @@ import io.suanpan.engine.ring.ThreadingMode;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
 import io.suanpan.standalone.config.IdleStrategyName;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -111,6 +113,14 @@ public record RunSettings(
             .entryIntervalNs(intervalNs)
             .threadingMode(threading)
             .idleStrategy(idle.strategy());
+    }
+
+    /** The same settings for other servers, in a folder of the directory. */
+    public RunSettings of(final String otherEngine, final String folder) throws IOException {
+        return new RunSettings(otherEngine, scenario, population, ids, shape, durability,
+            Files.createDirectories(directory.resolve(folder)), threading, idle, ringCommands, entryCommands,
+            otherEngine.equals(engine) ? retained : 1, holds, warmupSeconds, seconds, seed, yardsticks, members, history, via, forceDelayNs,
+            intervalNs, search, orders);
     }
 
     /** Data directory of a node of the scenario {@code orders}, by its number from 0. */

@@ -81,6 +81,10 @@ public enum Suite {
         embedded    --embedded
         standalone  --echo
         cluster     --echo --members 3
+        tail           --tail echo,socket,client --rates 5000,20000
+        tail-rivals    --tail echo,socket,redis,postgresql --rates 2000
+        tail-embedded  --tail execute,spin --embedded --durability process --rates 20000
+        tail-cluster   --tail echo,socket --members 3 --rates 2000
         """),
 
     /** Parts of a comparison with another build. The user's options replace these. */
@@ -127,9 +131,9 @@ public enum Suite {
             final List<String> arguments = new ArrayList<>(List.of("--accounts", Integer.toString(accounts)));
             arguments.addAll(shared);
             if (this == ORDERS_AT_RATES) {
-                arguments.add(0, "--seconds=40");
+                arguments.add(0, words.contains("--tail") ? "--seconds=60" : "--seconds=40");
             }
-            if (this == ORDERS_AT_RATES && shared.stream().noneMatch(word -> word.startsWith("--rates"))) {
+            if (this == ORDERS_AT_RATES && !words.contains("--tail") && shared.stream().noneMatch(word -> word.startsWith("--rates"))) {
                 arguments.add("--rates=2000,5000,20000,50000,100000");
             }
             arguments.addAll(this == AGAINST ? 0 : arguments.size(), words.subList(1, words.size()));

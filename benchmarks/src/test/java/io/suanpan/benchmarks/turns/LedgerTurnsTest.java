@@ -39,7 +39,8 @@ class LedgerTurnsTest {
         return new LedgerTurns(new RunSettings("suanpan", hasOrders ? Scenario.ORDERS : Scenario.TRANSFER,
             new Population(ACCOUNTS, 0, 1L << 40), hasOrders ? IdKind.NUMBERS : IdKind.UUIDV7, new LoadShape(1, 1, 1, batch, 0, null, 60),
             null, null, null, null, 0, 0, RETAINED, 1, 0, 0.01, 1, false, 0, false, null, 0, 0, null,
-            hasOrders ? new OrderSettings(3, true, call.equals("pay_order"), 0, "", false, List.of(), null, null, false, null) : null));
+            hasOrders ? new OrderSettings(3, true, call.equals("pay_order"), 0, "", false, List.of(), null, null, false, null, List.of())
+                : null));
     }
 
     @ParameterizedTest

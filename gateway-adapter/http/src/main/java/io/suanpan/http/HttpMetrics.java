@@ -185,6 +185,10 @@ final class HttpMetrics {
         gauge("jvm_threads_current", "Live threads.", () -> ManagementFactory.getThreadMXBean().getThreadCount());
         gauge("process_uptime_seconds", "Time since the process started.",
             () -> ManagementFactory.getRuntimeMXBean().getUptime() / MS_IN_S);
+        counter("jvm_memory_allocated_bytes_total", "Bytes that were allocated on the heap.", new AllocatedBytes()::read);
+        counter("jvm_gc_collections_total", "Pauses for garbage collection.",
+            () -> (double) ManagementFactory.getGarbageCollectorMXBeans().stream().mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum());
         counter("jvm_gc_collection_seconds_total", "Time spent in garbage collection.",
             () -> ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .mapToLong(GarbageCollectorMXBean::getCollectionTime).sum() / MS_IN_S);
