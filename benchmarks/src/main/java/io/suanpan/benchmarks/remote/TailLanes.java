@@ -91,7 +91,7 @@ public final class TailLanes implements TailRun.Track, AutoCloseable {
         final RunSettings other = settings.of(name.equals("other") ? settings.engine() : name, name);
         final OrderTarget target = keep(switch (name) {
             case "redis" -> new Redis(other.directory(), other.population().accounts());
-            case "postgresql" -> new Postgres(other.directory());
+            case "postgresql" -> new Postgres(settings.directory()); // it runs as another user, who gets only this directory
             default -> OrderNodes.start(other, TimeoutsName.PATIENT);
         });
         run.fill(other, target);
