@@ -23,6 +23,7 @@ final class SnapshotSchedule {
     private long lastMs;
     private long notBeforeMs;
     private long lastRows;
+    private long lastTookMs;
     private long restMs;
     /** Sequence, attached frames and time of the last restart point or snapshot. */
     private long pointSequence;
@@ -58,7 +59,7 @@ final class SnapshotSchedule {
                 lastSequence = outcome.facts().sequence();
                 lastAttached = attached;
                 lastRows = rows(outcome.facts());
-                restMs = REST_FACTOR * outcome.tookMs();
+                lastTookMs = outcome.tookMs();
                 lastBookDate = outcome.facts().bookDate();
                 lastMs = nowMs;
                 onRestartPoint(lastSequence, outcome.tookMs(), nowMs);
@@ -73,7 +74,7 @@ final class SnapshotSchedule {
         pointSequence = sequence;
         pointAttached = attached;
         pointMs = nowMs;
-        restMs = Math.max(restMs, REST_FACTOR * tookMs);
+        restMs = REST_FACTOR * Math.max(lastTookMs, tookMs);
     }
 
     /** Whether a restart point is enough for the snapshot that is due. */

@@ -85,6 +85,17 @@ class SnapshotScheduleTest {
     }
 
     @Test
+    void shouldRestLongOnlyAfterTheSlowRestartPointItself() {
+        final SnapshotSchedule schedule = new SnapshotSchedule(new SnapshotContext().keepingReplayShort(), null, 10, 0);
+        schedule.onOutcome(new SnapshotOutcome(SnapshotTrigger.COMMANDS, Kind.TAKEN, facts(7, 10), null, 1, 1_000, null), 0);
+        schedule.onRestartPoint(8, 60_000, 0);
+        assertNull(schedule.due(2_000_000, 0, 10, 239_999));
+        schedule.onRestartPoint(9, 10, 0);
+        assertNull(schedule.due(2_000_000, 0, 10, 3_999));
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(2_000_000, 0, 10, 4_000));
+    }
+
+    @Test
     void shouldBeNeededOnlyWhereSomethingTriggers() {
         assertFalse(new SnapshotSchedule(new SnapshotContext().atDayCut(false), null, 0, 0).isNeeded());
         assertTrue(new SnapshotSchedule(new SnapshotContext(), null, 0, 0).isNeeded());
