@@ -4,6 +4,7 @@ import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
+import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.ring.ResultHandler;
@@ -43,15 +44,16 @@ public final class EchoCluster implements Target {
     /** Starts the members, and connects to their leader. */
     public EchoCluster(final RunSettings settings) throws IOException {
         message = new UnsafeBuffer(new byte[settings.shape().batch() * ORDER_BYTES]);
+        final int basePort = MemberSettings.basePort(1); // a cluster of ledgers can run beside it
         for (int id = 0; id < settings.members(); id++) {
             members.add(new ProcessBuilder(JavaCommand.shipped("bench", "echo-member", Integer.toString(id),
-                Integer.toString(settings.members()), Integer.toString(MemberSettings.anyBasePort()), settings.promise(),
+                Integer.toString(settings.members()), Integer.toString(basePort), settings.promise(),
                 settings.directory().resolve("echo-" + id).toString())).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start());
         }
-        sessions = new AeronSessions(LocalCluster.overUdp(MemberAddress.local(settings.members(), MemberSettings.anyBasePort())));
+        sessions = new AeronSessions(LocalCluster.overUdp(MemberAddress.local(settings.members(), basePort)));
         LocalCluster.await(() -> connect() || !members.stream().allMatch(Process::isAlive), BETWEEN_LOOKS_NS);
-        if (!isConnected) {
+        if (!isConnected || !members.stream().allMatch(Process::isAlive)) {
             close();
             throw new IOException("the cluster that only echoes did not start");
         }

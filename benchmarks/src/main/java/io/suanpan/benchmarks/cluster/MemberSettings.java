@@ -22,6 +22,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -46,17 +47,22 @@ public record MemberSettings(
     private static final int TCP_AFTER_HTTP = 10;
     private static final int PORTS = 5 * MemberAddress.PORTS;
 
-    /** Keeps the last port of this program's place bound, so that no other program chooses the place. */
-    private static Socket placeholder;
+    /** Each keeps the last port of one cluster's place bound, so that no other program chooses the place. */
+    private static final List<Socket> PLACEHOLDERS = new ArrayList<>();
 
     /** Base port of the first member, the same at each call. No other benchmark on this machine has it. */
-    public static synchronized int anyBasePort() {
-        for (int place = 0; placeholder == null; place++) {
+    public static int anyBasePort() {
+        return basePort(0);
+    }
+
+    /** The same for one of several clusters that run at the same time, from 0. */
+    static synchronized int basePort(final int cluster) {
+        for (int place = 0; PLACEHOLDERS.size() <= cluster; place++) {
             final Socket socket = new Socket();
             try {
                 socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(),
                     FIRST_PORT + (int) ((ProcessHandle.current().pid() + place) % PLACES + 1) * PORTS - 1));
-                placeholder = socket;
+                PLACEHOLDERS.add(socket);
             } catch (final IOException e) {
                 CloseHelper.quietClose(socket);
                 if (place >= PLACES) {
@@ -64,7 +70,7 @@ public record MemberSettings(
                 }
             }
         }
-        return placeholder.getLocalPort() + 1 - PORTS;
+        return PLACEHOLDERS.get(cluster).getLocalPort() + 1 - PORTS;
     }
 
     /** Addresses of the members. */
