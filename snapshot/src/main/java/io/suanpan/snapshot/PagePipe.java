@@ -66,6 +66,9 @@ final class PagePipe implements AutoCloseable {
         try {
             final ByteBuffer first = HeaderCodec.encode(header);
             final PageEncoder encoder = new PageEncoder(header, first);
+            if (RestartPoint.is(header)) {
+                encoder.tryPlanes();
+            }
             sink.write(first);
             PageSlot slot = filled.take();
             while (slot != end) {

@@ -7,6 +7,7 @@ import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
 import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotFacts;
+import io.suanpan.snapshot.format.SnapshotHeader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -25,6 +26,10 @@ record RestartPoint(long base, StoredRecords records) {
     private static final String FILE = "restart-point";
     private static final String PARAMETER = "restart_point";
     private static final Pattern VALUE = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) ([1-9]\\d{0,8})");
+
+    static boolean is(final SnapshotHeader header) {
+        return header.parameters().containsKey(PARAMETER);
+    }
 
     static Path file(final SnapshotCatalog catalog) {
         return catalog.file(0).resolveSibling(FILE);
@@ -53,7 +58,11 @@ record RestartPoint(long base, StoredRecords records) {
             if (history == null || !point.records.putBack(ledger, history)) {
                 throw SnapshotException.unfit(file.path().toString(), "the history lacks some of its records");
             }
-            return restore.finish();
+            final SnapshotFacts facts = restore.finish();
+            if (!StoredRecords.index(ledger)) {
+                throw SnapshotException.unfit(file.path().toString(), "its records do not give the index of ids that it had");
+            }
+            return facts;
         }
     }
 

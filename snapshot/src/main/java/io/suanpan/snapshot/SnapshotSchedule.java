@@ -105,7 +105,8 @@ final class SnapshotSchedule {
     }
 
     private boolean isReplayLong(final long commands, final long nowMs) {
-        return context.keepsReplayShort() && commands >= longReplay() && nowMs - pointMs >= restMs;
+        final long most = pointSequence == lastSequence ? longReplay() : longReplay() * 2 / 3; // a restart point takes longer to load
+        return context.keepsReplayShort() && commands >= most && nowMs - pointMs >= restMs;
     }
 
     private long longReplay() {

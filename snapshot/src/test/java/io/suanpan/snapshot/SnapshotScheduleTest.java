@@ -93,6 +93,8 @@ class SnapshotScheduleTest {
         schedule.onRestartPoint(9, 10, 0);
         assertNull(schedule.due(2_000_000, 0, 10, 3_999));
         assertEquals(SnapshotTrigger.COMMANDS, schedule.due(2_000_000, 0, 10, 4_000));
+        assertNull(schedule.due(666_000, 0, 10, 4_000));
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(667_000, 0, 10, 4_000));
     }
 
     @Test

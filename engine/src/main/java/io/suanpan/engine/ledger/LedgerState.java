@@ -16,7 +16,9 @@ import io.suanpan.engine.ledger.books.StateDigest;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.engine.state.StateScalars;
 import io.suanpan.engine.state.StateTables;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +37,6 @@ final class LedgerState {
     private final Checkpoints checkpoints;
     private final Timeline timeline;
     private final boolean beganWithoutHistory;
-    private final long[] record = new long[RecordTable.ROW];
 
     LedgerState(final Books books, final Checkpoints checkpoints, final Timeline timeline) {
         this.timeline = timeline;
@@ -151,11 +152,9 @@ final class LedgerState {
     }
 
     private long recordHashes() {
-        long sum = 0;
-        for (int younger = 0; younger < books.records.size(); younger++) {
-            sum += recordHash(books.records.rowOf(books.records.inserted() - younger));
-        }
-        return sum;
+        final RecordTable records = books.records;
+        return IntStream.range(0, records.size()).parallel().mapToLong(younger -> recordHash(records.rowOf(records.inserted() - younger)))
+            .sum();
     }
 
     /** The slot of a live hold is no part of the digest. */
@@ -164,7 +163,7 @@ final class LedgerState {
         if (!books.records.isLiveHold(at)) {
             return StateDigest.record(books.records.words, at);
         }
-        System.arraycopy(books.records.words, at, record, 0, RecordTable.ROW);
+        final long[] record = Arrays.copyOfRange(books.records.words, at, at + RecordTable.ROW);
         record[RecordTable.HOLD_SLOT] = 0;
         return StateDigest.record(record, 0);
     }

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger;
 
+import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.Arrays;
@@ -28,8 +29,14 @@ public record StoredRecords(long after, long last, int ringRows) {
         return new StoredRecords(after, Math.max(after, Math.min(history.durable(), records.inserted())), records.ringRows());
     }
 
-    /** Sets the words of these records to 0, in a copy of a part of some table. */
+    /** Sets the words of these records to 0, in a copy of a part of some table. Of the index of ids, it leaves only a checksum. */
     public void leaveOut(final String table, final int from, final long[] words, final int count) {
+        if (table.equals(IdIndex.NAME)) {
+            final long checksum = IdIndex.checksum(words, 0, count, after, ringRows);
+            Arrays.fill(words, 0, count, 0);
+            words[0] = checksum;
+            return;
+        }
         final boolean areBalances = table.equals(RecordTable.BALANCES_NAME);
         if (!areBalances && !table.equals(RecordTable.NAME)) {
             return;
@@ -66,5 +73,12 @@ public record StoredRecords(long after, long last, int ringRows) {
         return ringRows == records.ringRows() && last <= history.durable() && LongStream.range(0, (last - after + PART - 1) / PART)
             .parallel().filter(part -> !history.readAll(after + part * PART + 1, Math.min(last, after + (part + 1) * PART), put))
             .count() == 0;
+    }
+
+    /** Builds the index of ids of a restored ledger. Returns false if it has other entries than the one that was left out. */
+    public static boolean index(final Ledger ledger) {
+        final long checksum = ledger.books.ids.sum();
+        ledger.books.recordBooks.index();
+        return ledger.books.ids.checksum() == checksum;
     }
 }

@@ -11,6 +11,7 @@ public final class PageDecoder {
     private final ByteBuffer page;
     private final LongBuffer pageWords;
     private final long[] words;
+    private final BytePlanes planes;
     private final CRC32C crc = new CRC32C();
     private int table;
     private int from;
@@ -27,6 +28,7 @@ public final class PageDecoder {
         page = ByteBuffer.allocateDirect(header.pageWords() * Long.BYTES).order(SnapshotLayout.ORDER);
         pageWords = page.asLongBuffer();
         words = new long[header.pageWords()];
+        planes = new BytePlanes(header.pageWords());
     }
 
     /**
@@ -67,10 +69,9 @@ public final class PageDecoder {
             Arrays.fill(words, 0, count, 0);
             return length;
         }
-        if (!Compression.decompress(codec, bytes, at + SnapshotLayout.PAGE_HEADER_BYTES, payload, page, count * Long.BYTES)) {
+        if (!decompress(codec, bytes, at + SnapshotLayout.PAGE_HEADER_BYTES, payload)) {
             throw SnapshotException.damaged(source, offset, "the page does not decompress to " + count + " words");
         }
-        pageWords.get(0, words, 0, count);
         return length;
     }
 
@@ -92,5 +93,24 @@ public final class PageDecoder {
     /** The words, valid until the next page, up to {@link #count()}. */
     public long[] words() {
         return words;
+    }
+
+    private boolean decompress(final int codec, final ByteBuffer bytes, final int at, final int payload) {
+        if (codec < SnapshotLayout.PLANES) {
+            final boolean isWhole = Compression.decompress(codec, bytes, at, payload, page, count * Long.BYTES);
+            pageWords.get(0, words, 0, count);
+            return isWhole;
+        }
+        if (payload < BytePlanes.HEAD_BYTES || count % BytePlanes.ROW != 0) {
+            return false;
+        }
+        final int planeBytes = BytePlanes.bytes(bytes, at, count);
+        final int packed = payload - BytePlanes.HEAD_BYTES;
+        if (planeBytes > 0
+            && !Compression.decompress(codec - SnapshotLayout.PLANES, bytes, at + BytePlanes.HEAD_BYTES, packed, page, planeBytes)) {
+            return false;
+        }
+        planes.join(bytes, at, page, words, count);
+        return true;
     }
 }

@@ -10,6 +10,10 @@ public final class PageEncoder {
     private final CRC32C crc = new CRC32C();
     private final CRC32C chain = new CRC32C();
     private final ByteBuffer link = ByteBuffer.allocate(Integer.BYTES).order(SnapshotLayout.ORDER);
+    private final BytePlanes planes;
+    private final ByteBuffer planeBytes;
+    private final long[] pageWords;
+    private boolean triesPlanes;
     private long pages;
     private long bytes;
 
@@ -22,9 +26,18 @@ public final class PageEncoder {
     public PageEncoder(final SnapshotHeader header, final ByteBuffer first) {
         compression = header.compression();
         record = ByteBuffer.allocateDirect(
-            SnapshotLayout.PAGE_HEADER_BYTES + compression.mostBytes(header.pageWords() * Long.BYTES)).order(SnapshotLayout.ORDER);
+            SnapshotLayout.PAGE_HEADER_BYTES + BytePlanes.HEAD_BYTES + compression.mostBytes(header.pageWords() * Long.BYTES))
+            .order(SnapshotLayout.ORDER);
+        planes = new BytePlanes(header.pageWords());
+        planeBytes = ByteBuffer.allocateDirect(header.pageWords() * Long.BYTES);
+        pageWords = new long[header.pageWords()];
         chain(first.getInt(first.limit() - Integer.BYTES));
         bytes = first.limit();
+    }
+
+    /** Lets it write {@link SnapshotLayout#PLANES}, which no release before version 5 reads. */
+    public void tryPlanes() {
+        triesPlanes = compression != Compression.NONE;
     }
 
     /**
@@ -42,8 +55,9 @@ public final class PageEncoder {
         int length = 0;
         if (page != null) {
             final int count = words * Long.BYTES;
-            codec = compression.codec();
-            length = compression.compress(page, count, record, SnapshotLayout.PAGE_HEADER_BYTES);
+            final boolean hasPlanes = triesPlanes && words % BytePlanes.ROW == 0;
+            codec = compression.codec() + (hasPlanes ? SnapshotLayout.PLANES : 0);
+            length = hasPlanes ? compressPlanes(page, words) : compression.compress(page, count, record, SnapshotLayout.PAGE_HEADER_BYTES);
             if (length >= count) {
                 codec = SnapshotLayout.RAW;
                 length = count;
@@ -74,6 +88,14 @@ public final class PageEncoder {
     /** Bytes of all records so far. */
     public long bytes() {
         return bytes;
+    }
+
+    private int compressPlanes(final ByteBuffer page, final int words) {
+        page.asLongBuffer().get(0, pageWords, 0, words);
+        planes.split(pageWords, words, record, SnapshotLayout.PAGE_HEADER_BYTES, planeBytes);
+        final int count = BytePlanes.bytes(record, SnapshotLayout.PAGE_HEADER_BYTES, words);
+        final int at = SnapshotLayout.PAGE_HEADER_BYTES + BytePlanes.HEAD_BYTES;
+        return BytePlanes.HEAD_BYTES + (count == 0 ? 0 : compression.compress(planeBytes, count, record, at));
     }
 
     private void chain(final int checksum) {

@@ -75,6 +75,8 @@ public final class SnapshotLayout {
     public static final int LZ4 = 2;
     /** Codec of a page that is a zstd frame. */
     public static final int ZSTD = 3;
+    /** Added to a codec in a restart point: the payload is the head of {@link BytePlanes}, and then the planes in that codec. */
+    public static final int PLANES = 16;
     /** Bytes of the header before the names. */
     public static final int FIXED_HEADER_BYTES = 100;
     /** Most bytes that a header may have. */

@@ -90,7 +90,7 @@ class RestartPointTest {
             final List<Command> reads = Collections.nCopies(BATCH, Command.of(Operation.LOOKUP_ACCOUNT).id(1).build());
             IntStream.range(0, 1_100).forEach(round -> engine.execute(reads));
             Await.until("there is a restart point", () -> Files.exists(point));
-            assertTrue(Files.size(point) < whole.bytes() / 2, Files.size(point) + " of " + whole.bytes() + " bytes");
+            assertTrue(Files.size(point) < whole.bytes() / 4, Files.size(point) + " of " + whole.bytes() + " bytes");
             payOrders(engine, 260);
             digest = engine.status().digest();
             records = records(node);
@@ -106,9 +106,15 @@ class RestartPointTest {
             bytes[damaged] ^= 1;
         }
         Files.write(point, bytes);
+        final long repeated;
+        try (NodeEngine node = open()) {
+            final OrderCall again = OrderCall.pay("259-7", 2, 17, 1_007).rule("fees").scope("shop");
+            assertEquals(ResultCode.EXISTS, node.engine().execute(again.build()).code());
+            repeated = node.engine().status().digest();
+        }
         FileTree.delete(data.resolve("history"));
         try (NodeEngine node = open()) {
-            assertEquals(List.of(complete, digest), List.of(node.snapshot().sequence(), node.engine().status().digest()));
+            assertEquals(List.of(complete, repeated), List.of(node.snapshot().sequence(), node.engine().status().digest()));
             node.snapshotter().request().get();
             assertFalse(Files.exists(point));
         }
@@ -118,6 +124,7 @@ class RestartPointTest {
         try (NodeEngine node = new EngineOpening(StandaloneSettings.parse(SETTINGS)).keptIn(data, Durability.PROCESS).open()) {
             assertEquals(digest, node.engine().status().digest());
             assertArrayEquals(records, records(node));
+
             return node.snapshot().sequence();
         }
     }

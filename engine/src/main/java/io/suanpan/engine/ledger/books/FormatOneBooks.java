@@ -5,7 +5,6 @@ import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Operation;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.BitSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -88,30 +87,11 @@ public final class FormatOneBooks {
         recordBooks.addGone(Mixing.mix(word(commands, command, 0), CommandFrame.sequence(commands, command)));
         retention.restore(word(commands, command, 1));
         retention.past().continueFrom(word(commands, command, 2), word(commands, command, 3), word(commands, command, 4));
-        index();
+        recordBooks.index();
     }
 
     private static long word(final UnsafeBuffer commands, final int command, final int index) {
         return commands.getLong(command + (FIRST_WORD + index) * Long.BYTES, ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** Builds the index of ids anew: the youngest record of each id, whatever its age, and every open hold. */
-    void index() {
-        ids.clear();
-        for (int younger = 0; younger < records.size(); younger++) {
-            final int record = records.rowOf(records.inserted() - younger);
-            final int at = records.at(record);
-            if (records.isLiveHold(at)
-                || recordBooks.find(records.words[at + RecordTable.ID_LO], records.words[at + RecordTable.ID_HI]) == IdIndex.NONE) {
-                ids.add(records.hash(at), record);
-            }
-        }
-        final BitSet live = holds.slots.used();
-        for (int slot = live.nextSetBit(0); slot >= 0; slot = live.nextSetBit(slot + 1)) {
-            if (records.isKept(holds.record(slot))) {
-                ids.addKept(records.hash(records.at(holds.record(slot))), slot);
-            }
-        }
     }
 
     /**

@@ -83,7 +83,7 @@ public final class FormatOneTables {
 
     /** Builds what is no part of the digest: the index of ids, and the statements. After the books are restored. */
     public void index() {
-        books.formatOne.index();
+        books.recordBooks.index();
         // The statement of an older account continues in a record that nobody has, so that it says where it ends.
         final long forgotten = (inserted - records.size()) & 0xFFFF_FFFFL;
         final long oldestNs = records.insertionTime(records.size() - 1);

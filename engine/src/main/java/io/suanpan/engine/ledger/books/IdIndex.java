@@ -15,6 +15,8 @@ import java.util.Arrays;
  */
 public final class IdIndex {
     public static final int NONE = -1;
+    /** Name of the table in a snapshot. */
+    public static final String NAME = "ids";
 
     private static final int BUCKET = 8;
     private static final int ENTRIES = 7;
@@ -41,7 +43,7 @@ public final class IdIndex {
     private void allocate(final int capacity) {
         buckets = (int) (capacity / ENTRIES_A_BUCKET) + 1;
         words = new long[PADDING + buckets * BUCKET];
-        state = new StateTable("ids", words, PADDING);
+        state = new StateTable(NAME, words, PADDING);
     }
 
     /** Distributes all valid entries over more buckets. The records may have other rows than before. */
@@ -60,6 +62,29 @@ public final class IdIndex {
     /** Removes all entries. No capture may run. */
     void clear() {
         Arrays.fill(words, 0);
+    }
+
+    /** Checksum of the entries in a copy of some buckets, for a ring that begins after an ordinal. Their places do not count. */
+    public static long checksum(final long[] copy, final int from, final int to, final long after, final int ringRows) {
+        long sum = 0;
+        for (int bucket = from; bucket < to; bucket += BUCKET) {
+            for (int i = bucket; i < bucket + ENTRIES; i++) {
+                final long entry = copy[i];
+                final boolean counts = (entry & KEPT) != 0 || RecordTable.isAmong(entry, after, ringRows);
+                sum += counts ? Mixing.mix(entry) : 0;
+            }
+        }
+        return sum;
+    }
+
+    /** The {@linkplain #checksum(long[], int, int, long, int) checksum} of all entries. */
+    public long checksum() {
+        return checksum(words, PADDING, words.length, records.inserted() - records.size(), records.ringRows());
+    }
+
+    /** Sum of all words, which are checksums while a restart point is loaded. */
+    public long sum() {
+        return Arrays.stream(words).sum();
     }
 
     private void move(final long entry) {

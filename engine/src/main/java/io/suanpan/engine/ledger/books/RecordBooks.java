@@ -24,6 +24,7 @@ public final class RecordBooks {
     /** Most records that one command inserts: its own, and those of ended holds. */
     private static final int MOST_A_COMMAND = 4;
     private static final int REFRESHED_AT_ONCE = 1 << 12;
+    private static final int INDEXED_AT_ONCE = 128;
     private static final long[] NO_BALANCES = new long[RecordTable.BALANCES];
 
     private final RecordTable records;
@@ -344,6 +345,33 @@ public final class RecordBooks {
         gone = goneAtBegin[depth];
         if (forgottenHolds != null) {
             forgottenHolds.subList(forgottenHoldsAtBegin[depth], forgottenHolds.size()).clear();
+        }
+    }
+
+    /** Builds the index of ids anew: the youngest record of each id, whatever its age, and every open hold. No capture may run. */
+    public void index() {
+        ids.clear();
+        final long[] hashes = new long[INDEXED_AT_ONCE];
+        final int[] places = new int[INDEXED_AT_ONCE];
+        for (int younger = 0; younger < records.size(); younger += INDEXED_AT_ONCE) {
+            index(records.inserted() - younger, Math.min(INDEXED_AT_ONCE, records.size() - younger), hashes, places);
+        }
+        holds.slots.used().stream().filter(slot -> records.isKept(holds.record(slot)))
+            .forEach(slot -> ids.addKept(records.hash(records.at(holds.record(slot))), slot));
+    }
+
+    private void index(final long youngest, final int count, final long[] hashes, final int[] places) {
+        for (int i = 0; i < count; i++) {
+            hashes[i] = records.hash(records.at(records.rowOf(youngest - i)));
+        }
+        places[0] = (int) ids.touch(hashes, 0, count, places); // the store keeps the compiler from removing the reads
+        for (int i = 0; i < count; i++) {
+            final int record = records.rowOf(youngest - i);
+            final int at = records.at(record);
+            if (!ids.mayHave(hashes[i]) || records.isLiveHold(at)
+                || find(records.words[at + RecordTable.ID_LO], records.words[at + ID_HI]) == IdIndex.NONE) {
+                ids.add(hashes[i], record);
+            }
         }
     }
 }

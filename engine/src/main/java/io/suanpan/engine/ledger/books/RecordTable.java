@@ -246,6 +246,11 @@ public final class RecordTable {
         return (((inserted - ordinal) & NUMBERS) | (~ordinal & PRESENT)) < size;
     }
 
+    /** Whether an ordinal is one of a number of records after another. */
+    static boolean isAmong(final long ordinal, final long after, final int count) {
+        return (((ordinal - after - 1) & NUMBERS) | (~ordinal & PRESENT)) < count;
+    }
+
     /** Ordinal of a record that the ring still has. */
     public long ordinalOf(final int row) {
         return ((inserted - younger(row)) & NUMBERS) | PRESENT;
