@@ -173,14 +173,15 @@
     <sbe:message name="OrderCommand" id="21" blockLength="120" description="Call on an order. Its extensions follow each other: number, step, metadata, parties">
         <field name="operation" id="1" type="uint8" offset="0"/>
         <field name="control" id="2" type="uint8" offset="1"/>
-        <field name="flags" id="3" type="uint16" offset="2" description="Bit 1: only authorize; 2: has parties; 3: keep fees; 4: lost; 5: not final; 7: won; 14: dry run"/>
+        <field name="flags" id="3" type="uint16" offset="2" description="Bit 1: only authorize; 2: has parties; 3: keep fees; 4: lost; 5: not final; 7: won; 8: despite refunds, or return the fee; 14: dry run"/>
         <field name="code" id="4" type="uint16" offset="4" description="pay_order; 0: the default"/>
-        <field name="attempt" id="5" type="uint16" offset="6" description="0: the first"/>
-        <field name="payer" id="6" type="int64" offset="24"/>
+        <field name="attempt" id="5" type="uint16" offset="6" description="0: the first. Of close_dispute: the round"/>
+        <field name="stepPayee" id="15" type="int64" offset="8" description="The only payee that a step concerns; 0: all"/>
+        <field name="payer" id="6" type="int64" offset="24" description="Of a step: the only one that it concerns; 0: all"/>
         <field name="payee" id="7" type="int64" offset="32" description="Of dispute_order: the account that receives the fee"/>
         <field name="amount" id="8" type="int64" offset="40" description="Minor units; -1: all there is"/>
         <field name="ruleKey" id="9" type="int64" offset="48" description="pay_order; 0: none"/>
-        <field name="scope" id="10" type="scopeText" offset="56" description="Only zeros: none"/>
+        <field name="scope" id="10" type="scopeText" offset="56" description="Only zeros: none. A UUID is its 32 digits, with 128 added to the first"/>
         <field name="timeoutS" id="11" type="uint32" offset="92"/>
         <field name="fee" id="12" type="int64" offset="96" description="dispute_order"/>
         <field name="timestamp" id="13" type="int64" offset="104"/>
@@ -284,6 +285,7 @@
         <field name="creditCreditsPending" id="19" type="int64" offset="128"/>
         <field name="creditCreditsPosted" id="20" type="int64" offset="136"/>
         <field name="reversed" id="21" type="uint8" offset="144" description="Reversed: what a reverse undid; 0 for all else"/>
+        <field name="bound" id="43" type="uint8" offset="145" description="Of out_of_bounds: the Bound that was passed, from 1; 0: none is named"/>
         <field name="legPosition" id="42" type="int32" offset="148" description="Number of the first row with legs"/>
         <field name="debitAvailable" id="23" type="int64" offset="152" description="What the guard of the debited account still allows; -2^63: it has none"/>
         <field name="creditAvailable" id="24" type="int64" offset="160"/>
@@ -443,13 +445,17 @@
         <field name="events" id="27" type="uint16" offset="146" description="Of lookup_order: all events, also those without a row"/>
         <field name="legPosition" id="28" type="int32" offset="148" description="Number of the first row"/>
         <field name="ruleVersion" id="29" type="uint32" offset="152"/>
+        <field name="nextAttempt" id="31" type="uint16" offset="156" description="Attempt that is judged anew; 0: none"/>
+        <field name="bound" id="32" type="uint8" offset="158" description="As in PostingResult"/>
         <field name="feeRefunded" id="30" type="int64" offset="160"/>
     </sbe:message>
 
     <sbe:message name="OrderEventRow" id="122" blockLength="168" description="Row of lookup_order: one event of the timeline">
         <field name="kind" id="1" type="uint8" offset="0" description="OrderEvent.Kind"/>
+        <field name="round" id="11" type="uint8" offset="1" description="Of the outcome of a dispute, from version 5 of the rules on"/>
         <field name="resultCode" id="2" type="uint16" offset="2"/>
         <field name="attempt" id="3" type="uint16" offset="4"/>
+        <field name="feeReturned" id="12" type="uint8" offset="6" description="1: with this outcome, the fee of the dispute is returned"/>
         <field name="timestamp" id="4" type="int64" offset="8"/>
         <field name="amount" id="5" type="int64" offset="16"/>
         <field name="fee" id="6" type="int64" offset="24"/>
@@ -457,6 +463,13 @@
         <field name="idHi" id="8" type="uint64" offset="40"/>
         <field name="bookDate" id="9" type="int32" offset="48"/>
         <field name="text" id="10" type="referenceText" offset="52" description="Number of the step"/>
+        <field name="payer" id="13" type="int64" offset="152" description="0: the step has named none"/>
+        <field name="payee" id="14" type="int64" offset="160"/>
+    </sbe:message>
+
+    <sbe:message name="OrderStepRow" id="125" blockLength="168" description="Row of lookup_order: more of the event before it">
+        <field name="timeoutS" id="1" type="uint32" offset="0" description="Of a raise"/>
+        <field name="text" id="2" type="referenceText" offset="32" description="Next part of its metadata"/>
     </sbe:message>
 
     <sbe:message name="OrderPartyRow" id="123" blockLength="168" description="Row of lookup_order: one payer or payee">
@@ -468,6 +481,7 @@
     <sbe:message name="OrderTermsRow" id="124" blockLength="168" description="Row of lookup_order: the fee rule, and the next part of the metadata">
         <field name="rule" id="1" type="ruleName" offset="0"/>
         <field name="text" id="2" type="referenceText" offset="32"/>
+        <field name="kept" id="3" type="int64" offset="136" description="What the payees keep"/>
     </sbe:message>
 
     <!-- Rows of pages. A row of a statement is a TransferResult frame, and behind it a BalanceRow without a header -->

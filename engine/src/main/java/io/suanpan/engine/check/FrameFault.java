@@ -54,6 +54,10 @@ public enum FrameFault {
     ORDER_AMOUNT("amount, fee: must be 0 to 2^63-1, and the amount of a refund or dispute at least 1"),
     /** A dispute ends in one of two ways. */
     OUTCOME_MISSING("outcome: must be won or lost"),
+    /** Only a win can be partial. */
+    LOST_WITH_AMOUNT("amount: is the part that is won, so the outcome must be won"),
+    /** A raise changes something. */
+    NOTHING_RAISED("amount, timeoutS: one of them must not be 0"),
     /** An order has its accounts in its frame, or in extensions. */
     PARTY_OUT_OF_RANGE("payer, payee: accounts and shares must be 1 to 2^63-1, and stand either in the command or in extensions"),
     /** Arrays limit the sizes of tables. */

@@ -10,6 +10,7 @@ import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
+import io.suanpan.engine.wire.Scopes;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -47,26 +48,49 @@ final class OrderCheck {
     static FrameFault fault(final Operation operation, final UnsafeBuffer buffer, final int offset) {
         final int flags = CommandFrame.flags(buffer, offset);
         final long amount = CommandFrame.amount(buffer, offset);
-        if (!ReferenceFrames.isText(buffer, offset + OrderFrames.SCOPE, OrderFrames.SCOPE_BYTES)) {
+        if (!ReferenceFrames.isText(buffer, offset + OrderFrames.SCOPE, OrderFrames.SCOPE_BYTES)
+            && !Scopes.isUuid(buffer, offset + OrderFrames.SCOPE)) {
             return FrameFault.SCOPE_TEXT;
         }
         if (OrderFrames.attempt(buffer, offset) > OrderFrames.MOST_ATTEMPTS) {
             return FrameFault.ATTEMPT_OUT_OF_RANGE;
         }
-        if (amount < (operation == Operation.PAY_ORDER ? 0 : CommandFrame.ALL) || Field.FEE.lo(buffer, offset) < 0
-            || (amount == 0 && (operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER))) {
+        final boolean takesBack = operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER;
+        if (amount < (takesBack || operation == Operation.CAPTURE_ORDER ? CommandFrame.ALL : 0) || Field.FEE.lo(buffer, offset) < 0
+            || (amount == 0 && takesBack)) {
             return FrameFault.ORDER_AMOUNT;
         }
-        if (CommandFrame.timeoutS(buffer, offset) != 0 && (flags & OrderFrames.AUTHORIZE) == 0) {
+        if (operation == Operation.RAISE_ORDER && (amount | CommandFrame.timeoutS(buffer, offset)) == 0) {
+            return FrameFault.NOTHING_RAISED;
+        }
+        if (CommandFrame.timeoutS(buffer, offset) != 0 && operation == Operation.PAY_ORDER && (flags & OrderFrames.AUTHORIZE) == 0) {
             return FrameFault.TIMEOUT_NOT_OF_OPERATION;
         }
         if (operation == Operation.CLOSE_DISPUTE && Integer.bitCount(flags & Field.OUTCOME.flags()) != 1) {
             return FrameFault.OUTCOME_MISSING;
         }
+        if ((flags & OrderFrames.LOST) != 0 && amount != 0) {
+            return FrameFault.LOST_WITH_AMOUNT;
+        }
         final long payer = CommandFrame.debitAccountId(buffer, offset);
         final long payee = CommandFrame.creditAccountId(buffer, offset);
         final boolean hasAccounts = (flags & OrderFrames.HAS_PARTIES) == 0 ? payer > 0 && payee > 0 : (payer | payee) == 0;
-        return (operation == Operation.PAY_ORDER ? hasAccounts : payee >= 0) ? null : FrameFault.PARTY_OUT_OF_RANGE;
+        return (operation == Operation.PAY_ORDER ? hasAccounts : (payer | payee | Field.STEP_PAYEE.lo(buffer, offset)) >= 0) ? null
+            : FrameFault.PARTY_OUT_OF_RANGE;
+    }
+
+    /** Returns true if a frame has a member that came with {@link RuleChange#CHANNEL_FACTS}. Its batch need not be checked yet. */
+    static boolean needsFacts(final Operation operation, final UnsafeBuffer buffer, final int offset) {
+        if (Extension.METADATA.isAt(buffer, offset)) {
+            return offset >= CommandFrame.BYTES && Extension.STEP_NUMBER.isAt(buffer, offset - CommandFrame.BYTES);
+        }
+        if (operation.layout() != Operation.Layout.ORDER) {
+            return false;
+        }
+        final long ofStep = CommandFrame.debitAccountId(buffer, offset) | Field.STEP_PAYEE.lo(buffer, offset)
+            | (CommandFrame.flags(buffer, offset) & (OrderFrames.DESPITE_REFUNDS | OrderFrames.RETURN_FEE));
+        return Scopes.isUuid(buffer, offset + OrderFrames.SCOPE) || (operation != Operation.PAY_ORDER && ofStep != 0)
+            || (operation == Operation.CLOSE_DISPUTE && (CommandFrame.amount(buffer, offset) | Field.ROUND.lo(buffer, offset)) != 0);
     }
 
     /** First fault of an extension, seen alone. A part of the metadata can end inside a character. */
@@ -100,18 +124,20 @@ final class OrderCheck {
      */
     static int end(final UnsafeBuffer buffer, final int command, final int number, final int end) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, command));
-        int offset = number + CommandFrame.BYTES;
-        if (operation != Operation.PAY_ORDER && Fields.of(operation).has(Field.ORDER_NUMBER)) {
-            return isNext(Extension.STEP_NUMBER, buffer, command, offset, end) ? offset + CommandFrame.BYTES : -1;
+        if (operation.layout() != Operation.Layout.ORDER) {
+            return -1;
         }
-        if (operation != Operation.PAY_ORDER) {
-            return operation.layout() == Operation.Layout.ORDER ? offset : -1;
+        final boolean isStep = operation != Operation.PAY_ORDER && Fields.of(operation).has(Field.ORDER_NUMBER);
+        if (isStep && !isNext(Extension.STEP_NUMBER, buffer, command, number + CommandFrame.BYTES, end)) {
+            return -1;
         }
+        final int metadata = number + (isStep ? 2 : 1) * CommandFrame.BYTES;
+        int offset = metadata;
         for (int bytes = 0; bytes < OrderFrames.METADATA_BYTES && isNext(Extension.METADATA, buffer, command, offset, end);) {
             bytes += ReferenceFrames.MAX_BYTES;
             offset += CommandFrame.BYTES;
         }
-        if (offset > number + CommandFrame.BYTES && !isMetadata(buffer, number + CommandFrame.BYTES, offset)) {
+        if (offset > metadata && !(Fields.of(operation).has(Field.METADATA) && isMetadata(buffer, metadata, offset))) {
             return -1;
         }
         if ((CommandFrame.flags(buffer, command) & OrderFrames.HAS_PARTIES) == 0) {

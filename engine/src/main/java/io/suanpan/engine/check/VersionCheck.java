@@ -7,11 +7,12 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
-import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.FeeLines;
 import io.suanpan.engine.wire.KeyFrames;
+import io.suanpan.engine.wire.ReferenceFrames;
+import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Finds commands that are well-formed, but that a node does not take from a client. Allocates only the text. */
@@ -43,10 +44,13 @@ public final class VersionCheck {
         return DayCuts.isAccepted(buffer, offset, rules) && (rules == RulesVersion.NEWEST || isOldEnough(rules, buffer, offset));
     }
 
-    /** Operation of the frame at an index or, for a fee, that of its rule. */
+    /** Operation of the frame at an index or, for a fee or metadata, that of its command. */
     private static Operation owner(final UnsafeBuffer buffer, final int index) {
         final int offset = index << CommandFrame.SHIFT;
-        return Extension.FEE_LINE.isAt(buffer, offset) ? Operation.SET_RULE : Operation.ofNumber(CommandFrame.operation(buffer, offset));
+        final boolean isPart = Extension.FEE_LINE.isAt(buffer, offset) || Extension.METADATA.isAt(buffer, offset);
+        final int owner = isPart ? Math.max(0, index - ReferenceFrames.distance(buffer, offset)) : index;
+        return Objects.requireNonNullElse(Operation.ofNumber(CommandFrame.operation(buffer, owner << CommandFrame.SHIFT)),
+            Operation.REFERENCE);
     }
 
     private static boolean isOldEnough(final RulesVersion rules, final UnsafeBuffer buffer, final int offset) {
@@ -55,8 +59,9 @@ public final class VersionCheck {
             || (!rules.has(RuleChange.KEYS_AND_BOUNDS) && KeyFrames.areIn(buffer, offset))) {
             return false;
         }
-        if (!rules.has(RuleChange.ORDER_CALLS) && ((Extension.FEE_LINE.isAt(buffer, offset) && FeeLines.hasOptions(buffer, offset))
-            || (Extension.BOUNDS.isAt(buffer, offset) && Bounds.has(Bound.SCOPES, buffer, offset)))) {
+        if ((!rules.has(RuleChange.ORDER_CALLS) && Extension.FEE_LINE.isAt(buffer, offset) && FeeLines.hasOptions(buffer, offset))
+            || (Extension.BOUNDS.isAt(buffer, offset) && !Bounds.areKnown(rules, buffer, offset))
+            || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))) {
             return false;
         }
         if (rules.has(RuleChange.ORDERS)) {

@@ -123,7 +123,7 @@ public enum Field {
     PAYEES(FieldType.PARTIES, OrderFrames.HAS_PARTIES),
     /** False = the money is only reserved. */
     CAPTURE(FieldType.IF_FALSE, OrderFrames.AUTHORIZE),
-    /** Texts of the caller about an order. */
+    /** Texts of the caller about an order or a step. */
     METADATA(FieldType.METADATA),
     /** With none, no fees go back. The default is proportional. */
     KEPT_FEES(FEES, FieldType.FEE_KEEPING, OrderFrames.KEEP_FEES),
@@ -133,6 +133,24 @@ public enum Field {
     FEE_ACCOUNT(FieldType.U63, CommandFrame.CREDIT_ACCOUNT_ID),
     /** End of a dispute. */
     OUTCOME(FieldType.OUTCOME, OrderFrames.WON | OrderFrames.LOST),
+    /** The only payer that the step concerns. The default is all. */
+    STEP_PAYER(PAYER, FieldType.U63),
+    /** The only payee that the step concerns. The default is all. */
+    STEP_PAYEE(PAYEE, FieldType.U63, OrderFrames.STEP_PAYEE),
+    /** True = the channel has taken the amount, even if it was refunded. */
+    DESPITE_REFUNDS(FieldType.IF_TRUE, OrderFrames.DESPITE_REFUNDS),
+    /** Part of the dispute that is won. The default is all of it. */
+    WON_AMOUNT(AMOUNT, FieldType.U63),
+    /** True = the fee of the dispute comes back. */
+    RETURN_FEE(FieldType.IF_TRUE, OrderFrames.RETURN_FEE),
+    /** 2 if the first outcome has changed, and so on. */
+    ROUND(FieldType.U16, OrderFrames.ATTEMPT),
+    /** Attempt that has failed. It is needed if several were made. */
+    FAILED_ATTEMPT(ATTEMPT, FieldType.U16, OrderFrames.ATTEMPT),
+    /** Amount to reserve in addition, in the smallest unit. */
+    ADDED_AMOUNT(AMOUNT, FieldType.U63),
+    /** Seconds from now until the order expires. By default, its time stays. */
+    NEW_TIMEOUT_S(TIMEOUT_S, FieldType.U32),
     /** Time of a script's clock. */
     AT_NS(FieldType.CLOCK),
     /** Last record up to which the history was read. */

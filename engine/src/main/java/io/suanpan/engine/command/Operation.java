@@ -96,18 +96,28 @@ public enum Operation {
         Fields.OF_ORDER.and(Field.ORDER_ATTEMPT, Field.PAYER, Field.PAYEE, Field.PAYERS, Field.PAYEES).needs(Field.AMOUNT)
             .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA)),
     /** Pays all or part of an authorized order. */
-    CAPTURE_ORDER(33, OperationKind.BOOKING, Layout.ORDER, Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL)),
+    CAPTURE_ORDER(33, OperationKind.BOOKING, Layout.ORDER,
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY)),
     /** Gives back all or part of an order. */
-    REFUND_ORDER(34, OperationKind.BOOKING, Layout.ORDER, Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES)),
+    REFUND_ORDER(34, OperationKind.BOOKING, Layout.ORDER,
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES).and(Fields.OF_PARTY)),
     /** Undoes an order for ever, even if it has not arrived. */
     CANCEL_ORDER(35, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER),
     /** Takes all or part of an order back from its payees, until the dispute is closed. */
     DISPUTE_ORDER(36, OperationKind.BOOKING, Layout.ORDER,
-        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FEE, Field.FEE_ACCOUNT)),
-    /** Ends a dispute as won or lost. */
-    CLOSE_DISPUTE(37, OperationKind.BOOKING, Layout.ORDER, Fields.OF_STEP.needs(Field.OUTCOME)),
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FEE, Field.FEE_ACCOUNT, Field.DESPITE_REFUNDS).and(Fields.OF_PARTY)),
+    /** Ends a dispute as won, partly won or lost, or changes its outcome. */
+    CLOSE_DISPUTE(37, OperationKind.BOOKING, Layout.ORDER,
+        Fields.OF_STEP.needs(Field.OUTCOME).and(Field.WON_AMOUNT, Field.RETURN_FEE, Field.ROUND, Field.METADATA)),
     /** Reads an order with its timeline. */
-    LOOKUP_ORDER(38, OperationKind.READ, Layout.ORDER, Fields.OF_ORDER);
+    LOOKUP_ORDER(38, OperationKind.READ, Layout.ORDER, Fields.OF_ORDER),
+    /** Frees an authorized order that the channel has refused. */
+    FAIL_ORDER(39, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.FAILED_ATTEMPT, Field.METADATA)),
+    /** Undoes a refund that the channel has failed, with its fees. */
+    FAIL_REFUND(40, OperationKind.BOOKING, Layout.ORDER, Fields.OF_STEP.and(Field.FAILED_ATTEMPT, Field.METADATA)),
+    /** Reserves more for an authorized order, or for a longer time. */
+    RAISE_ORDER(41, OperationKind.BOOKING, Layout.ORDER,
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.ADDED_AMOUNT, Field.NEW_TIMEOUT_S).and(Fields.OF_PARTY));
 
     /** SBE message that carries an operation. */
     public enum Layout {

@@ -65,6 +65,11 @@ public final class Operations {
         return (TRAITS[number] & (PAYMENT | ON_HOLD | ON_ORIGINAL)) != 0;
     }
 
+    /** True for a call whose postings have the number of a refund as their reference, not that of the order. */
+    public static boolean isOnRefund(final int number) {
+        return number == Operation.REFUND_ORDER.number() || number == Operation.FAIL_REFUND.number();
+    }
+
     /** True for a call on an order, also for its lookup. */
     public static boolean isOnOrder(final int number) {
         return TRAITS[number] == ON_ORDER;

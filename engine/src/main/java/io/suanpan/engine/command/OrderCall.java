@@ -28,6 +28,7 @@ public final class OrderCall {
     private List<Party> payers = List.of();
     private List<Party> payees = List.of();
     private long fee;
+    private long stepPayee;
     private Map<String, String> metadata = Map.of();
 
     private OrderCall(final Operation operation, final String number, final String stepNumber) {
@@ -37,7 +38,7 @@ public final class OrderCall {
         this.operation = operation;
         this.number = number;
         this.stepNumber = stepNumber;
-        this.command = Command.of(operation).amount(operation.fields().has(Field.AMOUNT) ? CommandFrame.ALL : 0);
+        this.command = Command.of(operation).amount(operation.fields().list().contains(Field.AMOUNT) ? CommandFrame.ALL : 0);
     }
 
     /** Pays an amount in minor units from one account to another. */
@@ -92,6 +93,21 @@ public final class OrderCall {
         return call;
     }
 
+    /** Frees an authorized order that the channel has refused. Its next attempt is judged anew. */
+    public static OrderCall fail(final String number) {
+        return new OrderCall(Operation.FAIL_ORDER, number, "");
+    }
+
+    /** Undoes a refund that the channel has failed, with its fees. Its next attempt is judged anew. */
+    public static OrderCall failRefund(final String orderNumber, final String number) {
+        return new OrderCall(Operation.FAIL_REFUND, orderNumber, number);
+    }
+
+    /** Reserves a further amount for an authorized order. With a {@link #timeout}, the amount can be 0. */
+    public static OrderCall raise(final String orderNumber, final String number, final long amount) {
+        return new OrderCall(Operation.RAISE_ORDER, orderNumber, number).amount(amount);
+    }
+
     /** Reads an order with its timeline. */
     public static OrderCall read(final String number) {
         return new OrderCall(Operation.LOOKUP_ORDER, number, "");
@@ -104,14 +120,16 @@ public final class OrderCall {
         return with(Field.SCOPE);
     }
 
-    /** Sets the amount in minor units, in place of all that is left. */
+    /** Sets the amount in minor units, in place of all that is left. Of a won dispute, it is the part that is won. */
     public OrderCall amount(final long value) {
-        final boolean takesBack = operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER;
+        final boolean takesBack = operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER
+            || operation == Operation.CLOSE_DISPUTE;
+        require((flags & OrderFrames.LOST) == 0, Field.AMOUNT, "is the part that is won, so the dispute must be won");
         command.amount(atLeast(takesBack ? 1 : 0, value, Field.AMOUNT));
         return with(Field.AMOUNT);
     }
 
-    /** Tries again after a decline. The first attempt is 1. */
+    /** Tries again after a decline or a failure, or names the attempt that has failed. The first attempt is 1. */
     public OrderCall attempt(final int value) {
         require(value >= 1 && value <= OrderFrames.MOST_ATTEMPTS, Field.ATTEMPT, "must be 1 to " + OrderFrames.MOST_ATTEMPTS);
         attempt = value;
@@ -139,7 +157,7 @@ public final class OrderCall {
         return with(Field.CAPTURE);
     }
 
-    /** Stores a few texts with the order. */
+    /** Stores a few texts with the order or the step. */
     public OrderCall metadata(final Map<String, String> value) {
         require(OrderCodec.isMetadata(value), Field.METADATA, FieldType.METADATA.rule());
         metadata = Map.copyOf(value);
@@ -165,6 +183,46 @@ public final class OrderCall {
         return with(Field.FEE);
     }
 
+    /** Lets a step concern only one payer. */
+    public OrderCall payer(final long account) {
+        require(operation.fields().list().contains(Field.STEP_PAYER), Field.PAYER, "only a step names it like this");
+        command.debitAccountId(atLeast(1, account, Field.PAYER));
+        return this;
+    }
+
+    /** Lets a step concern only one payee. */
+    public OrderCall payee(final long account) {
+        require(operation.fields().list().contains(Field.STEP_PAYEE), Field.PAYEE, "only a step names it like this");
+        stepPayee = atLeast(1, account, Field.PAYEE);
+        return this;
+    }
+
+    /** Lets a raised order expire a number of unsigned seconds from now. */
+    public OrderCall timeout(final int timeoutS) {
+        require(operation == Operation.RAISE_ORDER, Field.TIMEOUT_S, "only a raise has it; a payment has authorize");
+        command.timeoutS(timeoutS);
+        return this;
+    }
+
+    /** Lets a dispute also take what was refunded, as the issuer of a card does. */
+    public OrderCall despiteRefunds() {
+        flags |= OrderFrames.DESPITE_REFUNDS;
+        return with(Field.DESPITE_REFUNDS);
+    }
+
+    /** Lets an outcome return the fee of its dispute. */
+    public OrderCall returnFee() {
+        flags |= OrderFrames.RETURN_FEE;
+        return with(Field.RETURN_FEE);
+    }
+
+    /** Replaces the outcome of an earlier round. The first round is 1. */
+    public OrderCall round(final int value) {
+        require(value >= 1 && value <= OrderFrames.MOST_ATTEMPTS, Field.ROUND, "must be 1 to " + OrderFrames.MOST_ATTEMPTS);
+        attempt = value;
+        return with(Field.ROUND);
+    }
+
     /** Gets the answer, but changes nothing. */
     public OrderCall dryRun() {
         flags |= TransferFlags.DRY_RUN;
@@ -173,7 +231,8 @@ public final class OrderCall {
 
     /** Creates the command. */
     public Command build() {
-        return command.flags(flags).order(new OrderTerms(scope, number, stepNumber, attempt, payers, payees, fee, metadata)).build();
+        return command.flags(flags).order(new OrderTerms(scope, number, stepNumber, attempt, payers, payees, fee, metadata, stepPayee))
+            .build();
     }
 
     private OrderCall with(final Field field) {

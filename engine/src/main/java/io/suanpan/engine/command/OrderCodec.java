@@ -1,5 +1,6 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.sbe.OrderStepRowDecoder;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
 import io.suanpan.engine.sbe.OrderEventRowDecoder;
 import io.suanpan.engine.sbe.OrderPartyRowDecoder;
@@ -10,6 +11,7 @@ import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
+import io.suanpan.engine.wire.Scopes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +63,8 @@ public final class OrderCodec {
             }
         }
         return new OrderTerms(OrderFrames.scope(buffer, offset), number, step, (int) Field.ORDER_ATTEMPT.lo(buffer, offset),
-            sides.get(OrderFrames.PAYER), sides.get(OrderFrames.PAYEE), Field.FEE.lo(buffer, offset), metadata(metadata));
+            sides.get(OrderFrames.PAYER), sides.get(OrderFrames.PAYEE), Field.FEE.lo(buffer, offset), metadata(metadata),
+            Field.STEP_PAYEE.lo(buffer, offset));
     }
 
     /** Reads what the frame of a call has, without its extensions. */
@@ -71,7 +74,7 @@ public final class OrderCodec {
             .amount(CommandFrame.amount(buffer, offset)).code(CommandFrame.code(buffer, offset))
             .timeoutS(CommandFrame.timeoutS(buffer, offset)).rule(RuleNames.read(buffer, offset))
             .order(new OrderTerms(OrderFrames.scope(buffer, offset), "", "", (int) Field.ORDER_ATTEMPT.lo(buffer, offset), List.of(),
-                List.of(), Field.FEE.lo(buffer, offset), Map.of()))
+                List.of(), Field.FEE.lo(buffer, offset), Map.of(), Field.STEP_PAYEE.lo(buffer, offset)))
             .build();
     }
 
@@ -88,8 +91,9 @@ public final class OrderCodec {
             throw new IllegalArgumentException("order: is missing or malformed; create the command with OrderCall");
         }
         new OrderCommandEncoder().wrap(buffer, offset + FrameMemory.HEADER).code(call.code()).attempt(terms.attempt())
-            .payer(call.debitAccountId()).payee(call.creditAccountId()).amount(call.amount()).timeoutS(call.timeoutS()).fee(terms.fee());
-        buffer.putStringWithoutLengthUtf8(offset + OrderFrames.SCOPE, terms.scope());
+            .payer(call.debitAccountId()).payee(call.creditAccountId()).amount(call.amount()).timeoutS(call.timeoutS()).fee(terms.fee())
+            .stepPayee(terms.stepPayee());
+        buffer.putBytes(offset + OrderFrames.SCOPE, Scopes.bytes(terms.scope()));
     }
 
     /** Number of the extensions of a call. */
@@ -125,13 +129,15 @@ public final class OrderCodec {
         final ByteBuffer metadata = ByteBuffer.allocate(rows.count() == 0 ? 0 : OrderFrames.METADATA_BYTES);
         final UnsafeBuffer buffer = rows.buffer();
         String rule = "";
+        long kept = 0;
         for (int i = 0; i < rows.count(); i++) {
             final int body = rows.offset(i) + FrameMemory.HEADER;
             switch (ResultFrame.templateId(buffer, rows.offset(i))) {
                 case OrderPartyRowDecoder.TEMPLATE_ID -> addParty(buffer, rows.offset(i), sides);
-                case OrderEventRowDecoder.TEMPLATE_ID -> events.add(event(buffer, body));
+                case OrderEventRowDecoder.TEMPLATE_ID -> events.add(event(rows, i));
                 case OrderTermsRowDecoder.TEMPLATE_ID -> {
                     rule = RuleNames.text(buffer, body + OrderTermsRowDecoder.ruleEncodingOffset());
+                    kept = buffer.getLong(body + OrderTermsRowDecoder.keptEncodingOffset(), ORDER);
                     append(buffer, body + OrderTermsRowDecoder.textEncodingOffset(), metadata);
                 }
                 default -> { // a later release can add rows
@@ -142,7 +148,7 @@ public final class OrderCodec {
             order.code(), order.amount(), order.reserved(), order.captured(), order.fee(), order.net(), order.refunded(),
             order.feeRefunded(), order.disputed(), order.chargedBack(), (int) order.ruleVersion(), rule,
             List.copyOf(sides.get(OrderFrames.PAYER)), List.copyOf(sides.get(OrderFrames.PAYEE)), metadata(metadata), List.copyOf(events),
-            order.events() - events.size());
+            order.events() - events.size(), kept, order.nextAttempt());
     }
 
     /** Returns true if texts keep the rule of {@link FieldType#METADATA}. */
@@ -186,12 +192,22 @@ public final class OrderCodec {
         buffer.putStringWithoutLengthUtf8(frame + ReferenceFrames.TEXT, number);
     }
 
-    private static OrderEvent event(final UnsafeBuffer buffer, final int body) {
+    private static OrderEvent event(final RowPage rows, final int index) {
+        final UnsafeBuffer buffer = rows.buffer();
+        final ByteBuffer metadata = ByteBuffer.allocate(OrderFrames.METADATA_BYTES);
+        int timeoutS = 0;
+        for (int i = index + 1; i < rows.count()
+            && ResultFrame.templateId(buffer, rows.offset(i)) == OrderStepRowDecoder.TEMPLATE_ID; i++) {
+            timeoutS = buffer.getInt(rows.offset(i) + FrameMemory.HEADER + OrderStepRowDecoder.timeoutSEncodingOffset(), ORDER);
+            append(buffer, rows.offset(i) + FrameMemory.HEADER + OrderStepRowDecoder.textEncodingOffset(), metadata);
+        }
+        final int body = rows.offset(index) + FrameMemory.HEADER;
         final OrderEventRowDecoder row = new OrderEventRowDecoder().wrap(buffer, body, OrderEventRowDecoder.BLOCK_LENGTH,
             OrderEventRowDecoder.SCHEMA_VERSION);
         final int text = body + OrderEventRowDecoder.textEncodingOffset();
         return new OrderEvent(OrderEvent.Kind.ofNumber(row.kind()), ResultCode.ofNumber(row.resultCode()),
             buffer.getStringWithoutLengthUtf8(text, ReferenceFrames.length(buffer, text, PART)), row.attempt(), row.amount(), row.fee(),
-            new Id128(row.idHi(), row.idLo()), row.timestamp(), row.bookDate());
+            new Id128(row.idHi(), row.idLo()), row.timestamp(), row.bookDate(), row.payer(), row.payee(), row.round(),
+            row.feeReturned() != 0, timeoutS, metadata(metadata));
     }
 }

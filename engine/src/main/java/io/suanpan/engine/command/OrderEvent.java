@@ -1,22 +1,35 @@
 package io.suanpan.engine.command;
 
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Event in the timeline of an order.
- *
- * @param kind      what was done or tried
- * @param result    {@code ok}, or why it was declined
- * @param number    of a capture, refund or dispute; otherwise empty
- * @param attempt   from 1
- * @param amount    minor units
- * @param fee       fee of a dispute, minor units
- * @param id        of its first posting, or of a declined payment; zero = it has none
- * @param timestamp nanoseconds since 1970
- * @param bookDate  book date; an epoch day, or 0 before the first day-cut, and of an expiry
+ * @param kind        what was done or tried
+ * @param result      {@code ok}, or why it was declined
+ * @param number      of a step; otherwise empty
+ * @param attempt     from 1; of a failure, the attempt that has failed
+ * @param amount      minor units; of a won dispute, the part that is won
+ * @param fee         fee of a dispute, minor units
+ * @param id          of its first posting, or of a declined payment; zero = it has none
+ * @param timestamp   nanoseconds since 1970
+ * @param bookDate    book date; an epoch day, or 0 before the first day-cut, and of an expiry
+ * @param payer       the only payer that the step concerns; 0 = all
+ * @param payee       the only payee that the step concerns; 0 = all
+ * @param round       round of the outcome of a dispute, from 1; 0 = it is no outcome
+ * @param feeReturned whether the outcome returns the fee of the dispute
+ * @param timeoutS    new timeout of a raise, in unsigned seconds; 0 = none
+ * @param metadata    texts of the caller about the step
  */
 public record OrderEvent(
-    Kind kind, ResultCode result, String number, int attempt, long amount, long fee, Id128 id, long timestamp, int bookDate) {
+    Kind kind, ResultCode result, String number, int attempt, long amount, long fee, Id128 id, long timestamp, int bookDate, long payer,
+    long payee, int round, boolean feeReturned, int timeoutS, Map<String, String> metadata) {
+    /** Creates an event without the components that came with version 5 of the rules. */
+    public OrderEvent(final Kind kind, final ResultCode result, final String number, final int attempt, final long amount, final long fee,
+        final Id128 id, final long timestamp, final int bookDate) {
+        this(kind, result, number, attempt, amount, fee, id, timestamp, bookDate, 0, 0, 0, false, 0, Map.of());
+    }
+
     /** Kind of an event. */
     public enum Kind {
         /** The order was paid at once. */
@@ -29,14 +42,22 @@ public record OrderEvent(
         REFUND,
         /** A dispute has taken money back. */
         DISPUTE,
-        /** The payees have got that money again. */
+        /** The payees have got that money again, or a part of it. */
         DISPUTE_WON,
         /** The payers keep it. */
         DISPUTE_LOST,
         /** The order was cancelled. */
         CANCELLATION,
         /** The authorization has run out. */
-        EXPIRY;
+        EXPIRY,
+        /** More money was reserved, or for a longer time. */
+        RAISE,
+        /** The channel has refused the authorization, and its money is free. */
+        AUTHORIZATION_FAILED,
+        /** The channel has failed a refund, and the payees have its money again. */
+        REFUND_FAILED,
+        /** Only of postings: an outcome has returned the fee of its dispute, or charged it again. */
+        DISPUTE_FEE;
 
         private static final Kind[] ALL = values();
 

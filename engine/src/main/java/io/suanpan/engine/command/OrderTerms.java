@@ -11,19 +11,26 @@ import java.util.TreeMap;
  * @param scope      empty = none
  * @param number     number of the order
  * @param stepNumber number of a capture, refund or dispute; otherwise empty
- * @param attempt    from 1; 0 = left out
+ * @param attempt    from 1; 0 = left out. Of {@code close_dispute}, the round
  * @param payers     empty = the command's debit account is the only one
  * @param payees     empty = the command's credit account is the only one
  * @param fee        fee of a dispute. The command's credit account receives it
  * @param metadata   texts of the caller
+ * @param stepPayee  the only payee that a step concerns; 0 = all. The command's debit account is the only payer
  */
 public record OrderTerms(
     String scope, String number, String stepNumber, int attempt, List<Party> payers, List<Party> payees, long fee,
-    Map<String, String> metadata) {
+    Map<String, String> metadata, long stepPayee) {
     /** Copies the parties and the metadata. */
     public OrderTerms {
         payers = List.copyOf(payers);
         payees = List.copyOf(payees);
         metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(metadata));
+    }
+
+    /** Creates the terms of a call that names no payee of a step. */
+    public OrderTerms(final String scope, final String number, final String stepNumber, final int attempt, final List<Party> payers,
+        final List<Party> payees, final long fee, final Map<String, String> metadata) {
+        this(scope, number, stepNumber, attempt, payers, payees, fee, metadata, 0);
     }
 }

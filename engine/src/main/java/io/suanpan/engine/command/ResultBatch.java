@@ -1,6 +1,7 @@
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
@@ -143,6 +144,14 @@ public final class ResultBatch {
     /** Result of a successful {@code set_name} or {@code lookup_name}, valid until the next call. */
     public NameResultDecoder names(final int index) {
         return names.wrap(frames.buffer(), body(index), NameResultDecoder.BLOCK_LENGTH, NameResultDecoder.SCHEMA_VERSION);
+    }
+
+    /** Bound of its key that the command at an index has passed; null = none is named. */
+    @Internal
+    public Bound passedBound(final int index) {
+        final int number = resultCode(index) != ResultCode.OUT_OF_BOUNDS.number() ? 0 : isOrder(index) ? order(index).bound()
+            : posting(index).bound();
+        return number == 0 ? null : Bound.values()[number - 1];
     }
 
     /** Returns true if the result at an index has the state of an order. Its rows are no transfers. */

@@ -191,6 +191,18 @@ public enum ResultCode {
     ORDER_STILL_PAID(138, false),
     /** A call that changes an order cannot stand in a chain. */
     ORDER_MUST_NOT_BE_LINKED(139, false),
+    /** The order has made no refund with that number and attempt. */
+    REFUND_NOT_FOUND(140, false),
+    /** The channel has failed this attempt of the refund; send the next one. */
+    REFUND_FAILED(141, false),
+    /** The channel has refused this attempt of the order; send the next one. */
+    AUTHORIZATION_FAILED(142, false),
+    /** Several attempts were made, so the call must name the one that has failed. */
+    ATTEMPT_MUST_BE_NAMED(143, false),
+    /** A later round has decided the dispute. */
+    OUTCOME_CHANGED(144, false),
+    /** The order has no such payer or payee. */
+    PARTY_NOT_FOUND(145, false),
     /** The requested record does not exist. */
     NOT_FOUND(200, false),
     /** The table of accounts is full. Nothing was changed, and the id can be used again. */

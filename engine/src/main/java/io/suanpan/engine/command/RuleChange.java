@@ -66,7 +66,19 @@ public enum RuleChange {
     DECLINE_HAS_ONE_SUCCESSOR(4, "a declined payment can be followed twice, once by its own id and once by that of its leg"),
     /** A fee out of arriving money is no debit, a refund rounds fees up where a cent is lacking, and {@code set_rule} checks more. */
     FEES_BLOCK_NOTHING(4,
-        "fees can decline a sale or a refund: by a merchant's freeze or limit, by rounding, or by a rule that cannot pay");
+        "fees can decline a sale or a refund: by a merchant's freeze or limit, by rounding, or by a rule that cannot pay"),
+    /**
+     * Orders record failed refunds and authorizations, disputes beyond what is left, and changed outcomes. Steps name a party and have
+     * metadata. An expired order has a next attempt, and a disputed one can be captured.
+     */
+    CHANNEL_FACTS(5, "a failed refund or a chargeback after a refund cannot be booked, an expired order cannot be paid, and a dispute "
+        + "locks what an order still reserves", Operation.FAIL_ORDER, Operation.FAIL_REFUND, Operation.RAISE_ORDER),
+    /** After each capture, an order has paid exactly the fees of all that is captured. */
+    CAPTURES_PAY_SAME_FEE(5, "an order pays other fees in several captures than in one"),
+    /** The ledger searches for the available amount of a call, names its next attempt, and shows no order whose figures it guesses. */
+    TRUE_FIGURES(5, "the available amount of a declined order can be declined again, and a captured hold can read as a wrong order"),
+    /** A confined key needs a right for the disputes of operators, and returns fees from unguarded accounts. Four bounds are new. */
+    RIGHTS_FOR_FACTS(5, "a confined key can decide an operator's dispute, and a key with guarded-only cannot refund fees");
 
     private final int since;
     private final String fault;

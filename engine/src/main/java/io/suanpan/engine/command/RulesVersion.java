@@ -19,7 +19,9 @@ public enum RulesVersion {
     /** Rules of the release 5dd34a37. */
     V3(3),
     /** Rules of the release 781be79a. */
-    V4(4);
+    V4(4),
+    /** Rules that follow what happens at the channel. */
+    V5(5);
 
     /** Oldest version that this build supports. */
     public static final RulesVersion OLDEST = values()[0];

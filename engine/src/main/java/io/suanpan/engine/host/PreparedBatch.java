@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -53,6 +54,7 @@ public final class PreparedBatch implements AutoCloseable {
     private final CommandBatch emptyRecall = CommandBatch.recall(0, 0);
     private final long[] record = new long[RecordHistory.ROW];
 
+    private final IntToLongFunction found = word -> record[word];
     private RecordHistory history;
     private long upTo;
     private List<long[]> records = new ArrayList<>();
@@ -131,7 +133,7 @@ public final class PreparedBatch implements AutoCloseable {
         upTo = Math.min(history.written(), lastToSearch);
         isWhole = true;
         final int firstReference = commands.count() - references;
-        named.begin(RulesVersion.NEWEST, hasOlderRecords, finder);
+        named.begin(RulesVersion.NEWEST, hasOlderRecords, finder, found);
         for (int group = 0; group < firstReference; group += IdSieve.GROUP) {
             for (int rest = sift(commands, group, firstReference, null); rest != 0; rest &= rest - 1) {
                 final int index = group + Integer.numberOfTrailingZeros(rest);
@@ -141,7 +143,7 @@ public final class PreparedBatch implements AutoCloseable {
             }
         }
         final boolean hasTooManyLegs = named.areLegsMissing();
-        named.begin(RulesVersion.NEWEST, hasOlderRecords, finder);
+        named.begin(RulesVersion.NEWEST, hasOlderRecords, finder, found);
         findAttempts(firstReference);
         areLegsMissing = hasTooManyLegs || named.areLegsMissing();
     }

@@ -1,6 +1,7 @@
 package io.suanpan.engine.keys;
 
 import io.suanpan.engine.command.Names;
+import io.suanpan.engine.command.RuleChange;
 import java.util.Locale;
 
 /** Kind of a key's {@link Bounds}. Frames have its ordinal + 1, so the order never changes. */
@@ -20,7 +21,15 @@ public enum Bound {
     /** It neither opens nor debits an account that could be overdrawn, and closes none. Has no value. */
     GUARDED_ONLY(0),
     /** Scopes of the orders that it may use and read, by the same hash as rules. It then has no other way to payments. */
-    SCOPES(0);
+    SCOPES(0),
+    /** Each of its calls on an order names a scope. Has no value, like those that follow. */
+    NEEDS_SCOPE(0),
+    /** Each of its orders names a fee rule. */
+    NEEDS_RULE(0),
+    /** It neither opens nor decides a dispute. */
+    NO_DISPUTES(0),
+    /** It speaks for the channel: it fails refunds, disputes refunded money, decides any dispute, and changes outcomes. */
+    CHANNEL_FACTS(0);
 
     private final long most;
 
@@ -45,7 +54,17 @@ public enum Bound {
 
     /** Whether it concerns only commands that change something. */
     public boolean isOfChanges() {
-        return this == MAX_AMOUNT || this == GUARDED_ONLY;
+        return this == MAX_AMOUNT || (!hasValues() && this != NEEDS_SCOPE);
+    }
+
+    /** Returns false if it is only on or off. */
+    public boolean hasValues() {
+        return most != 0 || hasTexts();
+    }
+
+    /** Change of the rules that has added it. */
+    RuleChange change() {
+        return compareTo(SCOPES) < 0 ? RuleChange.KEYS_AND_BOUNDS : this == SCOPES ? RuleChange.ORDER_CALLS : RuleChange.RIGHTS_FOR_FACTS;
     }
 
     /** Returns true if its values are texts, of which frames have a hash. */

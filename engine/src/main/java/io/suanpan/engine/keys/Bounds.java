@@ -3,10 +3,12 @@ package io.suanpan.engine.keys;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.RuleNames;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.sbe.ReleasedExtension;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
+import io.suanpan.engine.wire.Scopes;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteOrder;
@@ -60,7 +62,7 @@ public final class Bounds {
         for (final String word : text.isEmpty() ? new String[0] : text.split(" ", -1)) {
             final String[] parts = word.split("=", 2);
             final Bound kind = Stream.of(KINDS).filter(one -> one.text().equals(parts[0])).findFirst().orElse(null);
-            if (kind == null || bounds.has(kind) || (parts.length == 1) != (kind == Bound.GUARDED_ONLY)) {
+            if (kind == null || bounds.has(kind) || (parts.length == 1) == kind.hasValues()) {
                 throw new IllegalArgumentException(word + ": is no bound, or stands twice");
             }
             for (final String value : parts.length == 1 ? new String[] {""} : parts[1].split(",", -1)) {
@@ -85,7 +87,7 @@ public final class Bounds {
             more.add(kinds[i], ends[2 * i], ends[2 * i + 1], ruleNames[i]);
         }
         switch (kind) {
-            case GUARDED_ONLY -> more.add(kind, 0, 0, null);
+            case GUARDED_ONLY, NEEDS_SCOPE, NEEDS_RULE, NO_DISPUTES, CHANNEL_FACTS -> more.add(kind, 0, 0, null);
             case RULES -> more.addRule(value);
             case SCOPES -> more.addScope(value);
             default -> more.addNumbers(kind, value);
@@ -96,6 +98,16 @@ public final class Bounds {
     /** Whether there is no bound. */
     public boolean isNone() {
         return count == 0;
+    }
+
+    /** Whether a version of the rules knows all of them. */
+    public boolean areKnown(final RulesVersion rules) {
+        for (final Bound kind : KINDS) {
+            if (has(kind) && !rules.has(kind.change())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether there is a bound of a kind. */
@@ -164,7 +176,7 @@ public final class Bounds {
     /** The text that {@link #parse} reads. Frames have only the keys of rules. */
     @Override
     public String toString() {
-        return Stream.of(KINDS).filter(this::has).map(kind -> kind == Bound.GUARDED_ONLY ? kind.text()
+        return Stream.of(KINDS).filter(this::has).map(kind -> !kind.hasValues() ? kind.text()
             : IntStream.range(0, count).filter(i -> kinds[i] == kind).mapToObj(this::text)
                 .collect(Collectors.joining(",", kind.text() + "=", "")))
             .collect(Collectors.joining(" "));
@@ -193,13 +205,13 @@ public final class Bounds {
         return CommandFrame.flags(buffer, offset) == 0;
     }
 
-    /** Returns true if a frame with bounds has one of a kind. */
-    public static boolean has(final Bound kind, final UnsafeBuffer buffer, final int offset) {
+    /** Returns true if a version of the rules knows all kinds in a frame with bounds. */
+    public static boolean areKnown(final RulesVersion rules, final UnsafeBuffer buffer, final int offset) {
         int left = kinds(buffer, offset);
-        while (left != 0 && (left & 0xF) != kind.ordinal() + 1) {
+        while (left != 0 && rules.has(KINDS[(left & 0xF) - 1].change())) {
             left >>>= KIND_BITS;
         }
-        return left != 0;
+        return left == 0;
     }
 
     private static int kinds(final UnsafeBuffer buffer, final int offset) {
@@ -217,7 +229,7 @@ public final class Bounds {
         if (!OrderFrames.isScope(name)) {
             throw new IllegalArgumentException(Bound.SCOPES.text() + ": each " + OrderFrames.SCOPE_RULE + "; is " + name);
         }
-        final long key = RuleNames.key(new UnsafeBuffer(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), OrderFrames.SCOPE_BYTES)), 0);
+        final long key = RuleNames.key(new UnsafeBuffer(Arrays.copyOf(Scopes.bytes(name), OrderFrames.SCOPE_BYTES)), 0);
         add(Bound.SCOPES, key, key, name);
     }
 

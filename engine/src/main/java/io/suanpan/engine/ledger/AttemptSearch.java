@@ -11,6 +11,7 @@ import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.wire.OrderFrames;
+import io.suanpan.engine.wire.Scopes;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,7 +143,7 @@ public final class AttemptSearch {
         if (bounds.allows(Bound.SCOPES, RuleNames.key(scope, 0)) && bounds.allows(Bound.CODES, records.code(at))
             && bounds.allows(Bound.LEDGERS, Integer.toUnsignedLong(records.ledger(at)))) {
             final boolean isDone = !records.isBurnt(at);
-            found.add(new Attempt(records.words[at + RecordTable.TIMESTAMP], RuleNames.text(scope, 0), !isDone,
+            found.add(new Attempt(records.words[at + RecordTable.TIMESTAMP], Scopes.text(scope, 0), !isDone,
                 isDone && records.kind(at) == HOLD ? HoldStatus.ofNumber(records.status(at)) : null,
                 isDone && records.isPosting(at) ? records.words[at + RecordTable.REFUNDED] : 0));
         }

@@ -118,7 +118,7 @@ final class Judge {
         references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
         nameRules = new NameRules(books);
-        writer = new ResultWriter(books, ruling);
+        writer = new ResultWriter(books, ruling, confinement);
         legRows = new LegRows(books, writer, recalls, confinement);
         orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, lookahead, ruling);
         reads = new Reads(books, walk, writer, legRows, confinement, orders);

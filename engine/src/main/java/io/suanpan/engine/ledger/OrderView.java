@@ -14,10 +14,12 @@ import java.util.Set;
  * @param reason   result of the last attempt of a declined order; otherwise null
  * @param id       id of its last attempt; zero = none has arrived
  * @param fees     ids of the postings that count as its fee, and of the holds for fees
+ * @param feeRoles roles of those postings
  */
-public record OrderView(String scope, String number, long sequence, OrderRecord record, ResultCode reason, Id128 id, Set<Id128> fees) {
+public record OrderView(String scope, String number, long sequence, OrderRecord record, ResultCode reason, Id128 id, Set<Id128> fees,
+    Set<Integer> feeRoles) {
     /** Creates the view of an order of which only the name is known. */
     public static OrderView unknown(final String scope, final String number) {
-        return new OrderView(scope, number, 0, null, null, Id128.ZERO, Set.of());
+        return new OrderView(scope, number, 0, null, null, Id128.ZERO, Set.of(), Set.of());
     }
 }

@@ -9,8 +9,9 @@ import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -42,11 +43,12 @@ public final class OrderWatch {
         final Command read = (scope.isEmpty() ? OrderCall.read(number) : OrderCall.read(number).scope(scope)).build();
         read.encode(lookup.clear());
         CommandFrame.stamp(lookup.references(List.of(read)).buffer(), 0, timestamp, sequence);
-        final Set<Id128> fees = new HashSet<>();
+        final Map<Id128, Integer> fees = new HashMap<>();
         if (!ledger.judge.orders.show(frames, results.frames().buffer(), fees)) {
             return OrderView.unknown(scope, number);
         }
         final Result result = results.result(0);
-        return new OrderView(scope, number, sequence, result.order(), result.reason(), result.id(), fees);
+        return new OrderView(scope, number, sequence, result.order(), result.reason(), result.id(), fees.keySet(),
+            Set.copyOf(fees.values()));
     }
 }

@@ -5,7 +5,6 @@ import io.suanpan.engine.sbe.MetadataExtensionEncoder;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
 import io.suanpan.engine.sbe.PartyExtensionEncoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
-import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Fields that only the calls on orders and their extensions have. Payer, payee, amount, code and timeout stand as in a transfer. */
@@ -20,7 +19,12 @@ public final class OrderFrames {
     public static final int LOST = 1 << 4;
     /** Flag: the merchant has won the dispute. */
     public static final int WON = 1 << 7;
+    /** Flag of a dispute: it can also take what was refunded. */
+    public static final int DESPITE_REFUNDS = 1 << 8;
+    /** Flag of an outcome: the fee of the dispute comes back. */
+    public static final int RETURN_FEE = 1 << 8;
 
+    public static final int STEP_PAYEE = FrameMemory.HEADER + OrderCommandEncoder.stepPayeeEncodingOffset();
     public static final int ATTEMPT = FrameMemory.HEADER + OrderCommandEncoder.attemptEncodingOffset();
     public static final int RULE_KEY = FrameMemory.HEADER + OrderCommandEncoder.ruleKeyEncodingOffset();
     public static final int SCOPE = FrameMemory.HEADER + OrderCommandEncoder.scopeEncodingOffset();
@@ -34,7 +38,7 @@ public final class OrderFrames {
     public static final int PAYEE = 1;
 
     public static final int SCOPE_BYTES = OrderCommandEncoder.scopeLength();
-    public static final String SCOPE_RULE = "must be 1 to " + SCOPE_BYTES + " bytes of UTF-8 without control characters";
+    public static final String SCOPE_RULE = "must be 1 to " + SCOPE_BYTES + " bytes of UTF-8 without control characters, or a UUID";
     public static final int METADATA_BYTES = 3 * MetadataExtensionEncoder.textLength();
     /** Byte behind each key and each value of the metadata. */
     public static final char END_OF_ITEM = 31;
@@ -68,19 +72,19 @@ public final class OrderFrames {
 
     /** Returns true if a text keeps the {@link #SCOPE_RULE}. */
     public static boolean isScope(final String text) {
-        return ReferenceFrames.isValid(text) && text.getBytes(StandardCharsets.UTF_8).length <= SCOPE_BYTES;
+        return ReferenceFrames.isValid(text) && Scopes.bytes(text).length <= SCOPE_BYTES;
     }
 
     /** Scope of a call; empty = none. Allocates. */
     public static String scope(final UnsafeBuffer buffer, final int offset) {
-        return buffer.getStringWithoutLengthUtf8(offset + SCOPE, ReferenceFrames.length(buffer, offset + SCOPE, SCOPE_BYTES));
+        return Scopes.text(buffer, offset + SCOPE);
     }
 
     /** Scope of a record that {@linkplain #hasScope has one}. Allocates. */
     public static String scope(final TransferResultDecoder record) {
         final UnsafeBuffer text = new UnsafeBuffer(record.buffer(), record.offset() + TransferResultDecoder.referenceHiEncodingOffset(),
             SCOPE_BYTES);
-        return text.getStringWithoutLengthUtf8(0, ReferenceFrames.length(text, 0, SCOPE_BYTES));
+        return Scopes.text(text, 0);
     }
 
     /** Removes the scope from any result or row that has one. Released clients would take it for user data. */

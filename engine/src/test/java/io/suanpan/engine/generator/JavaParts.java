@@ -1,5 +1,6 @@
 package io.suanpan.engine.generator;
 
+import io.suanpan.engine.keys.Bound;
 import static io.suanpan.engine.generator.Source.each;
 
 import io.suanpan.engine.command.Field;
@@ -29,7 +30,7 @@ final class JavaParts {
     /** Prefix of the offsets of a message. Without one, a field's name belongs to the first message that has it. */
     private static final Map<String, String> PREFIXES = Map.of("ReferenceCommand", "REFERENCE_", "OrderCommand", "CALL_",
         "PartyExtension", "PARTY_", "FeeLineExtension", "LINE_", "PostingResult", "RESULT_", "DeclineResult", "DECLINE_",
-        "OrderResult", "ORDER_", "OrderEventRow", "EVENT_", "OrderTermsRow", "TERMS_");
+        "OrderResult", "ORDER_", "OrderEventRow", "EVENT_", "OrderTermsRow", "TERMS_", "OrderStepRow", "STEP_");
 
     private JavaParts() {}
 
@@ -73,7 +74,9 @@ final class JavaParts {
             }
         }
         values.keySet().retainAll(named(operations));
-        return each(values.keySet(), "", name -> "    public static final int " + name + " = " + values.get(name) + '\n');
+        return each(values.keySet(), "", name -> "    public static final int " + name + " = " + values.get(name) + '\n')
+            + "    public static final List<String> BOUNDS = Collections.unmodifiableList(Arrays.asList(\n        "
+            + Source.wrapped(Source.quoted(Stream.of(Bound.values()).map(Bound::text).toList(), ", "), 8) + "));\n";
     }
 
     private static Set<String> named(final Source operations) throws IOException {

@@ -93,7 +93,7 @@ final class OpenApiParts {
         final Operation operation = operations.get(operations.size() - 1);
         final boolean hasBody = operation.layout() == Operation.Layout.ORDER && !operation.isRead();
         final Shape body = shape(name(operation) + "Body", operation,
-            Fields.of(operation).has(Field.ATTEMPT) ? "(?!order_number|flags).*" : "(?!.*number|flags).*");
+            Fields.of(operation).list().contains(Field.ORDER_ATTEMPT) ? "(?!order_number|flags).*" : "(?!.*number|flags).*");
         final List<Member> members = new ArrayList<>(List.of(op(operations)));
         members.addAll(shape("", operation, ".*").members());
         final Source examples = Source.read("engine/src/test/resources/io/suanpan/engine/generator/examples.ndjson");
@@ -122,7 +122,7 @@ final class OpenApiParts {
     }
 
     private static String type(final Operation operation, final Field field) {
-        final boolean isPositive = field == Field.PAYER || field == Field.PAYEE
+        final boolean isPositive = field.text().matches("paye[re]") || field == Field.WON_AMOUNT
             || (field == Field.AMOUNT && (operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER));
         return switch (field.type()) {
             case ID, DETAIL_ID, ACCOUNT -> ref("Id");
@@ -130,7 +130,8 @@ final class OpenApiParts {
             case U64 -> ref("Uint64");
             case U32 -> ref("Uint32") + (field == Field.ATTEMPT ? ", \"minimum\": 1" : "");
             case U16 -> ref("Uint16") + (operation.layout() == Operation.Layout.ORDER ? ", \"minimum\": 1" : "")
-                + (field == Field.ORDER_ATTEMPT ? ", \"maximum\": " + OrderFrames.MOST_ATTEMPTS : "");
+                + (field.offset() == OrderFrames.ATTEMPT && operation.layout() == Operation.Layout.ORDER
+                    ? ", \"maximum\": " + OrderFrames.MOST_ATTEMPTS : "");
             case IF_TRUE, IF_FALSE, PAGE_SIDE -> "\"type\": \"boolean\"";
             case DATE -> ref("Date");
             case TEXT -> ref("Next");
@@ -153,6 +154,7 @@ final class OpenApiParts {
             case "long" -> ref("Figure");
             case "int" -> member.getName().equals("bookDate") ? "\"type\": [\"string\", \"null\"], \"format\": \"date\""
                 : "\"type\": \"integer\", \"format\": \"int64\"";
+            case "boolean" -> "\"type\": \"boolean\"";
             case "String" -> "\"type\": \"string\"";
             case "Id128" -> ref("IdText");
             case "ResultCode" -> ref("ResultCode");

@@ -78,7 +78,8 @@ enum ScriptParts {
             + table("TEXTS", Stream.of(Field.values()).filter(field -> texts.contains(field.type())).map(Field::text))
             + table("WITH_ID", Stream.concat(Stream.of("entry"), operations(one -> one.layout() == Operation.Layout.TRANSFER)))
             + table("ON_ORDER", operations(one -> one.layout() == Operation.Layout.ORDER))
-            + table("WITH_ATTEMPTS", operations(one -> Fields.of(one).has(Field.ATTEMPT)))
+            + table("WITH_ATTEMPTS",
+                operations(one -> Fields.of(one).has(Field.ATTEMPT) && !Fields.of(one).list().contains(Field.FAILED_ATTEMPT)))
             + table("ORDER_INTEGERS", Stream.of(OrderRecord.class.getRecordComponents())
                 .filter(member -> member.getType() == long.class && type(member).equals(pick("int", "bigint")))
                 .map(member -> snake(member.getName())));
@@ -106,7 +107,12 @@ enum ScriptParts {
         bases.forEach(base -> shapes.put(base.name(), base.extending(bases)));
         OPERATIONS.forEach(operation -> shapes.put(name(operation), shape(name(operation), operation, ".*").extending(bases)));
         shapes.put("OrderEvent", answer("OrderEvent", OrderEvent.class));
-        shapes.put("Order", answer("Order", OrderRecord.class));
+        final List<Member> ofOrder = new ArrayList<>(answer("Order", OrderRecord.class).members());
+        ofOrder.add(new Member("number", pick("str", "string"), false, "Number of the order, or of the step that was called."));
+        ofOrder.add(new Member("scope", pick("str", "string"), false, Description.text(Field.SCOPE)));
+        ofOrder
+            .add(new Member("arrived", pick("bool", "boolean"), false, "Only as false: the number is cancelled, but no order has had it."));
+        shapes.put("Order", new Shape("Order", ofOrder));
         final String alias = pick("%s = %s\n", "export type %s = %s;\n");
         return alias.formatted("AccountFlag", choice(flags(Operation.OPEN_ACCOUNT)))
             + alias.formatted("TransferFlag", choice(flags(Operation.HOLD))) + each(shapes.values(), "", this::declaration);
@@ -167,6 +173,7 @@ enum ScriptParts {
             case "payer", "payee" -> pick("int", "number | string");
             case "payers", "payees" -> list(pick("Party", "{account: number | string; amount: bigint}"));
             case "metadata" -> type(Operation.PAY_ORDER, Field.METADATA);
+            case "feeReturned" -> pick("bool", "boolean");
             case "timeline" -> list("OrderEvent");
             case "bookDate" -> pick("Optional[str]", "string | null");
             default -> member.getType().isPrimitive() ? pick("int", member.getType() == long.class ? "bigint" : "number")

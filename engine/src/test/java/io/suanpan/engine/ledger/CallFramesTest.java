@@ -45,12 +45,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Frames of the calls on orders: values and back, damaged frames, older rules, and the bounds of keys. */
 class CallFramesTest {
+    private static final String UUID = "E3b0c442-98fc-4c14-9afb-f4c8996fb924";
     private static final List<Command> CALLS = Stream.of(
         OrderCall.pay("单".repeat(33), List.of(new Party(1, 70), new Party(2, 30)), List.of(new Party(3, 100))).scope("s".repeat(32))
             .authorize(-1).code(7).metadata(Map.of("b", "茶".repeat(97), "a", "")),
         OrderCall.pay("1", 1, 2, 100).authorize(0), OrderCall.capture("1", "C").amount(50).notFinal(),
         OrderCall.refund("1", "R").amount(5).keepFees().attempt(1), OrderCall.dispute("1", "D").fee(3, 4), OrderCall.winDispute("1", "D"),
         OrderCall.read("1"), OrderCall.cancel("1")).map(OrderCall::build).toList();
+    /** Each has something that came with version 5. */
+    private static final List<Command> FACTS = Stream.of(
+        OrderCall.pay("2", 1, 2, 100).authorize(9).scope(UUID), OrderCall.raise("2", "T", 1).scope(UUID), OrderCall.fail("2").scope(UUID),
+        OrderCall.pay("3", 1, 2, 100).scope(UUID), OrderCall.refund("3", "R").amount(1).metadata(Map.of("a", "b")).scope(UUID),
+        OrderCall.failRefund("3", "R").scope(UUID), OrderCall.dispute("3", "D").despiteRefunds().payee(2).scope(UUID),
+        OrderCall.loseDispute("3", "D").round(2).returnFee().scope(UUID)).map(OrderCall::build).toList();
+    private static final List<Command> ALL = Stream.concat(CALLS.stream(), FACTS.stream()).toList();
 
     private final Ledger ledger = new Ledger(new LedgerContext().accounts(16).transfers(1_024).holds(64));
 
@@ -94,10 +102,10 @@ class CallFramesTest {
 
     @Test
     void shouldReadBackEachCall() {
-        final CommandBatch batch = batch(CALLS);
+        final CommandBatch batch = batch(ALL);
         final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count());
 
-        assertEquals(CALLS, IntStream.range(0, batch.count()).filter(i -> Extension.ORDER_NUMBER.isAt(batch.buffer(), frames.offset(i)))
+        assertEquals(ALL, IntStream.range(0, batch.count()).filter(i -> Extension.ORDER_NUMBER.isAt(batch.buffer(), frames.offset(i)))
             .mapToObj(i -> OrderCodec.decode(frames, i)).toList());
         assertEquals(List.of(ResultCode.OK), apply(batch).stream().map(Result::code).distinct().toList());
     }
@@ -106,7 +114,7 @@ class CallFramesTest {
     @Test
     void shouldRefuseOrAnswerEachFlippedBit() {
         final CommandBatch whole = batch(
-            CALLS.stream().map(call -> call.toBuilder().flags(call.flags() | TransferFlags.DRY_RUN).build()).toList());
+            ALL.stream().map(call -> call.toBuilder().flags(call.flags() | TransferFlags.DRY_RUN).build()).toList());
         final Set<FrameFault> unseen = EnumSet.range(FrameFault.SCOPE_TEXT, FrameFault.PARTY_OUT_OF_RANGE);
         int answered = 0;
         for (int bit = 0; bit < whole.count() * CommandFrame.BYTES * Byte.SIZE; bit++) {
@@ -115,7 +123,7 @@ class CallFramesTest {
             batch.buffer().putByte(at, (byte) (batch.buffer().getByte(at) ^ 1 << bit % Byte.SIZE));
             final int frame = at / CommandFrame.BYTES;
             unseen.remove(FrameCheck.fault(batch.buffer(), frame << CommandFrame.SHIFT, CommandFrame.BYTES));
-            final boolean isDry = frame >= CALLS.size()
+            final boolean isDry = frame >= ALL.size()
                 || (CommandFrame.flags(batch.buffer(), frame << CommandFrame.SHIFT) & TransferFlags.DRY_RUN) != 0;
             if (at % CommandFrame.BYTES < CommandFrame.TIMESTAMP && isDry && isAccepted(batch, RulesVersion.NEWEST)) {
                 answered += apply(batch).size();
@@ -133,6 +141,35 @@ class CallFramesTest {
             shorter.addAll(batch(List.of(call)).buffer(), 0, call.frames() - 1);
             assertFalse(isAccepted(shorter, RulesVersion.NEWEST), call::toString);
         }
+    }
+
+    @Test
+    void shouldRefuseAllThatIsNewUnderVersionFour() {
+        final CommandBatch bounded = batch(List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(1).build()));
+        Signatures.sign(bounded, 1, Bounds.parse("needs-scope"));
+        final Stream<OrderCall> calls = Stream.of(OrderCall.read("1").scope(UUID), OrderCall.fail("1"), OrderCall.failRefund("1", "R"),
+            OrderCall.raise("1", "T", 1), OrderCall.refund("1", "R").payer(1), OrderCall.capture("1", "C").payee(2),
+            OrderCall.refund("1", "R").metadata(Map.of("a", "")), OrderCall.dispute("1", "D").despiteRefunds(),
+            OrderCall.winDispute("1", "D").amount(1), OrderCall.winDispute("1", "D").round(1), OrderCall.loseDispute("1", "D").returnFee());
+
+        Stream.concat(Stream.of(bounded), calls.map(call -> batch(List.of(call.build()))))
+            .forEach(batch -> assertTrue(isAccepted(batch, RulesVersion.V5) && !isAccepted(batch, RulesVersion.V4)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        // bounds | an order without scope | one without rule | a failed refund | a chargeback despite refunds
+        "ledgers=1                            | ok paid       | ok paid       | out_of_bounds | out_of_bounds",
+        "needs-scope channel-facts            | out_of_bounds | ok paid       | ok paid       | ok disputed",
+        "needs-rule no-disputes channel-facts | ok paid       | out_of_bounds | ok paid       | out_of_bounds"})
+    void shouldTakeFactsOnlyFromAKeyWithTheRight(final String bounds, final String unscoped, final String free, final String failure,
+        final String chargeback) {
+        send("", OrderCall.pay("1", 1, 2, 100).scope("a").build());
+        send("", OrderCall.refund("1", "R").scope("a").build());
+
+        assertEquals(List.of(unscoped, free, failure, chargeback), Stream.of(OrderCall.pay("2", 1, 2, 100).rule("r"),
+            OrderCall.pay("3", 1, 2, 100).scope("a"), OrderCall.failRefund("1", "R").scope("a"),
+            OrderCall.dispute("1", "D").despiteRefunds().scope("a")).map(call -> send(bounds, call.build())).toList());
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class OrderOracleTest {
     private static final int WORLDS = Campaign.size(8, 20);
     private static final int BATCHES = 300;
-    private static final List<RulesVersion> FIRST_RULES = List.of(RulesVersion.V2, RulesVersion.V3, RulesVersion.NEWEST);
+    private static final List<RulesVersion> FIRST_RULES = List.of(RulesVersion.V2, RulesVersion.V4, RulesVersion.NEWEST);
 
     private final Coverage coverage = new Coverage();
     private long recalled;
@@ -45,13 +45,17 @@ class OrderOracleTest {
         assertSeen(Operation.PAY_ORDER, ResultCode.ORDER_CANCELLED, ResultCode.ORDER_NEEDS_IDS, ResultCode.EXISTS_WITH_DIFFERENT_FLAGS);
         assertSeen(Operation.REFUND_ORDER, ResultCode.EXCEEDS_ORIGINAL_AMOUNT, ResultCode.ORDER_NOT_PAID);
         assertSeen(Operation.CANCEL_ORDER);
+        assertSeen(Operation.FAIL_REFUND, ResultCode.REFUND_NOT_FOUND);
+        assertSeen(Operation.FAIL_ORDER, ResultCode.ORDER_NOT_AUTHORIZED);
     }
 
     @Test
     void shouldRecallAllThatItReadsOfOldOrders() {
         forSeeds(Campaign.size(1, 2), seed -> {
-            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), FIRST_RULES.get(1 + Math.floorMod(seed, 2)), seed);
+            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(3 + Math.floorMod(seed, 3)), seed);
             final OrderStream stream = new OrderStream(seed).withCalls();
+            send(oracle, stream, BATCHES / 3);
+            upgrade(oracle);
             send(oracle, stream, BATCHES / 3);
             upgrade(oracle);
             send(oracle, stream, BATCHES);

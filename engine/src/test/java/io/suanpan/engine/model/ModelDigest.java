@@ -121,7 +121,7 @@ final class ModelDigest {
         final boolean isBurnt = record.has(ModelRecord.BURNT);
         final boolean namesAccounts = isBurnt
             && (content.operation() == Operation.TRANSFER || content.operation() == Operation.HOLD);
-        final LongBuffer scope = ByteBuffer.wrap(Arrays.copyOf(record.scope().getBytes(StandardCharsets.UTF_8), 32))
+        final LongBuffer scope = ByteBuffer.wrap(Arrays.copyOf(ModelNumber.bytes(record.scope()), 32))
             .order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
         return hash(RECORD,
             content.id().lo(), content.id().hi(),

@@ -31,6 +31,10 @@ record ModelHold(ModelRecord record, long remaining, long captured, long inAll, 
             record, Math.addExact(remaining, amount), captured, Math.addExact(inAll, amount), expiryNs);
     }
 
+    ModelHold expiring(final long dueNs) {
+        return new ModelHold(record, remaining, captured, inAll, dueNs);
+    }
+
     /** Negative = it would pass 2^63-1. */
     static long dueNs(final long timestamp, final int timeoutS) {
         return timestamp + TimeUnit.SECONDS.toNanos(Integer.toUnsignedLong(timeoutS));

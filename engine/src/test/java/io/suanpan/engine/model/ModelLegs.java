@@ -152,7 +152,8 @@ final class ModelLegs {
                 ModelMove.of(leg, number == 1 ? ModelMove.SALE : !isOfRule ? ModelMove.PASSED_ON : leg.role() == 0 ? number : leg.role()));
         });
         final ModelRefund refund = new ModelRefund(List.copyOf(legs.values()), state.feeRules().at(first.rule()), amount);
-        refund.returnFees(first.settled() + amount, first.content().amount(), 0, state.rules() < 4 ? RoundingMode.DOWN : RoundingMode.UP);
+        refund.returnFees(first.content().amount() - first.refundable() + amount, first.content().amount(), 0,
+            state.rules() < 4 ? RoundingMode.DOWN : RoundingMode.UP);
         return legs.keySet().stream().collect(Collectors.toMap(number -> number, number -> refund.due(legs.get(number))));
     }
 

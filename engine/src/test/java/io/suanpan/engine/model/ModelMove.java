@@ -19,11 +19,16 @@ import java.util.List;
  * @param code   code of its record
  * @param target its own record if it was made; otherwise its hold or original, or null
  */
-record ModelMove(Operation kind, int role, long debit, long credit, long amount, int code, ModelRecord target) {
+record ModelMove(Operation kind, int role, long debit, long credit, long amount, int code, ModelRecord target, boolean endsHold) {
     static final int SALE = 1;
     static final int PASSED_ON = 17;
     static final int DISPUTE_FEE = 18;
     static final int COVER = 19;
+
+    ModelMove(final Operation kind, final int role, final long debit, final long credit, final long amount, final int code,
+        final ModelRecord target) {
+        this(kind, role, debit, credit, amount, code, target, false);
+    }
 
     /** Move that a record has made. */
     static ModelMove of(final ModelRecord record, final int role) {
@@ -39,6 +44,26 @@ record ModelMove(Operation kind, int role, long debit, long credit, long amount,
 
     ModelMove back(final Operation as, final long part) {
         return new ModelMove(as, role, /* debit= */ credit, /* credit= */ debit, part, code, target);
+    }
+
+    ModelMove capture(final long part, final boolean isLast) {
+        return new ModelMove(Operation.CAPTURE, role, debit, credit, part, code, target, isLast);
+    }
+
+    /** Part of a posting that was not given back. Disputes can make it negative. */
+    long left() {
+        return target.content().amount() - target.settled();
+    }
+
+    /** Part that was given back. */
+    long given() {
+        return amount - left();
+    }
+
+    /** Returns true if it is a part of the sale between the parties that a step names. */
+    boolean isNamedBy(final Command step) {
+        return isSale() && (step.debitAccountId() == 0 || step.debitAccountId() == debit)
+            && (step.order().stepPayee() == 0 || step.order().stepPayee() == credit);
     }
 
     boolean isSale() {

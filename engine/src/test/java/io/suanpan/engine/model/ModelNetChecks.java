@@ -15,23 +15,26 @@ import java.util.stream.Stream;
 /** Judges the accounts of a call on an order, each by its net change. */
 final class ModelNetChecks {
     private final ModelState state;
+    private final List<ModelMove> all;
     private final List<ModelMove> moves;
+    private boolean isCapture;
 
     ModelNetChecks(final ModelState state, final List<ModelMove> moves) {
         this.state = state;
-        this.moves = moves.stream().filter(move -> move.kind() != Operation.RELEASE).toList();
+        all = moves.stream().filter(move -> move.kind() != Operation.RELEASE).toList();
+        this.moves = all.stream().filter(move -> move.kind() != Operation.INCREMENT || move.amount() > 0).toList();
     }
 
     /** First decline, with its figures; null = there is none. */
-    Result judge(final Stamped call) {
-        for (final ModelMove move : moves) {
+    Result judge(final Stamped call, final boolean isForced) {
+        for (final ModelMove move : all) {
             final ResultCode closed = ModelChecks.closed(state.account(move.debit()), state.account(move.credit()));
             if (closed != null) {
                 return call.decline(closed);
             }
         }
-        final Operation operation = call.command().operation();
-        final List<BiFunction<Stamped, ModelAccount, Result>> checks = operation == Operation.DISPUTE_ORDER
+        isCapture = call.command().operation() == Operation.CAPTURE_ORDER;
+        final List<BiFunction<Stamped, ModelAccount, Result>> checks = isForced
             ? List.of(this::overflows)
             : List.of(this::frozen, this::overflows, this::guards, this::velocity);
         return checks.stream().flatMap(check -> accounts().map(account -> check.apply(call, account))).filter(Objects::nonNull).findFirst()
@@ -45,13 +48,17 @@ final class ModelNetChecks {
 
     /** New debits of an account, less the money that arrives. */
     BigInteger loss(final ModelAccount account) {
-        return sum(account, ModelMove::debit, Operation.CAPTURE).subtract(sum(account, ModelMove::credit, Operation.HOLD));
+        return sum(account, ModelMove::debit, Operation.CAPTURE)
+            .subtract(isReserved() ? BigInteger.ZERO : sum(account, ModelMove::credit, Operation.HOLD));
     }
 
     private BigInteger gain(final ModelAccount account) {
-        final boolean isReserved = moves.get(0).kind() == Operation.HOLD;
         return sum(account, ModelMove::credit, Operation.CAPTURE)
-            .subtract(sum(account, ModelMove::debit, isReserved ? Operation.HOLD : Operation.CAPTURE));
+            .subtract(isReserved() ? BigInteger.ZERO : sum(account, ModelMove::debit, Operation.CAPTURE));
+    }
+
+    private boolean isReserved() {
+        return moves.stream().anyMatch(move -> move.kind() == Operation.HOLD || move.kind() == Operation.INCREMENT);
     }
 
     private Result frozen(final Stamped call, final ModelAccount account) {
@@ -89,7 +96,7 @@ final class ModelNetChecks {
     }
 
     private boolean isDebited(final ModelAccount account) {
-        return isPayer(account) || loss(account).signum() > 0;
+        return !isCapture && (isPayer(account) || loss(account).signum() > 0);
     }
 
     private boolean isCredited(final ModelAccount account) {
@@ -97,11 +104,11 @@ final class ModelNetChecks {
     }
 
     private boolean isPayer(final ModelAccount account) {
-        return newSales().anyMatch(move -> move.debit() == account.id());
+        return (isReserved() ? moves.stream() : newSales()).anyMatch(move -> move.debit() == account.id());
     }
 
     private Stream<ModelMove> newSales() {
-        return moves.stream().filter(move -> move.isSale() && move.target() == null);
+        return moves.stream().filter(move -> move.isSale() && (move.target() == null || isReserved()));
     }
 
     private long spent(final ModelAccount payer) {
@@ -109,7 +116,7 @@ final class ModelNetChecks {
     }
 
     private int times(final ModelAccount payer) {
-        return (int) Math.max(1, moves.stream().filter(move -> move.kind() == Operation.HOLD && move.debit() == payer.id()).count());
+        return !isReserved() ? 1 : (int) moves.stream().filter(move -> move.kind() == Operation.HOLD && move.debit() == payer.id()).count();
     }
 
     private Stream<ModelAccount> accounts() {

@@ -6,8 +6,10 @@ import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.wire.OrderFrames;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
@@ -23,8 +25,12 @@ import java.util.stream.IntStream;
  * @param call    as it was sent; null for an attempt to pay
  * @param figures why its amount was declined; null = it was not
  */
-record ModelNote(OrderEvent event, Command call, Figures figures) {
+record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, long dueNs) {
     private static final int TEXT_BYTES = 56;
+
+    ModelNote(final OrderEvent event, final Command call, final Figures figures) {
+        this(event, call, figures, 0, 0);
+    }
 
     /** Event that has a record of its own, and no note. */
     static ModelNote of(final OrderEvent.Kind kind, final ModelRecord record, final int attempt, final long amount) {
@@ -41,15 +47,61 @@ record ModelNote(OrderEvent event, Command call, Figures figures) {
         return isDone() && event.kind() == kind;
     }
 
+    boolean isAttemptToPay() {
+        return event.kind() == OrderEvent.Kind.PAYMENT || event.kind() == OrderEvent.Kind.AUTHORIZATION;
+    }
+
+    boolean isOutcome() {
+        return event.kind() == OrderEvent.Kind.DISPUTE_WON || event.kind() == OrderEvent.Kind.DISPUTE_LOST;
+    }
+
+    long won() {
+        return event.kind() == OrderEvent.Kind.DISPUTE_WON ? event.amount() : 0;
+    }
+
+    boolean has(final int flag) {
+        return (call.flags() & flag) != 0;
+    }
+
     /** Returns true if later calls need its postings. */
     boolean hasPostings() {
-        return isDone(OrderEvent.Kind.CAPTURE) || isDone(OrderEvent.Kind.DISPUTE);
+        return isDone(OrderEvent.Kind.CAPTURE) || isDone(OrderEvent.Kind.DISPUTE) || isDone(OrderEvent.Kind.RAISE)
+            || (isDone() && isAttemptToPay());
+    }
+
+    /** Sale of a declined attempt, between its first parties. */
+    ModelMove asked() {
+        final OrderTerms terms = call.order();
+        return new ModelMove(Operation.TRANSFER, ModelMove.SALE,
+            terms.payers().isEmpty() ? call.debitAccountId() : terms.payers().get(0).account(),
+            terms.payees().isEmpty() ? call.creditAccountId() : terms.payees().get(0).account(), event.amount(), Math.max(1, call.code()),
+            null);
+    }
+
+    /** Content of the note with its terms; null = it has none. */
+    CommandBuilder terms() {
+        final long[] terms = !isAttemptToPay()
+            ? new long[] {call.debitAccountId(), call.order().stepPayee(), Integer.toUnsignedLong(call.timeoutS()), dueNs, 0, 0, 0}
+            : isDone() ? new long[0]
+            : new long[] {asked().debit(), asked().credit(), 0, 0, Integer.toUnsignedLong(ledger), asked().code(), 0};
+        return Arrays.stream(terms).anyMatch(word -> word != 0) ? words(LongBuffer.wrap(terms)).code(256) : null;
+    }
+
+    /** Its row of a timeline. */
+    OrderEvent shown(final boolean hasRounds) {
+        if (isAttemptToPay()) {
+            return event;
+        }
+        return new OrderEvent(event.kind(), event.result(), event.number(), isOutcome() ? 1 : event.attempt(), event.amount(), event.fee(),
+            event.id(), event.timestamp(), event.bookDate(), call.debitAccountId(), call.order().stepPayee(),
+            isOutcome() && hasRounds ? event.attempt() : 0, isOutcome() && has(OrderFrames.RETURN_FEE), call.timeoutS(),
+            call.order().metadata());
     }
 
     /** Content of its record, as docs/reference/state-digest.md describes it. */
     CommandBuilder content() {
         return words(LongBuffer.wrap(new long[] {event.amount(), call.amount(), event.fee(), event.id().lo(), event.id().hi(),
-            figures == null ? Long.MIN_VALUE : figures.available(), call.creditAccountId()}))
+            figures == null ? Long.MIN_VALUE : figures.available(), isAttemptToPay() ? 0 : call.creditAccountId()}))
             .ledger(event.attempt()).code(event.kind().number()).flags(call.flags() | (hasPostings() ? TransferFlags.MORE_LEGS : 0));
     }
 

@@ -4,6 +4,10 @@ import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.ReferenceIds;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.stream.IntStream;
 
 /**
@@ -24,7 +28,9 @@ record ModelNumber(ModelState state, String scope, String text, long now) {
         if (scope.isEmpty()) {
             return ReferenceIds.id(form, text, attempt);
         }
-        final Id128 id = ReferenceIds.id("order", text + "\n" + scope, attempt);
+        final ByteBuffer hash = ByteBuffer
+            .wrap(sha256(("order\n" + attempt + "\n" + text + "\n").getBytes(StandardCharsets.UTF_8), bytes(scope)));
+        final Id128 id = new Id128(hash.getLong(), (hash.getLong() & ~(3L << 62)) | 2L << 62);
         return new Id128((id.hi() & ~0xF000L) | 0x5000L, id.lo());
     }
 
@@ -74,5 +80,24 @@ record ModelNumber(ModelState state, String scope, String text, long now) {
 
     static boolean isBurnt(final ModelRecord record) {
         return record != null && record.has(ModelRecord.BURNT);
+    }
+
+    /** A UUID is its digits, with 128 added to the first. */
+    static byte[] bytes(final String scope) {
+        final byte[] bytes = (scope.length() > 32 ? scope.replace("-", "") : scope).getBytes(StandardCharsets.UTF_8);
+        if (scope.length() > 32) {
+            bytes[0] = (byte) (bytes[0] + 128);
+        }
+        return bytes;
+    }
+
+    private static byte[] sha256(final byte[] first, final byte[] second) {
+        try {
+            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(first);
+            return digest.digest(second);
+        } catch (final NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
+        }
     }
 }

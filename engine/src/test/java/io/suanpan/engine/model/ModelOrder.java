@@ -1,14 +1,19 @@
 package io.suanpan.engine.model;
 
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
@@ -35,8 +40,13 @@ final class ModelOrder {
     /** Record of the attempt that was made, or else of the last declined one, and its event. */
     private ModelRecord first;
     private ModelNote opening;
+    /** Expiries of its earlier attempts. */
+    private final List<OrderEvent> expiries = new ArrayList<>();
+    private boolean isRetried;
+    private long raisedDueNs;
     private Map<String, String> metadata = Map.of();
     private int notes;
+    private int adoptedRule;
     private int nextPayment = 1;
     private int nextHold;
     private long capturedByIds;
@@ -79,6 +89,9 @@ final class ModelOrder {
         if (!openHolds().isEmpty()) {
             return OrderState.AUTHORIZED;
         }
+        if (postings.isEmpty() && end(opening) != null) {
+            return OrderState.DECLINED;
+        }
         if (postings.isEmpty() && !hasOtherMoney) {
             return hasExpired() || needsIds() ? OrderState.EXPIRED : OrderState.CANCELLED;
         }
@@ -99,11 +112,45 @@ final class ModelOrder {
 
     /** Returns true if it is paid, reserved or disputed. */
     boolean hasMoney() {
-        return left() != 0 || !openHolds().isEmpty() || disputed() != 0 || hasOtherMoney;
+        return postings.stream().anyMatch(leg -> leg.isSale() && leg.left() > 0) || !openHolds().isEmpty() || disputed() != 0
+            || hasOtherMoney;
     }
 
     boolean hasExpired() {
         return holds.stream().anyMatch(hold -> hold.target().status() == HoldStatus.EXPIRED);
+    }
+
+    boolean isRetried() {
+        return isRetried;
+    }
+
+    /** Returns true if an attempt of a payment or a step was declined, has failed or has expired. */
+    boolean hasEnded(final ModelNote attempt) {
+        if (attempt.isDone() && attempt.isAttemptToPay()) {
+            return state.rules() >= 5 && !needsIds() && openHolds().isEmpty() && postings.isEmpty()
+                && (hasExpired() || end(attempt) != null);
+        }
+        return !attempt.isDone() || (attempt.isDone(Kind.REFUND) && end(attempt) != null);
+    }
+
+    /** Returns true if its figures would be a guess. */
+    boolean isGuessed() {
+        return state.rules() >= 5 && hasOtherMoney && (!isMade() || (first.kind() == Operation.HOLD && first.role() == 0));
+    }
+
+    /** Takes the legs of the capture of a {@code hold} as its postings. Returns false if that may not be the only one. */
+    boolean adoptCapture() {
+        final boolean isHold = isMade() && first.id().equals(number.id(ModelNumber.HOLD, opening.event().attempt()));
+        final ModelRecord capture = isHold ? number.captureOf(first) : null;
+        if (capture == null || capture.hasFlag(TransferFlags.NOT_FINAL) || first.has(ModelRecord.PARTLY_CAPTURED)
+            || first.status() == HoldStatus.HELD
+            || (state.hasOlderRecords() && capture.content().amount() < number.captured(first))) {
+            return false;
+        }
+        postings.addAll(withRoles(capture.rule() == 0 ? List.of(capture) : legs(capture.id())));
+        adoptedRule = capture.rule();
+        capturedByIds = 0;
+        return true;
     }
 
     boolean isPaidByCaptureOf(final Id128 hold) {
@@ -111,6 +158,18 @@ final class ModelOrder {
     }
 
     // Amounts
+
+    long amount() {
+        return opening == null ? 0 : opening.event().amount() + sales(holds, this::raised);
+    }
+
+    long raised(final ModelMove hold) {
+        if (hold.kind() != Operation.HOLD || hold.target() == null || hold.target().role() == 0 || hold.target().has(ModelRecord.BURNT)) {
+            return 0;
+        }
+        return (hold.target().status() == HoldStatus.HELD ? state.records().live(hold.target().id()).inAll() : hold.target().settled())
+            - hold.amount();
+    }
 
     long reserved() {
         return sales(holds, this::left);
@@ -125,7 +184,7 @@ final class ModelOrder {
     }
 
     long left(final ModelMove leg) {
-        return leg.kind() != Operation.HOLD ? leg.target().refundable()
+        return leg.kind() != Operation.HOLD ? leg.left()
             : leg.target().status() == HoldStatus.HELD ? state.records().live(leg.target().id()).remaining() : 0;
     }
 
@@ -134,16 +193,20 @@ final class ModelOrder {
     }
 
     long refundedWithoutFees() {
-        return events.stream().filter(note -> note.isDone(Kind.REFUND) && (note.call().flags() & OrderFrames.KEEP_FEES) != 0)
+        return events.stream().filter(note -> note.isDone(Kind.REFUND) && note.has(OrderFrames.KEEP_FEES) && end(note) == null)
             .mapToLong(note -> note.event().amount()).sum();
     }
 
     long takenByDisputes() {
-        return sum(Kind.DISPUTE) - sum(Kind.DISPUTE_WON);
+        return disputes().mapToLong(dispute -> dispute.event().amount() - won(dispute)).sum();
     }
 
     long disputed() {
-        return takenByDisputes() - sum(Kind.DISPUTE_LOST);
+        return disputes().filter(dispute -> end(dispute) == null).mapToLong(dispute -> dispute.event().amount()).sum();
+    }
+
+    long won(final ModelNote dispute) {
+        return end(dispute) == null ? 0 : end(dispute).won();
     }
 
     // Parts
@@ -161,7 +224,7 @@ final class ModelOrder {
     }
 
     ModelFeeRules.Version rule() {
-        return isMade() ? state.feeRules().at(first.rule() + first.heldRule()) : null;
+        return isMade() ? state.feeRules().at(first.rule() + first.heldRule() + adoptedRule) : null;
     }
 
     Map<String, String> metadata() {
@@ -173,7 +236,68 @@ final class ModelOrder {
     }
 
     ModelNote cancellation() {
-        return last("", Kind.CANCELLATION);
+        final ModelNote last = events.isEmpty() ? null : events.get(events.size() - 1);
+        return last != null && last.isDone(Kind.CANCELLATION) ? last : null;
+    }
+
+    /** Last attempt of the refund that a call names, also one of {@code refund}; null = there is none. */
+    ModelNote lastRefund(final Command call) {
+        final ModelNote own = last(call.order().stepNumber(), Kind.REFUND);
+        final ModelRecord plain = own != null && own.isDone() ? null
+            : new ModelNumber(state, number.scope(), call.order().stepNumber(), number.now()).made("refund");
+        if (plain == null || postings.stream().noneMatch(leg -> leg.target().id().equals(plain.content().reference()))) {
+            return own;
+        }
+        final long refunded = plain.content().amount();
+        final OrderCall same = OrderCall.refund(number.text(), call.order().stepNumber());
+        return new ModelNote(ModelNote.of(Kind.REFUND, plain, 1, refunded).event(),
+            same.build().toBuilder().flags(call.flags()).amount(plain.has(ModelRecord.TOOK_ALL) ? CommandFrame.ALL : refunded).build(),
+            null);
+    }
+
+    Stream<ModelNote> disputes() {
+        return events.stream().filter(note -> note.isDone(Kind.DISPUTE));
+    }
+
+    /** Attempts with a number that were made. */
+    List<ModelNote> made(final String step, final Kind kind) {
+        return events.stream().filter(note -> note.isDone(kind) && note.event().number().equals(step)).toList();
+    }
+
+    /** Last outcome of a dispute, or the failure of a refund or an authorization; null = there is none. */
+    ModelNote end(final ModelNote made) {
+        if (made.isDone(Kind.DISPUTE)) {
+            return last(made.event().number(), Kind.DISPUTE_WON, Kind.DISPUTE_LOST);
+        }
+        return made(made.event().number(), made.isAttemptToPay() ? Kind.AUTHORIZATION_FAILED : Kind.REFUND_FAILED).stream()
+            .filter(failure -> failure.event().attempt() == made.event().attempt()).findAny().orElse(null);
+    }
+
+    /** Postings that an event has made, with their roles. */
+    List<ModelMove> postingsOf(final ModelNote note) {
+        return ModelLegs.legs(state, note.event().id(), number.now()).values().stream().map(leg -> ModelMove.of(leg, leg.role())).toList();
+    }
+
+    /** Posting that another has given back. */
+    ModelMove originalOf(final ModelMove back) {
+        return postings.stream().filter(leg -> leg.target().id().equals(back.target().content().reference())).findAny().orElseThrow();
+    }
+
+    List<OrderEvent> expiries() {
+        if (!hasExpired()) {
+            return expiries;
+        }
+        final int timeoutS = first.kind() == Operation.HOLD ? first.content().timeoutS() : 0;
+        final long dueNs = raisedDueNs != 0 ? raisedDueNs : ModelHold.dueNs(first.timestamp() + holds.size() - 1, timeoutS);
+        final long amount = state.rules() < 5 || needsIds() ? Math.max(0, opening.event().amount() - captured())
+            : sales(holds, hold -> hold.target().status() != HoldStatus.EXPIRED ? 0 : hold.target().settled()
+                - sales(postings, leg -> leg.target().content().reference().equals(hold.target().id()) ? leg.amount() : 0));
+        return Stream.concat(expiries.stream(), Stream.of(new OrderEvent(Kind.EXPIRY, ResultCode.OK, "",
+            state.rules() < 5 ? 1 : opening.event().attempt(), amount, 0, Id128.ZERO, dueNs, 0))).toList();
+    }
+
+    int ledger() {
+        return isRetried && !isMade() ? opening.ledger() : first == null ? 0 : first.content().ledger();
     }
 
     /** Last event with a number and one of some kinds; null = there is none. */
@@ -196,20 +320,23 @@ final class ModelOrder {
 
     /** Transfers or holds from payers to payees that the last attempt has asked for. */
     List<ModelMove> ordered() {
+        if (isRetried && !isMade()) {
+            return List.of(opening.asked());
+        }
         if (first == null || first.has(ModelRecord.BURNT)) {
             return first != null && Payment.isLeg(first.kind()) ? List.of(ModelMove.of(first, ModelMove.SALE)) : List.of();
         }
         return (first.kind() == Operation.HOLD ? holds : postings).stream().filter(ModelMove::isSale).toList();
     }
 
-    List<Party> parties(final ToLongFunction<ModelMove> side) {
+    List<Party> parties(final ToLongFunction<ModelMove> side, final boolean withRaises) {
         final Map<Long, Long> shares = new LinkedHashMap<>();
-        ordered().forEach(leg -> shares.merge(side.applyAsLong(leg), leg.amount(), Long::sum));
+        ordered().forEach(leg -> shares.merge(side.applyAsLong(leg), leg.amount() + (withRaises ? raised(leg) : 0), Long::sum));
         return shares.entrySet().stream().map(share -> new Party(share.getKey(), share.getValue())).toList();
     }
 
     int code() {
-        return isMade() ? ordered().get(0).code() : first == null ? 0 : first.content().code();
+        return isMade() || isRetried ? ordered().get(0).code() : first == null ? 0 : first.content().code();
     }
 
     /** Id of a note that it does not have yet, from 1. */
@@ -307,8 +434,7 @@ final class ModelOrder {
         while (record != null && record.isNote() && record.timestamp() >= lastNs) {
             final ModelNote note = state.note(record);
             if (note != null) {
-                events.add(note);
-                add(note.hasPostings() ? legs(note.event().id()).stream().filter(ModelRecord::isPosting).toList() : List.of(), first);
+                read(note);
             } else if (notes == 0) {
                 metadata = record.content().order().metadata();
             }
@@ -316,6 +442,29 @@ final class ModelOrder {
             lastNs = record.timestamp();
             record = number.known(nextNote(1));
         }
+    }
+
+    private void read(final ModelNote note) {
+        final List<ModelRecord> legs = note.hasPostings() ? legs(note.event().id()) : List.of();
+        if (note.isAttemptToPay()) {
+            final List<OrderEvent> before = List.copyOf(expiries());
+            expiries.clear();
+            expiries.addAll(before);
+            holds.clear();
+            first = legs.isEmpty() ? first : legs.get(0);
+            opening = note;
+            metadata = note.call().order().metadata();
+            isRetried = true;
+            isReversed = false;
+            isLastDeclineFollowed = false;
+            raisedDueNs = 0;
+        }
+        events.add(note);
+        raisedDueNs = note.dueNs() == 0 ? raisedDueNs : note.dueNs();
+        add(legs.stream().filter(leg -> leg.isPosting() || leg.kind() == Operation.HOLD).toList(), first);
+        legs.stream().filter(leg -> note.isDone(Kind.CAPTURE) && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
+            fee -> fee.target().id().equals(back.content().reference()) ? fee.again(fee.kind(), fee.amount() - back.content().amount())
+                : fee));
     }
 
     /** Legs up to the first one that is forgotten. */
@@ -350,10 +499,6 @@ final class ModelOrder {
             return ModelMove.of(leg, leg.role() != 0 ? leg.role()
                 : legs.get(0).rule() != 0 ? ModelMove.SALE + i : isSale ? ModelMove.SALE : ModelMove.PASSED_ON);
         }).toList();
-    }
-
-    private long sum(final Kind kind) {
-        return events.stream().filter(note -> note.isDone(kind)).mapToLong(note -> note.event().amount()).sum();
     }
 
     private static long sales(final List<ModelMove> legs, final ToLongFunction<ModelMove> amount) {

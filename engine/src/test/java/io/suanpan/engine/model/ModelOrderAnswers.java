@@ -1,16 +1,18 @@
 package io.suanpan.engine.model;
 
+import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultDetails;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,51 +25,81 @@ final class ModelOrderAnswers {
 
     /** Answer about an event, which is null for the read of an order that never arrived. */
     static Result of(final Stamped call, final ModelOrder order, final ResultCode code, final ModelNote about, final boolean replayed) {
-        if (order.state() == null) {
+        if (order.state() == null || (order.isGuessed() && !call.isRead())) {
             return call.decline(code);
         }
         return new Result(call.command().operation(), code, call.sequence(), call.timestamp(), replayed,
             about == null ? Id128.ZERO : about.event().id(), about == null ? 0 : about.event().amount(), null, null, null, null, null, null,
-            null, order.state() == OrderState.DECLINED ? order.first().reason() : null, null, null,
+            null,
+            order.state() != OrderState.DECLINED ? null : order.isMade() ? ResultCode.AUTHORIZATION_FAILED
+                : order.opening().event().result(),
+            null, null,
             about == null || about.figures() == null ? null : new Figures(about.figures().available(), 0), null,
-            new ResultDetails(0, List.of(), false, "", 0, List.of(), false, record(order, call.isRead())));
+            new ResultDetails(0, List.of(), false, "", 0, List.of(), false,
+                record(order, call.isRead(), nextAttempt(call.command(), order, code))));
     }
 
-    private static OrderRecord record(final ModelOrder order, final boolean isRead) {
+    private static int nextAttempt(final Command call, final ModelOrder order, final ResultCode code) {
+        final ModelNote last = switch (call.operation()) {
+            case CAPTURE_ORDER -> order.last(call.order().stepNumber(), Kind.CAPTURE);
+            case RAISE_ORDER -> order.last(call.order().stepNumber(), Kind.RAISE);
+            case DISPUTE_ORDER -> order.last(call.order().stepNumber(), Kind.DISPUTE);
+            case REFUND_ORDER -> order.lastRefund(call);
+            case FAIL_REFUND -> order.last(call.order().stepNumber(), Kind.REFUND);
+            case CLOSE_DISPUTE -> null;
+            default -> order.opening();
+        };
+        if (order.number().state().rules() < 5 || order.needsIds() || order.state() == OrderState.CANCELLED) {
+            return 0;
+        }
+        if (last == null) {
+            return code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? 1 : 0;
+        }
+        return order.hasEnded(last) && last.event().attempt() < ModelNumber.MOST_ATTEMPTS ? last.event().attempt() + 1 : 0;
+    }
+
+    private static OrderRecord record(final ModelOrder order, final boolean isRead, final int nextAttempt) {
         final ModelFeeRules.Version rule = order.rule();
-        final List<Party> payers = order.parties(ModelMove::debit);
-        final List<Party> payees = order.parties(ModelMove::credit);
+        final List<Party> payers = order.parties(ModelMove::debit, true);
+        final List<Party> payees = order.parties(ModelMove::credit, true);
         long fees = 0;
         long returned = 0;
         long net = order.captured();
+        long kept = order.captured() - order.refunded() - order.takenByDisputes()
+            - order.postings().stream().filter(leg -> leg.role() == ModelMove.DISPUTE_FEE).mapToLong(ModelMove::left).sum();
         for (final ModelMove leg : order.postings().stream().filter(ModelMove::isFee).toList()) {
             final Fee fee = rule == null ? null : rule.fees().get(leg.role() - ModelMove.SALE - 1);
             if (fee == null ? payees.stream().anyMatch(payee -> payee.account() == leg.debit()) : fee.of() == 0) {
                 fees += leg.amount();
-                returned += leg.target().settled();
+                returned += leg.given();
+                kept -= fee != null && fee.onTop() ? 0 : leg.left();
                 net -= fee != null && fee.onTop() ? 0 : leg.amount();
             }
         }
         final OrderEvent opening = order.opening() == null ? null : order.opening().event();
-        final int omitted = isRead ? Math.max(0, order.events().size() - MOST_EVENTS) : 0;
+        final List<OrderEvent> timeline = isRead ? timeline(order) : List.of();
         return new OrderRecord(order.state(), opening == null ? 0 : opening.attempt(), payers.isEmpty() ? 0 : payers.get(0).account(),
-            payees.isEmpty() ? 0 : payees.get(0).account(), opening == null ? 0 : order.first().content().ledger(), order.code(),
-            opening == null ? 0 : opening.amount(), order.reserved(), order.captured(), fees, net, order.refunded(), returned,
+            payees.isEmpty() ? 0 : payees.get(0).account(), order.ledger(), order.code(), order.amount(), order.reserved(),
+            order.captured(), fees, net, order.refunded(), returned,
             order.disputed(), order.takenByDisputes() - order.disputed(), rule == null ? 0 : rule.number(),
             isRead && rule != null ? rule.name() : "", isRead ? payers : List.of(), isRead ? payees : List.of(),
-            isRead ? order.metadata() : Map.of(), isRead ? timeline(order, omitted) : List.of(), omitted);
+            isRead ? order.metadata() : Map.of(), timeline,
+            isRead ? order.events().size() + order.expiries().size() - timeline.size() : 0, isRead ? kept : 0, nextAttempt);
     }
 
-    private static List<OrderEvent> timeline(final ModelOrder order, final int omitted) {
-        final List<OrderEvent> events = new ArrayList<>(order.events().stream().map(ModelNote::event).toList());
-        events.stream().filter(event -> !event.kind().text().startsWith("dispute")).limit(omitted).toList().forEach(events::remove);
-        if (order.hasExpired()) {
-            final int timeoutS = order.first().kind() == Operation.HOLD ? order.first().content().timeoutS() : 0;
-            final long expiryNs = ModelHold.dueNs(order.first().timestamp() + order.holds().size() - 1, timeoutS);
-            events.add((int) events.stream().takeWhile(event -> event.timestamp() < expiryNs).count(),
-                new OrderEvent(OrderEvent.Kind.EXPIRY,
-                    ResultCode.OK, "", 1, Math.max(0, order.opening().event().amount() - order.captured()), 0, Id128.ZERO, expiryNs, 0));
+    private static List<OrderEvent> timeline(final ModelOrder order) {
+        final List<OrderEvent> events = new ArrayList<>(
+            order.events().stream().map(note -> note.shown(order.number().state().rules() >= 5)).toList());
+        while (events.stream().mapToInt(ModelOrderAnswers::rows).sum() > MOST_EVENTS) {
+            events.remove(events.stream().filter(event -> !event.kind().text().startsWith("dispute")).findFirst().orElseThrow());
         }
+        order.expiries().forEach(
+            expiry -> events.add((int) events.stream().takeWhile(event -> event.timestamp() < expiry.timestamp()).count(), expiry));
         return events;
+    }
+
+    private static int rows(final OrderEvent event) {
+        final int bytes = ModelOrderRecords.text(event.metadata()).getBytes(StandardCharsets.UTF_8).length;
+        return 1 + Math.max((bytes + 99) / 100, event.timeoutS() == 0 ? 0 : 1);
     }
 }

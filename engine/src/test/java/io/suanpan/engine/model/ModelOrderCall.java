@@ -1,5 +1,7 @@
 package io.suanpan.engine.model;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
@@ -9,6 +11,7 @@ import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderEvent.Kind;
+import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
@@ -22,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One call on an order, judged as section 16 of the money rules says. */
+/** One call on an order, judged as docs/reference/orders.md says. */
 final class ModelOrderCall {
     private static final int MOST_STEPS = 1_000;
     private static final int MOST_DISPUTES = 16;
@@ -38,6 +41,9 @@ final class ModelOrderCall {
 
     private List<ModelMove> moves = List.of();
     private long amount;
+    private int timeoutS;
+    private int attempt;
+    private boolean isForced;
     private Figures figures;
     /** Decline by an account; null = there was none. */
     private Result declined;
@@ -51,14 +57,19 @@ final class ModelOrderCall {
         isPayment = command.operation() == Operation.PAY_ORDER;
         rule = isPayment ? state.feeRules().find(command.rule(), 0) : order.rule();
         amount = Math.max(0, command.amount());
+        timeoutS = command.timeoutS();
+        attempt = Math.max(1, terms.attempt());
     }
 
     Result read() {
+        if (order.state() != null && order.isGuessed() && !order.adoptCapture()) {
+            return stamped.decline(ResultCode.ORDER_NEEDS_IDS);
+        }
         return ModelOrderAnswers.of(stamped, order, order.state() == null ? ResultCode.NOT_FOUND : ResultCode.OK, order.opening(), false);
     }
 
     Result apply(final ModelLegs legs) {
-        final ResultCode ofState = ModelStateTable.refusal(command.operation(), order);
+        final ResultCode ofState = ModelStateTable.refusal(command, order);
         final ModelNote last = last();
         if (ofState == ResultCode.ORDER_NOT_FOUND) {
             return refuse(ofState);
@@ -66,8 +77,13 @@ final class ModelOrderCall {
         if (order.state() == null && state.records().isOutOfTime(order.number().id(ModelNumber.ENTRY, 1), stamped.timestamp())) {
             return refuse(ResultCode.ID_EXPIRED);
         }
-        if (isPayment ? ofState == ResultCode.EXISTS && !order.needsIds()
-            : kind() == Kind.CANCELLATION ? ofState == ResultCode.EXISTS : last != null && last.isDone()) {
+        if (isFailure() && terms.attempt() == 0 && order.made(terms.stepNumber(), subjectKind()).size() > 1) {
+            return refuse(ResultCode.ATTEMPT_MUST_BE_NAMED);
+        }
+        if (last != null && last.isOutcome() && attempt < last.event().attempt()) {
+            return refuse(ResultCode.OUTCOME_CHANGED);
+        }
+        if (isRepeat(last, ofState)) {
             final ResultCode difference = isPayment ? differenceOfPayment() : differenceOfStep(last);
             return difference == null ? ModelOrderAnswers.of(stamped, order, ResultCode.EXISTS, last, true) : refuse(difference);
         }
@@ -75,34 +91,54 @@ final class ModelOrderCall {
             return refuse(ofState == ResultCode.ORDER_CANCELLED ? ofState : ResultCode.ORDER_NEEDS_IDS);
         }
         final int next = last == null ? 1 : last.event().attempt() + 1;
-        if (attempt() != next) {
-            return attempt() < next
-                ? ModelOrderAnswers.of(stamped, order, last.event().result(), last, true)
-                : refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
+        if (hasAttempts() && attempt < next) {
+            final ResultCode failure = isPayment ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
+            return ModelOrderAnswers.of(stamped, order, last.isDone() ? failure : last.event().result(), last, true);
         }
-        final ResultCode wrong = ofState == null ? plan() : ofState == ResultCode.EXCEEDS_ORIGINAL_AMOUNT ? exceeds(ofState, 0) : ofState;
-        return write(wrong != null ? wrong : judgeMoves(legs));
+        if (hasAttempts() && attempt > next) {
+            return refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
+        }
+        final ResultCode wrong = ofState == null || ofState == ResultCode.EXCEEDS_ORIGINAL_AMOUNT ? plan() : ofState;
+        assertTrue(ofState == null || wrong == ofState || wrong == ResultCode.PARTY_NOT_FOUND, "the table of states");
+        final ResultCode code = wrong != null ? wrong : judgeAccounts();
+        if (state.rules() >= 5 && declined != null) {
+            searchAvailable();
+        }
+        return write(code != null ? code : judgeRoom(legs));
     }
 
     // Repeats
 
     private ModelNote last() {
-        if (isPayment || command.operation() == Operation.CLOSE_DISPUTE) {
-            return isPayment ? order.opening() : order.last(terms.stepNumber(), Kind.DISPUTE_WON, Kind.DISPUTE_LOST);
+        return switch (command.operation()) {
+            case PAY_ORDER -> order.opening();
+            case CANCEL_ORDER -> order.cancellation();
+            case REFUND_ORDER -> order.lastRefund(command);
+            case CLOSE_DISPUTE, FAIL_ORDER, FAIL_REFUND -> subject() == null ? null : order.end(subject());
+            default -> order.last(terms.stepNumber(), kind());
+        };
+    }
+
+    private boolean isRepeat(final ModelNote last, final ResultCode ofState) {
+        if (isPayment || kind() == Kind.CANCELLATION) {
+            return ofState == ResultCode.EXISTS && !(isPayment && order.needsIds());
         }
-        final ModelNote own = order.last(terms.stepNumber(), kind());
-        final ModelRecord plain = kind() == Kind.REFUND && (own == null || !own.isDone()) ? stepNumber().made("refund") : null;
-        if (plain == null || order.postings().stream().noneMatch(leg -> leg.target().id().equals(plain.content().reference()))) {
-            return own;
-        }
-        final long refunded = plain.content().amount();
-        return new ModelNote(ModelNote.of(Kind.REFUND, plain, 1, refunded).event(),
-            command.toBuilder().amount(plain.has(ModelRecord.TOOK_ALL) ? CommandFrame.ALL : refunded).build(), null);
+        return last != null && (last.isOutcome() ? attempt == last.event().attempt() : !order.hasEnded(last));
+    }
+
+    /** Dispute, refund or authorization that a fact is about; null = it was not made. */
+    private ModelNote subject() {
+        return order.made(terms.stepNumber(), subjectKind()).stream()
+            .filter(made -> !isFailure() || terms.attempt() == 0 || made.event().attempt() == attempt).findFirst().orElse(null);
+    }
+
+    private Kind subjectKind() {
+        return kind() == Kind.REFUND_FAILED ? Kind.REFUND : kind() == Kind.AUTHORIZATION_FAILED ? Kind.AUTHORIZATION : Kind.DISPUTE;
     }
 
     private ResultCode differenceOfPayment() {
-        final List<Party> payers = order.parties(ModelMove::debit);
-        final List<Party> payees = order.parties(ModelMove::credit);
+        final List<Party> payers = order.parties(ModelMove::debit, false);
+        final List<Party> payees = order.parties(ModelMove::credit, false);
         return ModelChecks.first(
             when(kind() != order.opening().event().kind(), ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!accounts(payers).equals(accounts(payers())), ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID),
@@ -122,7 +158,11 @@ final class ModelOrderCall {
         return ModelChecks.first(
             when(command.flags() != first.call().flags(), ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!isSameAmount || terms.fee() != first.event().fee(), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
-            when(command.creditAccountId() != first.call().creditAccountId(), ResultCode.EXISTS_WITH_DIFFERENT_CREDIT_ACCOUNT_ID));
+            when(command.debitAccountId() != first.call().debitAccountId(), ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID),
+            when(command.creditAccountId() != first.call().creditAccountId() || terms.stepPayee() != first.call().order().stepPayee(),
+                ResultCode.EXISTS_WITH_DIFFERENT_CREDIT_ACCOUNT_ID),
+            when(command.timeoutS() != first.call().timeoutS(), ResultCode.EXISTS_WITH_DIFFERENT_TIMEOUT),
+            when(!terms.metadata().equals(first.call().order().metadata()), ResultCode.EXISTS_WITH_DIFFERENT_METADATA));
     }
 
     // New calls
@@ -130,8 +170,13 @@ final class ModelOrderCall {
     /** Finds the amount and the moves; null = nothing is wrong. */
     private ResultCode plan() {
         final ModelOrderMoves planner = new ModelOrderMoves(state, rule);
+        if (!isPayment && !hasNamedParties()) {
+            return ResultCode.PARTY_NOT_FOUND;
+        }
         return switch (command.operation()) {
             case PAY_ORDER -> planPayment(planner);
+            case RAISE_ORDER -> planRaise(planner);
+            case FAIL_ORDER, FAIL_REFUND -> planFailure();
             case CAPTURE_ORDER -> planCapture(planner);
             case REFUND_ORDER, DISPUTE_ORDER -> planReturn(planner);
             case CLOSE_DISPUTE -> planClose();
@@ -160,25 +205,65 @@ final class ModelOrderCall {
     }
 
     private ResultCode planCapture(final ModelOrderMoves planner) {
-        amount = command.amount() == CommandFrame.ALL ? order.reserved() : amount;
-        if (amount > order.reserved()) {
-            return exceeds(ResultCode.EXCEEDS_HOLD_AMOUNT, order.reserved());
+        final long reserved = order.holds().stream().filter(hold -> hold.isNamedBy(command)).mapToLong(order::left).sum();
+        amount = command.amount() == CommandFrame.ALL ? reserved : amount;
+        if (amount > reserved) {
+            return exceeds(ResultCode.EXCEEDS_HOLD_AMOUNT, reserved);
         }
-        moves = planner.capture(order, amount, isLastCapture());
+        moves = planner.capture(order, command, amount, !stamped.has(TransferFlags.NOT_FINAL) || amount == reserved);
+        isForced = moves.stream().anyMatch(move -> move.kind() == Operation.REFUND);
         return ModelChecks.first(when(moves.stream().noneMatch(ModelMove::isSale), ResultCode.ORDER_NOT_AUTHORIZED),
             when(isFull() || order.holds().size() + order.postings().size() + moves.size() > MOST_LEGS, ResultCode.STEPS_EXHAUSTED));
     }
 
-    private ResultCode planReturn(final ModelOrderMoves planner) {
-        amount = command.amount() == CommandFrame.ALL ? order.left() : amount;
-        if (amount > order.left() || amount == 0) {
-            return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, order.left());
+    private ResultCode planRaise(final ModelOrderMoves planner) {
+        final ModelMove raised = order.openHolds().stream().filter(hold -> hold.isNamedBy(command)).findFirst().orElse(null);
+        if (raised == null || order.amount() + amount < 0) {
+            return raised == null ? ResultCode.ORDER_NOT_AUTHORIZED : ResultCode.OVERFLOWS_DEBITS;
         }
-        moves = planner.takeBack(order, amount, kind() == Kind.REFUND && !stamped.has(OrderFrames.KEEP_FEES));
+        moves = planner.raise(order, raised, amount);
+        final long newHolds = newHolds();
+        final long expiryNs = state.records().live(raised.target().id()).expiryNs();
+        if (timeoutS == 0 && newHolds > 0 && expiryNs != 0) {
+            timeoutS = (int) -Math.floorDiv(stamped.timestamp() - expiryNs, 1_000_000_000L);
+        }
+        moves.addAll(order.openHolds().stream()
+            .filter(hold -> timeoutS != 0 && moves.stream().noneMatch(move -> hold.target().equals(move.target())))
+            .map(hold -> hold.again(Operation.INCREMENT, 0)).toList());
+        return ModelChecks.first(when(ModelHold.dueNs(stamped.timestamp(), timeoutS) < 0, ResultCode.OVERFLOWS_TIMEOUT),
+            when(isFull() || order.holds().size() + order.postings().size() + newHolds > MOST_LEGS, ResultCode.STEPS_EXHAUSTED));
+    }
+
+    private ResultCode planFailure() {
+        final ModelNote failed = subject();
+        final boolean isLast = failed != null && failed.equals(order.opening());
+        if (failed == null || (isLast && order.openHolds().isEmpty() && !order.hasEnded(failed))) {
+            return kind() == Kind.REFUND_FAILED ? ResultCode.REFUND_NOT_FOUND : ResultCode.ORDER_NOT_AUTHORIZED;
+        }
+        attempt = failed.event().attempt();
+        isForced = true;
+        if (kind() == Kind.REFUND_FAILED) {
+            amount = failed.event().amount();
+            moves = new ModelFacts(order).failRefund(failed);
+        } else if (isLast) {
+            amount = order.reserved();
+            moves = order.openHolds().stream().map(hold -> hold.again(Operation.RELEASE, order.left(hold))).toList();
+        }
+        return null;
+    }
+
+    private ResultCode planReturn(final ModelOrderMoves planner) {
+        final long most = new ModelFacts(order).disputable(command);
+        amount = command.amount() == CommandFrame.ALL ? most : amount;
+        if (amount > most || amount == 0) {
+            return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, most);
+        }
+        isForced = kind() == Kind.DISPUTE;
+        moves = isForced ? new ModelFacts(order).dispute(command, amount) : planner.refund(order, command, amount);
         if (isFull() || terms.fee() == 0) {
             return when(isFull(), ResultCode.STEPS_EXHAUSTED);
         }
-        final long payee = order.postings().stream().filter(ModelMove::isSale).findFirst().orElseThrow().credit();
+        final long payee = order.postings().stream().filter(leg -> leg.isNamedBy(command)).findFirst().orElseThrow().credit();
         final ModelAccount receiver = state.account(
             command.creditAccountId() != 0 ? command.creditAccountId() : fees().findFirst().map(Fee::creditAccountId).orElse(0L));
         if (receiver == null) {
@@ -195,22 +280,60 @@ final class ModelOrderCall {
         if (dispute == null || !dispute.isDone()) {
             return ResultCode.DISPUTE_NOT_FOUND;
         }
-        amount = dispute.event().amount();
-        moves = ModelLegs.legs(state, dispute.event().id(), stamped.timestamp()).values().stream()
-            .filter(leg -> kind() == Kind.DISPUTE_WON && leg.role() == ModelMove.SALE)
-            .map(leg -> ModelMove.of(leg, ModelMove.SALE).back(Operation.REFUND, leg.content().amount())).toList();
-        return null;
+        amount = amount == 0 ? dispute.event().amount() : amount;
+        if (amount > dispute.event().amount()) {
+            return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, dispute.event().amount());
+        }
+        final long won = kind() == Kind.DISPUTE_WON ? amount : 0;
+        final long changes = order.events().stream().filter(ModelNote::isOutcome).count()
+            - order.disputes().filter(one -> order.end(one) != null).count();
+        isForced = order.end(dispute) != null && won <= order.won(dispute);
+        moves = new ModelFacts(order).close(dispute, won, stamped.has(OrderFrames.RETURN_FEE));
+        return when(order.end(dispute) != null && changes == MOST_DISPUTES, ResultCode.STEPS_EXHAUSTED);
     }
 
-    private ResultCode judgeMoves(final ModelLegs legs) {
-        declined = new ModelNetChecks(state, moves).judge(stamped);
+    private boolean hasNamedParties() {
+        return (command.debitAccountId() == 0 || accounts(order.parties(ModelMove::debit, false)).contains(command.debitAccountId()))
+            && (terms.stepPayee() == 0 || accounts(order.parties(ModelMove::credit, false)).contains(terms.stepPayee()));
+    }
+
+    /** Null = no account refuses the moves. */
+    private ResultCode judgeAccounts() {
+        declined = new ModelNetChecks(state, moves).judge(stamped, isForced);
         if (declined != null) {
             figures = declined.figures();
             return declined.code();
         }
-        if (kind() == Kind.AUTHORIZATION && !state.records().hasRoomForHolds(moves.size())) {
-            return ResultCode.HOLDS_EXHAUSTED;
+        return when(!state.records().hasRoomForHolds((int) newHolds()), ResultCode.HOLDS_EXHAUSTED);
+    }
+
+    /** Bisects, and tries the figure of the account and the amount above it first. */
+    private void searchAvailable() {
+        if (figures == null || declined.code() == ResultCode.EXCEEDS_VELOCITY_COUNT || amount == 0 || !hasAttempts()
+            || !terms.payers().isEmpty()) {
+            return;
         }
+        final long guess = figures.available();
+        long low = 0;
+        long high = amount;
+        while (high - low > 1) {
+            final long next = guess > low && guess < high ? guess : guess == low ? low + 1 : low + (high - low) / 2;
+            final ModelOrderCall other = new ModelOrderCall(state, stamped.with(command.toBuilder().amount(next).build()));
+            if (other.plan() == null && other.judgeAccounts() == null) {
+                low = next;
+            } else {
+                high = next;
+            }
+        }
+        figures = new Figures(low, figures.limit());
+        declined = stamped.decline(declined.code(), amount, figures);
+    }
+
+    private long newHolds() {
+        return moves.stream().filter(move -> move.kind() == Operation.HOLD).count();
+    }
+
+    private ResultCode judgeRoom(final ModelLegs legs) {
         final Id128 id = id();
         if (IntStream.rangeClosed(1, moves.size()).mapToObj(leg -> order.number().known(LegIds.leg(id, leg)))
             .anyMatch(record -> record != null && !record.has(ModelRecord.TOMBSTONE))) {
@@ -220,15 +343,15 @@ final class ModelOrderCall {
     }
 
     private Result write(final ResultCode code) {
-        final boolean isKept = code.isTransient() && kind() != Kind.CANCELLATION && command.operation() != Operation.CLOSE_DISPUTE;
+        final boolean isKept = code.isTransient() && hasAttempts() && order.state() != OrderState.CANCELLED;
         if (code != ResultCode.OK && !isKept) {
             return refuse(code);
         }
         moves = isKept ? List.of() : moves;
-        final ModelNote note = note(code, isPayment || !moves.isEmpty() ? id() : Id128.ZERO);
+        final ModelNote note = note(code, isFirstAttempt() || !moves.isEmpty() ? id() : Id128.ZERO);
         final ModelOrderRecords records = new ModelOrderRecords(order, stamped, rule);
-        if (!isPayment) {
-            records.step(note, moves, isLastCapture());
+        if (!isFirstAttempt()) {
+            records.step(note, moves, timeoutS);
         } else if (isKept) {
             records.decline(Command.of(paymentKind()).id(id()).debitAccountId(payers().get(0).account())
                 .creditAccountId(payees().get(0).account()).amount(amount).ledger(ledger()).code(Math.max(1, command.code())),
@@ -244,8 +367,9 @@ final class ModelOrderCall {
     }
 
     private ModelNote note(final ResultCode code, final Id128 id) {
-        return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt(), amount, terms.fee(), id,
-            stamped.timestamp() - Math.max(0, moves.size() - 1), state.bookDate()), command, figures);
+        return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, terms.fee(), id,
+            stamped.timestamp() - Math.max(0, moves.size() - 1), state.bookDate()), command, figures, ledger(),
+            kind() == Kind.RAISE && code == ResultCode.OK && timeoutS != 0 ? ModelHold.dueNs(stamped.timestamp(), timeoutS) : 0);
     }
 
     private ResultCode exceeds(final ResultCode code, final long available) {
@@ -255,10 +379,10 @@ final class ModelOrderCall {
 
     /** Id of its first posting. */
     private Id128 id() {
-        if (isPayment) {
-            return order.number().id(ModelNumber.ENTRY, attempt());
+        if (isFirstAttempt()) {
+            return order.number().id(ModelNumber.ENTRY, attempt);
         }
-        return kind() == Kind.REFUND && terms.scope().isEmpty()
+        return kind() == Kind.REFUND && terms.scope().isEmpty() && order.made(terms.stepNumber(), Kind.REFUND).isEmpty()
             ? ModelNumber.refundId(order.postings().get(0).target().id(), stepNumber().id("refund", stepNumber().afterDeclines("refund")))
             : LegIds.leg(order.nextNote(1), 0);
     }
@@ -270,6 +394,9 @@ final class ModelOrderCall {
             case REFUND_ORDER -> Kind.REFUND;
             case DISPUTE_ORDER -> Kind.DISPUTE;
             case CLOSE_DISPUTE -> stamped.has(OrderFrames.WON) ? Kind.DISPUTE_WON : Kind.DISPUTE_LOST;
+            case RAISE_ORDER -> Kind.RAISE;
+            case FAIL_ORDER -> Kind.AUTHORIZATION_FAILED;
+            case FAIL_REFUND -> Kind.REFUND_FAILED;
             default -> Kind.CANCELLATION;
         };
     }
@@ -279,21 +406,25 @@ final class ModelOrderCall {
     }
 
     private boolean isFull() {
-        final List<Kind> counted = kind() == Kind.DISPUTE ? List.of(Kind.DISPUTE) : List.of(Kind.CAPTURE, Kind.REFUND);
+        final List<Kind> counted = kind() == Kind.DISPUTE ? List.of(Kind.DISPUTE) : List.of(Kind.CAPTURE, Kind.RAISE, Kind.REFUND);
         final long count = order.events().stream().filter(note -> counted.contains(note.event().kind())).count();
         return count >= (kind() == Kind.DISPUTE ? MOST_DISPUTES : MOST_STEPS);
     }
 
-    private boolean isLastCapture() {
-        return !stamped.has(TransferFlags.NOT_FINAL) || amount == order.reserved();
+    private boolean isFailure() {
+        return kind() == Kind.REFUND_FAILED || kind() == Kind.AUTHORIZATION_FAILED;
     }
 
-    private int attempt() {
-        return Math.max(1, terms.attempt());
+    private boolean hasAttempts() {
+        return !isFailure() && kind() != Kind.CANCELLATION && command.operation() != Operation.CLOSE_DISPUTE;
+    }
+
+    private boolean isFirstAttempt() {
+        return isPayment && !order.isMade() && !order.isRetried();
     }
 
     private int ledger() {
-        return !isPayment ? order.first().content().ledger() : exist(payers()) ? state.account(payers().get(0).account()).ledger() : 0;
+        return !isPayment ? order.ledger() : exist(payers()) ? state.account(payers().get(0).account()).ledger() : 0;
     }
 
     private ModelNumber stepNumber() {

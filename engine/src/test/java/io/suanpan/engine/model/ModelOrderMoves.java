@@ -1,9 +1,11 @@
 package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Party;
+import io.suanpan.engine.wire.OrderFrames;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Postings that one call on an order needs, with their fees. Changes nothing. */
 final class ModelOrderMoves {
@@ -53,10 +56,15 @@ final class ModelOrderMoves {
         return moves;
     }
 
-    List<ModelMove> capture(final ModelOrder order, final long amount, final boolean isLast) {
-        final List<ModelMove> holds = order.openHolds().stream().filter(ModelMove::isSale).toList();
+    List<ModelMove> capture(final ModelOrder order, final Command call, final long amount, final boolean endsNamed) {
+        final List<ModelMove> holds = order.openHolds().stream().filter(hold -> hold.isNamedBy(call)).toList();
         final Iterator<Long> parts = ModelMove.divide(amount, holds.stream().map(order::left).toList()).iterator();
-        holds.forEach(hold -> moves.add(hold.again(Operation.CAPTURE, parts.next())));
+        holds.forEach(hold -> moves.add(hold.capture(parts.next(), endsNamed)));
+        final boolean isLast = endsNamed && order.openHolds().stream().filter(ModelMove::isSale).count() == holds.size();
+        if (state.rules() >= 5) {
+            payWholeFees(order, amount, isLast);
+            return moves;
+        }
         final List<Long> leftOfBases = new ArrayList<>(List.of(amount));
         for (int number = 1; number <= fees.size(); number++) {
             final int role = ModelMove.SALE + number;
@@ -67,7 +75,7 @@ final class ModelOrderMoves {
             if (fee(number).onTop()) {
                 final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role).findFirst();
                 final long taken = Math.min(due, hold.map(order::left).orElse(0L));
-                hold.filter(leg -> isLast || taken > 0).ifPresent(leg -> moves.add(leg.again(Operation.CAPTURE, taken)));
+                hold.filter(leg -> isLast || taken > 0).ifPresent(leg -> moves.add(leg.capture(taken, isLast)));
                 leftOfBases.add(taken);
             } else {
                 final long taken = Math.min(due, leftOfBases.get(of));
@@ -79,10 +87,30 @@ final class ModelOrderMoves {
         return moves;
     }
 
-    /** Takes an amount back from the payees, for a refund or a dispute. */
-    List<ModelMove> takeBack(final ModelOrder order, final long amount, final boolean withFees) {
-        final ModelRefund refund = new ModelRefund(order.postings(), rule, amount);
-        if (withFees) {
+    List<ModelMove> raise(final ModelOrder order, final ModelMove raised, final long amount) {
+        moves.add(raised.again(Operation.INCREMENT, amount));
+        for (int number = 1; number <= fees.size(); number++) {
+            final int role = ModelMove.SALE + number;
+            final long needed = rule.amounts(order.amount() + amount).get(number);
+            if (fee(number).onTop() && order.holds().stream().noneMatch(hold -> hold.role() == role)) {
+                addFee(Operation.HOLD, number, order.holds().get(0).debit(), needed);
+            }
+            order.openHolds().stream().filter(hold -> hold.role() == role && needed > hold.amount() + order.raised(hold))
+                .forEach(hold -> moves.add(hold.again(Operation.INCREMENT, needed - hold.amount() - order.raised(hold))));
+        }
+        return moves;
+    }
+
+    List<ModelMove> refund(final ModelOrder order, final Command call, final long amount) {
+        final ModelRefund refund = new ModelRefund(order.postings(), rule, amount, leg -> leg.isNamedBy(call));
+        final boolean withFees = (call.flags() & OrderFrames.KEEP_FEES) == 0;
+        final boolean hasParts = Stream
+            .concat(Stream.of(call), order.events().stream().filter(note -> note.isDone() && !note.isAttemptToPay()).map(ModelNote::call))
+            .anyMatch(step -> step.debitAccountId() != 0 || step.order().stepPayee() != 0);
+        if (withFees && hasParts) {
+            refund.returnFeesOfParts(order.refundedWithoutFees() + order.takenByDisputes());
+            refund.returnWhatLacks();
+        } else if (withFees) {
             refund.returnFees(order.refunded() - order.refundedWithoutFees() + amount, order.captured(),
                 order.refundedWithoutFees() + order.takenByDisputes(), RoundingMode.UP);
             refund.returnWhatLacks();
@@ -98,6 +126,56 @@ final class ModelOrderMoves {
         cover();
         order.openHolds().forEach(hold -> moves.add(hold.again(Operation.RELEASE, order.left(hold))));
         return moves;
+    }
+
+    /** Each fee goes to what it is for all captures together. */
+    private void payWholeFees(final ModelOrder order, final long amount, final boolean isLast) {
+        final List<Long> leftOfBases = new ArrayList<>(List.of(order.captured() + amount));
+        long arriving = amount;
+        for (int number = 1; number <= fees.size(); number++) {
+            final Fee fee = fee(number);
+            final int role = ModelMove.SALE + number;
+            final List<ModelMove> earlier = order.postings().stream().filter(leg -> leg.role() == role).toList();
+            final boolean isToPayer = fee.onTop() ? order.holds().get(0).debit() == fee.creditAccountId()
+                : fee.of() == 0 ? order.ordered().stream().anyMatch(sale -> sale.credit() == fee.creditAccountId())
+                : fee(fee.of()).creditAccountId() == fee.creditAccountId();
+            final long paid = isToPayer ? rule.amounts(order.captured()).get(number) : earlier.stream().mapToLong(ModelMove::amount).sum();
+            final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role).findFirst();
+            final long most = !fee.onTop() ? leftOfBases.get(fee.of()) : isToPayer ? Long.MAX_VALUE
+                : paid + hold.map(order::left).orElse(0L);
+            final long total = Math.min(most, rule.amounts(order.captured() + amount).get(number));
+            leftOfBases.set(fee.of(), leftOfBases.get(fee.of()) - (fee.onTop() ? 0 : total));
+            leftOfBases.add(total);
+            hold.filter(leg -> isLast || total > paid).ifPresent(leg -> moves.add(leg.capture(Math.max(0, total - paid), isLast)));
+            if (total < paid) {
+                giveBack(earlier, paid - total);
+            } else if (fee.of() != 0) {
+                takeFee(number, total - paid);
+            } else if (!fee.onTop()) {
+                final long now = Math.min(arriving, total - paid);
+                takeFee(number, now);
+                takeFromEarlier(order, number, Math.min(order.captured(), total - paid - now));
+                arriving -= now;
+            }
+        }
+    }
+
+    private void giveBack(final List<ModelMove> postings, final long amount) {
+        long rest = amount;
+        for (int i = postings.size() - 1; i >= 0; i--) {
+            final long part = Math.min(rest, postings.get(i).left());
+            if (part > 0) {
+                moves.add(postings.get(i).back(Operation.REFUND, part));
+            }
+            rest -= part;
+        }
+    }
+
+    private void takeFromEarlier(final ModelOrder order, final int number, final long amount) {
+        final Map<Long, Long> got = new LinkedHashMap<>();
+        order.postings().stream().filter(ModelMove::isSale).forEach(sale -> got.merge(sale.credit(), sale.amount(), Long::sum));
+        final Iterator<Long> parts = ModelMove.divide(amount, List.copyOf(got.values())).iterator();
+        got.keySet().forEach(payee -> addFee(Operation.TRANSFER, number, payee, parts.next()));
     }
 
     private void cover() {

@@ -37,10 +37,13 @@ final class ModelOrderRecords {
     void pay(final Id128 id, final List<ModelMove> moves) {
         follow(order.declinedPayments());
         new ModelNetChecks(state, moves).count();
-        post(id, moves, opening(moves.get(0).kind()), true);
-        final Map<String, String> metadata = call.command().order().metadata();
-        text(metadata.keySet().stream().sorted(Comparator.comparing(key -> key.codePoints().toArray(), Arrays::compare))
-            .map(key -> key + END_OF_ITEM + metadata.get(key) + END_OF_ITEM).collect(Collectors.joining()), call);
+        post(id, moves, opening(moves.get(0).kind()), call.command().timeoutS());
+        text(text(call.command().order().metadata()), 0, call);
+    }
+
+    static String text(final Map<String, String> metadata) {
+        return metadata.keySet().stream().sorted(Comparator.comparing(key -> key.codePoints().toArray(), Arrays::compare))
+            .map(key -> key + END_OF_ITEM + metadata.get(key) + END_OF_ITEM).collect(Collectors.joining());
     }
 
     void decline(final CommandBuilder content, final Result result) {
@@ -50,20 +53,24 @@ final class ModelOrderRecords {
             | opening(declined.operation()).number() << ModelRecord.STEP_SHIFT, result);
     }
 
-    void step(final ModelNote note, final List<ModelMove> moves, final boolean endsHolds) {
+    void step(final ModelNote note, final List<ModelMove> moves, final int timeoutS) {
         final Kind kind = note.event().kind();
         final Stamped first = at(note.event().timestamp());
         for (final ModelMove move : moves) {
-            if (kind == Kind.DISPUTE_WON) {
+            if (move.target() != null && move.target().kind() == Operation.REFUND) {
                 change(move.target().content().reference(), sale -> sale.refunded(-move.amount()));
             } else if (move.kind() == Operation.REFUND || move.kind() == Operation.REVERSE) {
-                change(move.target().id(), original -> original.refunded(move.amount()));
+                final boolean isBack = move.debit() == move.target().content().creditAccountId();
+                change(move.target().id(), original -> original.refunded(isBack ? move.amount() : -move.amount()));
             }
         }
-        if (note.isDone(Kind.DISPUTE) || (kind == Kind.DISPUTE_WON && note.event().amount() == order.takenByDisputes())) {
+        final long taken = note.isOutcome() ? order.won(order.last(note.event().number(), Kind.DISPUTE)) - note.won()
+            : note.isDone(Kind.DISPUTE) ? note.event().amount() : 0;
+        if (taken > 0 || (taken < 0 && -taken == order.takenByDisputes())) {
             order.postings().stream().filter(ModelMove::isSale)
-                .forEach(leg -> change(leg.target().id(), sale -> sale.marked(ModelRecord.DISPUTED, kind == Kind.DISPUTE)));
+                .forEach(leg -> change(leg.target().id(), sale -> sale.marked(ModelRecord.DISPUTED, taken > 0)));
         }
+        new ModelNetChecks(state, moves).count();
         if (kind == Kind.CANCELLATION) {
             follow(order.declinedPayments());
             follow(order.declinedHolds());
@@ -71,8 +78,12 @@ final class ModelOrderRecords {
                 .build())));
         }
         state.insertNote(first, note.content().id(order.nextNote(++notes)).build(), note);
-        text(note.event().number(), first);
-        post(note.event().id(), moves, kind, endsHolds);
+        text(note.event().number(), 0, first);
+        if (note.terms() != null) {
+            insertText(note.terms(), first);
+        }
+        text(text(note.call().order().metadata()), 257, first);
+        post(note.event().id(), moves, kind, timeoutS);
     }
 
     private void follow(final List<ModelRecord> declines) {
@@ -83,14 +94,15 @@ final class ModelOrderRecords {
         state.records().replace(change.apply(order.number().known(id)));
     }
 
-    private void text(final String text, final Stamped time) {
-        for (final CommandBuilder content : ModelNote.contents(text)) {
-            state.insertBareId(time, content.id(order.nextNote(++notes)).order(call.command().order()).build(), ModelRecord.TOMBSTONE,
-                null);
-        }
+    private void text(final String text, final int code, final Stamped time) {
+        ModelNote.contents(text).forEach(content -> insertText(content.code(code), time));
     }
 
-    private void post(final Id128 id, final List<ModelMove> moves, final Kind step, final boolean endsHolds) {
+    private void insertText(final CommandBuilder content, final Stamped time) {
+        state.insertBareId(time, content.id(order.nextNote(++notes)).order(call.command().order()).build(), ModelRecord.TOMBSTONE, null);
+    }
+
+    private void post(final Id128 id, final List<ModelMove> moves, final Kind step, final int timeoutS) {
         final boolean isLastFirst = step == Kind.REFUND || step == Kind.CANCELLATION;
         for (int made = 1; made <= moves.size(); made++) {
             final int leg = isLastFirst ? moves.size() + 1 - made : made;
@@ -101,28 +113,35 @@ final class ModelOrderRecords {
                 .reference(move.target() == null ? Id128.ZERO : move.target().id()).ledger(state.account(move.debit()).ledger())
                 .order(call.command().order())
                 .code(move.code()).flags(TransferFlags.HAS_REFERENCE | (leg < moves.size() ? TransferFlags.MORE_LEGS : 0)
-                    | (move.kind() == Operation.CAPTURE && !endsHolds ? TransferFlags.NOT_FINAL : 0));
-            final int marks = move.role() << ModelRecord.ROLE_SHIFT | step.number() << ModelRecord.STEP_SHIFT;
-            final int timeoutS = call.command().timeoutS();
-            move(move, endsHolds);
+                    | (move.kind() == Operation.CAPTURE && !move.endsHold() ? TransferFlags.NOT_FINAL : 0));
+            final int marks = move.role() << ModelRecord.ROLE_SHIFT
+                | (move.role() == ModelMove.DISPUTE_FEE && call.command().operation() == Operation.CLOSE_DISPUTE ? Kind.DISPUTE_FEE : step)
+                    .number() << ModelRecord.STEP_SHIFT;
+            move(move, timeoutS);
             switch (move.kind()) {
                 case HOLD ->
                     state.records().keep(ModelHold.placed(state.insert(time, content.timeoutS(timeoutS).ruleVersion(ruleRow).build(),
                         HoldStatus.HELD, marks | ModelRecord.TOOK_ALL), timeoutS == 0 ? 0 : ModelHold.dueNs(call.timestamp(), timeoutS)));
                 case RELEASE -> state.insert(time, content.build(), null, Reversed.HOLD, marks);
                 case REVERSE -> state.insert(time, content.build(), null, Reversed.POSTING, marks);
+                case INCREMENT -> state.insert(time, content.timeoutS(timeoutS).build(), null, marks);
                 case REFUND -> state.insert(time, content.build(), null, marks);
                 default -> state.insert(time, content.timeoutS(leg == 1 ? ruleRow : 0).build(), null, marks);
             }
         }
     }
 
-    private void move(final ModelMove move, final boolean endsHold) {
+    private void move(final ModelMove move, final int timeoutS) {
         final ModelHold hold = move.target() == null ? null : state.records().live(move.target().id());
         switch (move.kind()) {
             case HOLD -> state.books().move(move.debit(), move.credit(), move.amount(), 0);
             case RELEASE -> state.giveBack(hold, HoldStatus.RELEASED);
-            case CAPTURE -> state.capture(hold, move.amount(), endsHold);
+            case CAPTURE -> state.capture(hold, move.amount(), move.endsHold());
+            case INCREMENT -> {
+                state.books().move(move.debit(), move.credit(), move.amount(), 0);
+                state.records().keep(
+                    hold.raised(move.amount()).expiring(timeoutS == 0 ? hold.expiryNs() : ModelHold.dueNs(call.timestamp(), timeoutS)));
+            }
             default -> state.books().move(move.debit(), move.credit(), 0, move.amount());
         }
     }

@@ -157,7 +157,7 @@ record ModelRecord(
     }
 
     long refundable() {
-        return content.amount() - settled;
+        return Math.max(0, content.amount() - settled);
     }
 
     TransferRecord toRecord(final long remaining) {

@@ -140,6 +140,9 @@ final class ModelRecords {
     }
 
     void keep(final ModelHold hold) {
+        if (live.containsKey(hold.record().id())) {
+            undo.remove(byExpiry, live.get(hold.record().id()));
+        }
         undo.put(live, hold.record().id(), hold);
         if (hold.expiryNs() != 0) {
             undo.put(byExpiry, hold, hold.record().id());

@@ -71,7 +71,7 @@ final class ModelReferences {
             final OrderEvent event = new OrderEvent(OrderEvent.Kind.CANCELLATION, ResultCode.OK, "", 1, amount, 0, Id128.ZERO,
                 stamped.timestamp(), number.state().bookDate());
             new ModelOrderRecords(after, stamped, null).step(new ModelNote(event, OrderCall.cancel(number.text()).build(), null), List.of(),
-                true);
+                0);
         }
         return result;
     }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -19,10 +20,14 @@ final class ModelRefund {
 
     /** Divides an amount among the postings from payers to payees. */
     ModelRefund(final List<ModelMove> postings, final ModelFeeRules.Version rule, final long amount) {
+        this(postings, rule, amount, ModelMove::isSale);
+    }
+
+    ModelRefund(final List<ModelMove> postings, final ModelFeeRules.Version rule, final long amount, final Predicate<ModelMove> isNamed) {
         this.rule = rule;
         legs = postings.stream().filter(leg -> leg.isSale() || (leg.isFee() && (rule == null || !rule.keeps(leg.role() - ModelMove.SALE))))
             .toList();
-        final List<ModelMove> sales = legs.stream().filter(ModelMove::isSale).toList();
+        final List<ModelMove> sales = legs.stream().filter(isNamed).toList();
         final Iterator<Long> parts = ModelMove.divide(amount, sales.stream().map(leg -> leg.target().refundable()).toList()).iterator();
         sales.forEach(leg -> due.put(leg, parts.next()));
     }
@@ -42,6 +47,21 @@ final class ModelRefund {
         fees().forEach(leg -> raise(leg, share(leg, refunded, gross, ifLacking)));
     }
 
+    /** Returns each fee by the part of the sale that it was paid for. */
+    void returnFeesOfParts(final long taken) {
+        withoutFees = taken;
+        for (final ModelMove fee : fees().toList()) {
+            final boolean isOfPayee = base(fee) == ModelMove.SALE && !rule.fees().get(fee.role() - ModelMove.SALE - 1).onTop();
+            final List<ModelMove> part = legs.stream().filter(leg -> leg.isSale() && (!isOfPayee || leg.credit() == fee.debit())).toList();
+            final long gross = part.stream().mapToLong(ModelMove::amount).sum();
+            final long before = gross - part.stream().mapToLong(leg -> leg.target().refundable()).sum();
+            final long after = before + part.stream().mapToLong(this::due).sum();
+            due.put(fee, taken == 0 && after == gross && after > before ? fee.left() : Math.min(fee.left(),
+                ModelMove.part(fee.amount(), after, gross, RoundingMode.DOWN)
+                    - ModelMove.part(fee.amount(), before, gross, RoundingMode.DOWN)));
+        }
+    }
+
     void returnWhatLacks() {
         fees().sorted(Comparator.comparingInt(ModelMove::role)).forEach(leg -> raise(leg, leg.target().refundable()));
     }
@@ -51,7 +71,7 @@ final class ModelRefund {
     }
 
     private static long share(final ModelMove leg, final long refunded, final long gross, final RoundingMode rounding) {
-        return Math.max(0, ModelMove.part(leg.amount(), refunded, gross, rounding) - leg.target().settled());
+        return Math.max(0, ModelMove.part(leg.amount(), refunded, gross, rounding) - leg.given());
     }
 
     private void raise(final ModelMove fee, final long most) {
@@ -64,7 +84,7 @@ final class ModelRefund {
     private void raise(final ModelMove fee, final long most, final List<ModelMove> counted) {
         final long account = fee.debit();
         final boolean isPayee = counted.stream().anyMatch(leg -> leg.isSale() && leg.credit() == account);
-        final BigInteger keeps = sum(counted, account, leg -> leg.target().refundable() - due(leg))
+        final BigInteger keeps = sum(counted, account, leg -> leg.left() - due(leg))
             .add(ModelChecks.sum(isPayee ? withoutFees : 0));
         if (sum(counted, account, ModelMove::amount).signum() >= 0 && keeps.signum() < 0) {
             due.put(fee, ModelChecks.sum(due(fee)).subtract(keeps).min(ModelChecks.sum(most)).longValueExact());

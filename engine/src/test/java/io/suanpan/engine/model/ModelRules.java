@@ -73,9 +73,10 @@ final class ModelRules {
             case TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, PAY -> transferLike(stamped,
                 index == 0 ? null : chain.get(index - 1).command(), index + 1 == chain.size() ? null : chain.get(index + 1).command());
             case SET_RULE -> setRule(stamped);
-            case PAY_ORDER, CAPTURE_ORDER, REFUND_ORDER, CANCEL_ORDER, DISPUTE_ORDER, CLOSE_DISPUTE -> chain.size() > 1
-                ? stamped.decline(ResultCode.ORDER_MUST_NOT_BE_LINKED)
-                : new ModelOrderCall(state, stamped).apply(legs);
+            case PAY_ORDER, CAPTURE_ORDER, REFUND_ORDER, CANCEL_ORDER, DISPUTE_ORDER, CLOSE_DISPUTE, FAIL_ORDER, FAIL_REFUND,
+                RAISE_ORDER -> chain.size() > 1
+                    ? stamped.decline(ResultCode.ORDER_MUST_NOT_BE_LINKED)
+                    : new ModelOrderCall(state, stamped).apply(legs);
             default -> reads.read(stamped);
         };
     }

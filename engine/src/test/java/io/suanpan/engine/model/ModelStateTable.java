@@ -1,9 +1,12 @@
 package io.suanpan.engine.model;
 
+import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.table.RulesPage;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.Locale;
 import java.util.Map;
 
@@ -14,16 +17,30 @@ final class ModelStateTable {
     private ModelStateTable() {}
 
     /** Result of a call with a new number; null = it is judged by its amount and its accounts. */
-    static ResultCode refusal(final Operation call, final ModelOrder order) {
-        if (call == Operation.CLOSE_DISPUTE) {
-            return order.state() == null ? ResultCode.ORDER_NOT_FOUND : order.state() == OrderState.CANCELLED ? ResultCode.ORDER_CANCELLED
-                : null;
+    static ResultCode refusal(final Command command, final ModelOrder order) {
+        final Operation call = command.operation();
+        final boolean isOfDispute = order.state() == OrderState.DISPUTED || order.state() == OrderState.CHARGED_BACK;
+        if (call == Operation.CLOSE_DISPUTE || call == Operation.FAIL_REFUND || call == Operation.FAIL_ORDER) {
+            final Kind subject = call == Operation.CLOSE_DISPUTE ? Kind.DISPUTE : Kind.REFUND;
+            final boolean isKnown = order.made(command.order().stepNumber(), subject).stream()
+                .anyMatch(made -> subject == Kind.DISPUTE || command.order().attempt() == 0
+                    || made.event().attempt() == command.order().attempt());
+            return order.state() == null ? ResultCode.ORDER_NOT_FOUND
+                : order.state() == OrderState.CANCELLED && !isKnown ? ResultCode.ORDER_CANCELLED : null;
         }
-        final String[] cell = CELLS.get(order.state() == null ? "none" : order.state().text()).get(call.text()).split(" ", 2);
+        if (call == Operation.CAPTURE_ORDER && isOfDispute && order.number().state().rules() < 5) {
+            return ResultCode.ORDER_NOT_AUTHORIZED;
+        }
+        final String[] cell = CELLS.get(order.state() == null ? "none" : order.state().text())
+            .get(call == Operation.RAISE_ORDER ? "capture_order" : call.text()).split(" ", 2);
         final boolean applies = cell.length == 1 || switch (cell[1]) {
             case "until a capture" -> order.postings().isEmpty();
             case "after a cancellation" -> order.cancellation() != null;
             case "for the next attempt" -> true;
+            case "unless it reserves money" -> order.openHolds().isEmpty();
+            case "unless despite_refunds" -> (command.flags() & OrderFrames.DESPITE_REFUNDS) == 0 || order.captured() == 0;
+            case "until the next attempt" ->
+                !order.hasEnded(order.opening()) || command.order().attempt() <= order.opening().event().attempt();
             default -> throw new AssertionError("the table of states has an unknown condition: " + cell[1]);
         };
         return applies && !cell[0].equals("ok") ? ResultCode.valueOf(cell[0].toUpperCase(Locale.ROOT)) : null;

@@ -8,6 +8,8 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +19,15 @@ import java.util.random.RandomGenerator;
 /** Creator of calls on orders, and of the commands with ids that heed their numbers. */
 final class CallMaker {
     private static final List<String> SCOPES = List.of("shop-a", "店-b");
+    private static final String UUID_SCOPE = "E3b0c442-98fc-4c14-9afb-f4c8996fb924";
     private static final List<String> FORMS = List.of(ReferenceIds.ENTRY, "transfer", "hold");
 
     private final RandomGenerator random;
     private final OrderStream stream;
     private final List<Name> names = new ArrayList<>();
     private final List<Command> sent = new ArrayList<>();
+
+    private boolean hasFacts;
 
     private record Name(String scope, String number) {}
 
@@ -32,22 +37,39 @@ final class CallMaker {
     }
 
     /** Draws a few commands on one order, or a repeat. */
-    List<Command> run() {
+    List<Command> run(final RulesVersion rules) {
+        hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
         if (!sent.isEmpty() && stream.chance(25)) {
             return List.of(stream.recent(sent), stream.recent(sent));
         }
         final boolean isNew = names.isEmpty() || stream.chance(45);
-        final Name name = isNew ? new Name(stream.chance(30) ? SCOPES.get(random.nextInt(2)) : "", stream.number()) : stream.recent(names);
+        final Name name = isNew ? new Name(stream.chance(30) ? scope() : "", stream.number()) : stream.recent(names);
         final List<Command> run = new ArrayList<>();
         if (isNew) {
             names.add(name);
             run.add(stream.chance(12) ? hold(name.number()) : build(name, pay(name.number())));
         }
-        for (int steps = random.nextInt(3) + (isNew ? 0 : 1); steps > 0; steps--) {
+        for (int steps = random.nextInt(hasFacts ? 5 : 3) + (isNew ? 0 : 1); steps > 0; steps--) {
             run.add(name.scope().isEmpty() && stream.chance(30) ? withId(name.number()) : build(name, step(name.number())));
+        }
+        if (hasFacts) {
+            follow(name, run.get(run.size() - 1), run);
         }
         sent.addAll(run);
         return run;
+    }
+
+    /** Lets the channel answer a call, so that most facts find their subject. */
+    private void follow(final Name name, final Command last, final List<Command> run) {
+        final String step = last.order() == null ? "" : last.order().stepNumber();
+        final List<OrderCall> answers = switch (last.operation()) {
+            case PAY_ORDER -> List.of(OrderCall.fail(name.number()), pay(name.number()).attempt(2));
+            case REFUND_ORDER -> List.of(OrderCall.failRefund(name.number(), step), OrderCall.refund(name.number(), step).attempt(2));
+            case DISPUTE_ORDER -> List.of(OrderCall.winDispute(name.number(), step).amount(1 + stream.amount(500)).returnFee(),
+                OrderCall.loseDispute(name.number(), step).round(2));
+            default -> List.of();
+        };
+        answers.stream().limit(random.nextInt(3)).forEach(call -> run.add(build(name, call)));
     }
 
     private OrderCall pay(final String number) {
@@ -76,6 +98,9 @@ final class CallMaker {
     private OrderCall step(final String number) {
         final int kind = random.nextInt(100);
         final String step = stepNumber(number);
+        if (hasFacts && stream.chance(30)) {
+            return withMetadata(fact(number, step));
+        }
         if (kind < 32) {
             return kind < 8 ? OrderCall.cancel(number) : kind < 20 ? OrderCall.read(number)
                 : kind < 29 ? OrderCall.winDispute(number, step) : OrderCall.loseDispute(number, step);
@@ -89,7 +114,46 @@ final class CallMaker {
         sometimes(10, () -> call.attempt(2));
         sometimes(kind < 62 ? 70 : 25,
             kind < 62 ? call::notFinal : kind < 88 ? call::keepFees : () -> call.fee(15, stream.chance(50) ? 0 : account()));
-        return call;
+        return hasFacts ? withMetadata(withParties(call)) : call;
+    }
+
+    private OrderCall fact(final String number, final String step) {
+        final int kind = random.nextInt(100);
+        if (kind < 35) {
+            final OrderCall failure = kind < 10 ? OrderCall.fail(number) : OrderCall.failRefund(number, step);
+            sometimes(30, () -> failure.attempt(1 + random.nextInt(2)));
+            return failure;
+        }
+        if (kind < 50) {
+            final OrderCall raise = OrderCall.raise(number, step, 1 + stream.amount(3_000));
+            sometimes(40, () -> raise.timeout(1 + random.nextInt(2)).amount(random.nextInt(2) * 500L));
+            return withParties(raise);
+        }
+        if (kind < 70) {
+            final OrderCall dispute = OrderCall.dispute(number, step).despiteRefunds().fee(15L * random.nextInt(2), 0);
+            sometimes(60, () -> dispute.amount(1 + stream.amount(6_000)));
+            return withParties(dispute);
+        }
+        final OrderCall outcome = (kind < 90 ? OrderCall.winDispute(number, step) : OrderCall.loseDispute(number, step))
+            .round(1 + random.nextInt(3));
+        sometimes(kind < 90 ? 50 : 0, () -> outcome.amount(1 + stream.amount(1_000)));
+        sometimes(40, outcome::returnFee);
+        return outcome;
+    }
+
+    private OrderCall withParties(final OrderCall step) {
+        sometimes(20, () -> step.payee(3 + random.nextInt(3)));
+        sometimes(10, () -> step.payer(1 + random.nextInt(2)));
+        return step;
+    }
+
+    private OrderCall withMetadata(final OrderCall step) {
+        sometimes(10, () -> step.metadata(Map.of("channel", "号".repeat(random.nextInt(90)))));
+        return step;
+    }
+
+    private String scope() {
+        return hasFacts && stream.chance(30) ? UUID_SCOPE : SCOPES.get(random.nextInt(2));
     }
 
     private Command withId(final String number) {

@@ -32,12 +32,14 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>No number is done twice, or charges a payer twice for one payee.</li>
- *   <li>Nobody gives back more than a posting gave them.</li>
+ *   <li>Nobody gives back more than a posting gave them, except by a chargeback despite refunds.</li>
  *   <li>Nothing is left of a payment that was reversed, or fully refunded with its fees.</li>
- *   <li>Nothing is left of a cancelled order, and nothing of it moves later.</li>
+ *   <li>Nothing is left of a cancelled order, and only a fact of the channel moves any of it later.</li>
  * </ul>
  */
 public final class OrderAudit implements PostingListener {
+    private static final Set<Operation> FACTS = Set.of(Operation.DISPUTE_ORDER, Operation.CLOSE_DISPUTE, Operation.FAIL_REFUND);
+
     private final Map<Id128, Leg> legs = new HashMap<>();
     private final Map<Id128, List<Leg>> payments = new HashMap<>();
     private final Map<String, Sale> sales = new HashMap<>();
@@ -54,6 +56,7 @@ public final class OrderAudit implements PostingListener {
         private boolean isOfOlderRules;
         private long cancelledAt = Long.MAX_VALUE;
         private long movedAt;
+        private long factAt;
     }
 
     /** Transfer, capture or hold. */
@@ -65,6 +68,7 @@ public final class OrderAudit implements PostingListener {
         /** Amount that was not given back; of a hold, 1 while it is open. */
         private long left;
         private boolean wasDisputed;
+        private boolean isTakenTwice;
 
         Leg(final Posting posting, final Sale sale, final Id128 source) {
             this.posting = posting;
@@ -96,7 +100,7 @@ public final class OrderAudit implements PostingListener {
             named.left = posting.endsHold() ? 0 : named.left;
         } else if (!isNew) {
             giveBack(posting, named == null ? refunded.get(posting.reference()) : named,
-                named == null ? -posting.amount() : posting.amount());
+                named == null || isFeeAgain(posting, named) ? -posting.amount() : posting.amount());
         }
         if (isNew || posting.kind() == Operation.CAPTURE) {
             add(posting, named);
@@ -114,6 +118,9 @@ public final class OrderAudit implements PostingListener {
             }
             final boolean isPayment = command.operation() == Operation.PAY || Payment.isLeg(command.operation());
             final String job = job(command);
+            if (command.order() != null) {
+                allowAgain(command, result);
+            }
             require(job == null || done.add(job) || !isChecked || done.contains("old " + job), "twice", command);
             if (!isChecked) {
                 done.add(isPayment ? "" : "old " + job); // older rules let attempt 3 of a refund pass without attempt 1
@@ -133,6 +140,25 @@ public final class OrderAudit implements PostingListener {
     /** Number of payments and orders that were found undone. */
     public int cancelled() {
         return undone;
+    }
+
+    /** A failure, an expiry or a fact after a cancellation lets a job be done again. Its postings tell whether that charges twice. */
+    private void allowAgain(final Command command, final Result result) {
+        final String order = name(command.order());
+        if (command.operation() == Operation.PAY_ORDER && result.order().attempt() > 1) {
+            done.remove(done.add(order + " attempt " + result.order().attempt()) && wasOnlyHeld(sale(order), result) ? order : "");
+        } else if (command.operation() == Operation.FAIL_REFUND) {
+            done.remove(order + " " + Operation.REFUND_ORDER + " " + command.order().stepNumber());
+        } else if (command.operation() == Operation.REFUND_ORDER) {
+            done.remove(order + " " + Operation.FAIL_REFUND + " " + command.order().stepNumber());
+        }
+        if (FACTS.contains(command.operation())) {
+            done.remove(order + " " + Operation.CANCEL_ORDER + " ");
+        }
+    }
+
+    private static boolean wasOnlyHeld(final Sale sale, final Result before) {
+        return sale.legs.stream().filter(leg -> leg.posting.sequence() < before.sequence()).allMatch(leg -> leg.isHold() && leg.left == 0);
     }
 
     private void add(final Posting posting, final Leg hold) {
@@ -160,18 +186,33 @@ public final class OrderAudit implements PostingListener {
         original.wasDisputed |= amount < 0;
         refunded.put(posting.id(), original);
         final Balances receiver = amount < 0 ? posting.credit() : posting.debit();
-        require(original.left >= 0 && original.left <= original.posting.amount()
+        original.isTakenTwice |= isFact(posting);
+        require((original.left >= 0 || original.isTakenTwice) && original.left <= original.posting.amount()
             && receiver.accountId() == original.posting.credit().accountId(), "more than was got is given back", posting);
         onMoved(original.sale, posting);
     }
 
     private static void onMoved(final Sale sale, final Posting posting) {
+        sale.factAt = isFact(posting) ? posting.sequence() : sale.factAt;
+        sale.cancelledAt = isFact(posting) ? Long.MAX_VALUE : sale.cancelledAt;
         sale.movedAt = posting.amount() == 0 ? sale.movedAt : posting.sequence();
         require(sale.movedAt <= sale.cancelledAt, "money of a cancelled order moves", posting);
     }
 
+    private static boolean isFeeAgain(final Posting posting, final Leg fee) {
+        return isFact(posting) && posting.order().role() == Roles.DISPUTE_FEE
+            && posting.debit().accountId() == fee.posting.debit().accountId();
+    }
+
+    private static boolean isFact(final Posting posting) {
+        return posting.order() != null && FACTS.contains(posting.order().call());
+    }
+
     private void requireCancelled(final Command command, final Result result) {
         final Sale sale = sale(name(command.order()));
+        if (sale.factAt > result.sequence()) { // of the same batch
+            return;
+        }
         sale.cancelledAt = result.sequence();
         undone += sale.legs.isEmpty() ? 0 : 1;
         require(sale.movedAt <= sale.cancelledAt && sale.legs.stream().allMatch(leg -> leg.left == 0), "money has stayed moved", command);
@@ -184,7 +225,8 @@ public final class OrderAudit implements PostingListener {
             && command.amount() == CommandFrame.ALL && (!heedsNumbers || payment.get(0).posting.rule().isEmpty());
         if (isReversed || isRefunded) {
             undone++;
-            require(payment.stream().allMatch(leg -> leg.left == 0 || (isRefunded && (leg.isHold() || leg.wasDisputed))),
+            require(
+                payment.stream().allMatch(leg -> leg.left == 0 || leg.isTakenTwice || (isRefunded && (leg.isHold() || leg.wasDisputed))),
                 "a part of the payment is left", command);
         }
     }
@@ -194,7 +236,9 @@ public final class OrderAudit implements PostingListener {
         final Operation operation = command.operation();
         final String number = command.merchantReference();
         if (command.order() != null) {
-            return name(command.order()) + (operation == Operation.PAY_ORDER ? "" : " " + operation + " " + command.order().stepNumber());
+            return operation == Operation.FAIL_ORDER ? null
+                : name(command.order()) + (operation == Operation.PAY_ORDER ? "" : " " + operation + " " + command.order().stepNumber())
+                    + (operation == Operation.CLOSE_DISPUTE ? " " + Math.max(1, command.order().attempt()) : "");
         }
         return isDerived(command.id(), number, ReferenceIds.ENTRY, "transfer") ? " " + number
             : isDerived(command.id(), number, operation.text()) ? " " + number + " " + operation : null;

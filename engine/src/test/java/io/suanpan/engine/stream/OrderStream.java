@@ -122,7 +122,7 @@ public final class OrderStream {
         for (int runs = 1 + random.nextInt(6); runs > 0; runs--) {
             final List<Command> run = new ArrayList<>(chance(15) && !sent.isEmpty() ? recent(sent) : run());
             sent.add(List.copyOf(run));
-            run.addAll(hasCalls && chance(50) ? calls.run() : List.of());
+            run.addAll(hasCalls && chance(50) ? calls.run(rules) : List.of());
             isDry = hasOrders && chance(isDry ? 60 : 6);
             if (isDry && hasCalls && chance(50)) {
                 IntStream.range(0, run.size()).forEach(index -> flag(run, index, TransferFlags.DRY_RUN));

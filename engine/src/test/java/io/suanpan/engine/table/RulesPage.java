@@ -35,8 +35,10 @@ public final class RulesPage {
     private static final String BURNS_ID = "(T)";
 
     private final Map<Integer, String> sections;
+    private final String orders;
 
-    private RulesPage(final Map<Integer, String> sections) {
+    private RulesPage(final Map<Integer, String> sections, final String orders) {
+        this.orders = orders;
         this.sections = sections;
     }
 
@@ -60,7 +62,8 @@ public final class RulesPage {
             .filter(Files::exists).findFirst().orElse(PAGE);
         try {
             return new RulesPage(SECTION.matcher(Files.readString(page)).results()
-                .collect(Collectors.toMap(section -> Integer.valueOf(section.group(1)), section -> section.group(2))));
+                .collect(Collectors.toMap(section -> Integer.valueOf(section.group(1)), section -> section.group(2))),
+                Files.readString(page.resolveSibling("orders.md")));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -96,16 +99,17 @@ public final class RulesPage {
         return results;
     }
 
-    /** Results that section 16 names for the calls on orders. */
+    /** Results that docs/reference/orders.md names for the calls on orders. */
     public Set<ResultCode> resultsOfOrders() {
-        final String text = sections.get(16).substring(0, sections.get(16).indexOf("### Orders and commands with ids"));
-        return Stream.of(ResultCode.values()).filter(code -> code != ResultCode.DECLINED && text.contains("`" + code.text() + "`"))
+        final String text = orders.substring(0, orders.indexOf("## Answers"));
+        return Stream.of(ResultCode.values())
+            .filter(code -> code != ResultCode.DECLINED && code != ResultCode.HOLD_EXPIRED && text.contains("`" + code.text() + "`"))
             .collect(Collectors.toCollection(() -> EnumSet.noneOf(ResultCode.class)));
     }
 
-    /** The table of section 16: by the state of an order and the call, the text of its cell. */
+    /** The table of states: by the state of an order and the call, the text of its cell. */
     public Map<String, Map<String, String>> states() {
-        final List<List<String>> rows = sections.get(16).replace("`", "").lines().dropWhile(line -> !line.startsWith("| state | pay_order"))
+        final List<List<String>> rows = orders.replace("`", "").lines().dropWhile(line -> !line.startsWith("| state | pay_order"))
             .takeWhile(line -> !line.isEmpty()).map(line -> Stream.of(line.split("\\|", 0)).skip(1).map(String::strip).toList()).toList();
         return rows.stream().skip(2).collect(Collectors.toMap(row -> row.get(0),
             row -> IntStream.range(1, row.size()).boxed().collect(Collectors.toMap(rows.get(0)::get, row::get))));

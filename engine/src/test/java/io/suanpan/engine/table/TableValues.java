@@ -118,7 +118,7 @@ final class TableValues {
 
     private static OrderTerms terms(final String[] parts) {
         final Map<String, List<Party>> sides = Map.of("payer", new ArrayList<>(), "payee", new ArrayList<>());
-        final Map<String, String> values = new HashMap<>(Map.of("attempt", "0", "fee", "0"));
+        final Map<String, String> values = new HashMap<>(Map.of("attempt", "0", "fee", "0", "to", "0"));
         for (final String part : Arrays.asList(parts).subList(1, parts.length)) {
             final String[] words = part.split(":", -1);
             if (sides.containsKey(words[0])) {
@@ -129,7 +129,7 @@ final class TableValues {
         }
         final String[] name = ((parts[0].contains(":") ? "" : ":") + parts[0] + "/").split("[:/]", -1);
         return new OrderTerms(name[0], name[1], name[2], Integer.parseInt(values.remove("attempt")), sides.get("payer"), sides.get("payee"),
-            number(values.remove("fee")), values);
+            number(values.remove("fee")), without(values, "to"), number(values.get("to")));
     }
 
     /** Subject and number, then {@code name} or {@code owner} and the text: {@code account:1:owner:Li}. */
@@ -228,5 +228,11 @@ final class TableValues {
         } catch (final ReflectiveOperationException e) {
             throw new IllegalArgumentException("cannot be set: " + name + "=" + value, e);
         }
+    }
+
+    private static Map<String, String> without(final Map<String, String> values, final String name) {
+        final Map<String, String> others = new HashMap<>(values);
+        others.remove(name);
+        return others;
     }
 }

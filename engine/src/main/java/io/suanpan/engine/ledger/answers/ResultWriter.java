@@ -13,6 +13,7 @@ import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.sbe.AccountResultEncoder;
 import io.suanpan.engine.sbe.DeclineResultEncoder;
@@ -32,6 +33,7 @@ public final class ResultWriter {
 
     private final Books books;
     private final Ruling ruling;
+    private final Confinement confinement;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PostingResultEncoder posting = new PostingResultEncoder();
     private final DeclineResultEncoder decline = new DeclineResultEncoder();
@@ -41,7 +43,8 @@ public final class ResultWriter {
     private final ResultDraft withoutBalances = new ResultDraft(PostingResultEncoder.TEMPLATE_ID);
     private final ResultDraft transferRow = new ResultDraft(TransferResultEncoder.TEMPLATE_ID);
 
-    public ResultWriter(final Books books, final Ruling ruling) {
+    public ResultWriter(final Books books, final Ruling ruling, final Confinement confinement) {
+        this.confinement = confinement;
         this.books = books;
         this.ruling = ruling;
     }
@@ -100,6 +103,12 @@ public final class ResultWriter {
             .putLong(PostingResultEncoder.sequenceEncodingOffset(), CommandFrame.sequence(commands, command))
             .putLong(PostingResultEncoder.timestampEncodingOffset(), CommandFrame.timestamp(commands, command))
             .copyTo(results, result);
+        if (code == ResultCode.OUT_OF_BOUNDS) {
+            posting(results, result).bound((short) confinement.passed());
+        }
+        if (Operations.isOnOrder(CommandFrame.operation(commands, command))) { // a call has no id
+            posting(results, result).idLo(0);
+        }
     }
 
     /** Writes the version that {@code set_rule} has set. */

@@ -57,12 +57,18 @@ public final class HoldBooks {
         holds.words[at + HoldTable.RECORD_TIMEOUT] = RecordTable.pair(record, records.timeoutS(recordAt));
         records.words[recordAt + RecordTable.HOLD_SLOT] = slot;
         enter(slot);
-        if (holds.words[holds.at(slot) + EXPIRY] != 0) {
-            if (undo.isWanted()) {
-                undo.push(UndoLog.EXPIRY_ADDED, slot);
-            }
-            expiries.add(slot);
-        }
+        enqueue(slot);
+    }
+
+    /** Lets a live hold expire a number of unsigned seconds after a time. Its record keeps the first timeout. */
+    public void restart(final int slot, final int timeoutS, final long now) {
+        leave(slot);
+        dequeue(slot);
+        note(slot);
+        holds.words[holds.at(slot) + EXPIRY] = now + 1_000_000_000L * Integer.toUnsignedLong(timeoutS);
+        holds.words[holds.at(slot) + HoldTable.RECORD_TIMEOUT] = RecordTable.pair(holds.record(slot), timeoutS);
+        enter(slot);
+        enqueue(slot);
     }
 
     /** Increases the amount of a hold. */
@@ -87,17 +93,30 @@ public final class HoldBooks {
     public void end(final int slot, final HoldStatus status, final RulesVersion rules) {
         final int at = holds.at(slot);
         leave(slot);
-        if (holds.words[at + EXPIRY] != 0) {
-            expiries.remove(slot);
-            if (undo.isWanted()) {
-                undo.push(UndoLog.EXPIRY_REMOVED, slot);
-            }
-        }
+        dequeue(slot);
         recordBooks.endHold(slot, status, holds.words[at + TOTAL], holds.captured(slot) != 0 && rules.has(RuleChange.NUMBERS_ARE_ORDERS));
         note(slot);
         holds.slots.free(slot);
         if (undo.isWanted()) {
             undo.push(UndoLog.HOLD_FREED, slot);
+        }
+    }
+
+    private void enqueue(final int slot) {
+        if (holds.words[holds.at(slot) + EXPIRY] != 0) {
+            if (undo.isWanted()) {
+                undo.push(UndoLog.EXPIRY_ADDED, slot);
+            }
+            expiries.add(slot);
+        }
+    }
+
+    private void dequeue(final int slot) {
+        if (holds.words[holds.at(slot) + EXPIRY] != 0) {
+            expiries.remove(slot);
+            if (undo.isWanted()) {
+                undo.push(UndoLog.EXPIRY_REMOVED, slot);
+            }
         }
     }
 

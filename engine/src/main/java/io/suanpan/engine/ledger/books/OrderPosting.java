@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderTerms;
 
@@ -9,5 +10,13 @@ import io.suanpan.engine.command.OrderTerms;
  * @param call  operation of that call
  * @param terms its scope and numbers
  * @param role  see {@link Roles}
+ * @param step     event of the order that the posting belongs to
+ * @param timeoutS of a hold, or the new one of its raise, in unsigned seconds; 0 = none
  */
-public record OrderPosting(Operation call, OrderTerms terms, int role) {}
+public record OrderPosting(Operation call, OrderTerms terms, int role, OrderEvent.Kind step, int timeoutS) {
+
+    /** Creates an origin without its step and its timeout. */
+    public OrderPosting(final Operation call, final OrderTerms terms, final int role) {
+        this(call, terms, role, null, 0);
+    }
+}

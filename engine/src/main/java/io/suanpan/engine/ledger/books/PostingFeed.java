@@ -1,11 +1,13 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.command.PaymentFrames;
 import io.suanpan.engine.command.TransferFlags;
@@ -126,9 +128,10 @@ public final class PostingFeed {
         final int bookDate, final long timestamp, final long sequence) {
         final int rule = records.kind(at) == TRANSFER || records.kind(at) == CAPTURE ? records.timeoutS(at) : FeeRules.NONE;
         final OrderPosting order = expired || records.role(at) == Roles.NONE ? null
-            : new OrderPosting(call.operation(), call.order(), records.role(at));
+            : new OrderPosting(call.operation(), call.order(), records.role(at), OrderEvent.Kind.ofNumber(OrderMarks.step(records, at)),
+                records.kind(at) == Operation.HOLD.number() || records.kind(at) == Operation.INCREMENT.number() ? records.timeoutS(at) : 0);
         final String text = order == null ? references.getOrDefault(sequence, "")
-            : order.call() == Operation.REFUND_ORDER ? order.terms().stepNumber() : order.terms().number();
+            : Operations.isOnRefund(order.call().number()) ? order.terms().stepNumber() : order.terms().number();
         final boolean hasData = !OrderMarks.hasScope(records, at);
         return new Posting(Operation.ofNumber(records.kind(at)), expired, id, reference, amount, records.ledger(at),
             records.code(at), hasData ? id(at, RecordTable.USER_DATA_128_LO) : Id128.ZERO,

@@ -45,7 +45,7 @@ public final class RecordTable {
     public static final int KIND = 11;
     public static final int TIMESTAMP = 12;
     public static final int SEQUENCE = 13; // with the rest of its key: read it by RecordKeys
-    /** Refunded amount of a transfer or capture. */
+    /** Refunded amount of a transfer or capture. Disputes can raise it above the amount. */
     public static final int REFUNDED = 14;
     /** Slot of a live hold, which is no part of the digest. In the same word as {@link #REFUNDED}. */
     public static final int HOLD_SLOT = REFUNDED;

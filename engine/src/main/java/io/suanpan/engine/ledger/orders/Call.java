@@ -14,7 +14,6 @@ import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.KeyFrames;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
-import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Call on an order, decoded once from its frames. Reused. */
@@ -24,7 +23,6 @@ final class Call {
     final OrderIds ids = new OrderIds();
     final Side payers = new Side();
     final Side payees = new Side();
-    final long[] metadata = new long[Step.METADATA_WORDS];
     /** Scope of a payment. */
     final long[] scope = new long[OrderMarks.SCOPE_WORDS];
     /** The event that the call asks for. The rules complete it. */
@@ -41,7 +39,10 @@ final class Call {
     /** Code that it names; 0 = none. */
     int namedCode;
     long ruleKey;
+    /** Timeout of the holds that it makes or raises; 0 = none. */
     int timeoutS;
+    /** Attempt that a failure names; 0 = it is left out. */
+    int namedAttempt;
     boolean hasAccountTwice;
 
     /** Code of the postings of a payment that names one, or 0. */
@@ -71,9 +72,7 @@ final class Call {
         if (operation == Operation.PAY_ORDER) {
             readPayment(frames, index);
         } else {
-            step.fee = Field.FEE.lo(buffer, offset);
-            step.feeAccount = CommandFrame.creditAccountId(buffer, offset);
-            readText(buffer, frames.offset(number + 1), step.number, 0);
+            readStep(frames, index);
         }
     }
 
@@ -86,6 +85,14 @@ final class Call {
         return (step.flags & flag) != 0;
     }
 
+    /** Lets it ask for another amount. A payment must have one payer and one payee. */
+    void ask(final long amount) {
+        step.asked = amount;
+        step.amount = amount;
+        payers.amounts[0] = amount;
+        payees.amounts[0] = amount;
+    }
+
     private OrderEvent.Kind kind(final int flags) {
         return switch (operation) {
             case PAY_ORDER -> (flags & OrderFrames.AUTHORIZE) == 0 ? OrderEvent.Kind.PAYMENT : OrderEvent.Kind.AUTHORIZATION;
@@ -93,8 +100,30 @@ final class Call {
             case REFUND_ORDER -> OrderEvent.Kind.REFUND;
             case DISPUTE_ORDER -> OrderEvent.Kind.DISPUTE;
             case CLOSE_DISPUTE -> (flags & OrderFrames.WON) != 0 ? OrderEvent.Kind.DISPUTE_WON : OrderEvent.Kind.DISPUTE_LOST;
+            case RAISE_ORDER -> OrderEvent.Kind.RAISE;
+            case FAIL_ORDER -> OrderEvent.Kind.AUTHORIZATION_FAILED;
+            case FAIL_REFUND -> OrderEvent.Kind.REFUND_FAILED;
             default -> OrderEvent.Kind.CANCELLATION;
         };
+    }
+
+    private void readStep(final FrameWindow frames, final int index) {
+        final UnsafeBuffer buffer = frames.buffer();
+        step.fee = Field.FEE.lo(buffer, offset);
+        step.feeAccount = CommandFrame.creditAccountId(buffer, offset);
+        step.payer = CommandFrame.debitAccountId(buffer, offset);
+        step.payee = Field.STEP_PAYEE.lo(buffer, offset);
+        step.timeoutS = CommandFrame.timeoutS(buffer, offset);
+        timeoutS = 0;
+        namedAttempt = (int) Field.FAILED_ATTEMPT.lo(buffer, offset);
+        int bytes = 0;
+        for (int i = number + 1; OrderCodec.extendsSame(frames, i, index); i++) {
+            if (Extension.METADATA.isAt(buffer, frames.offset(i))) {
+                bytes += readText(buffer, frames.offset(i), step.metadata, bytes);
+            } else {
+                readText(buffer, frames.offset(i), step.number, 0);
+            }
+        }
     }
 
     private void readPayment(final FrameWindow frames, final int index) {
@@ -108,9 +137,7 @@ final class Call {
         hasAccountTwice = false;
         payers.count = 0;
         payees.count = 0;
-        if (metadata[0] != 0) {
-            Arrays.fill(metadata, 0);
-        }
+
         if (!has(OrderFrames.HAS_PARTIES)) {
             add(payers, CommandFrame.debitAccountId(buffer, offset), step.amount);
             add(payees, CommandFrame.creditAccountId(buffer, offset), step.amount);
@@ -119,7 +146,7 @@ final class Call {
         for (int i = number + 1; OrderCodec.extendsSame(frames, i, index); i++) {
             final int at = frames.offset(i);
             if (Extension.METADATA.isAt(buffer, at)) {
-                bytes += readText(buffer, at, metadata, bytes);
+                bytes += readText(buffer, at, step.metadata, bytes);
             } else {
                 add(FrameMemory.getInt(buffer, at, OrderFrames.SIDE) == OrderFrames.PAYER ? payers : payees,
                     FrameMemory.getLong(buffer, at, OrderFrames.ACCOUNT), FrameMemory.getLong(buffer, at, OrderFrames.SHARE));

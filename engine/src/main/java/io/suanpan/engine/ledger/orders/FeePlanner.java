@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.Roles;
@@ -15,6 +16,10 @@ final class FeePlanner {
     private final FeeAmounts fees;
     /** Part of what each payee receives now that no fee has taken yet, by the rows of their accounts. */
     private final Side arriving = new Side();
+    /** Amounts of the earlier captures of each payee. */
+    private final Side earlier = new Side();
+    /** As {@link #left}, for all captures together. */
+    private final long[] untaken = new long[Fee.MAX_FEES + 1];
     /** Of each fee, what earlier captures have paid. */
     private final long[] paid = new long[Fee.MAX_FEES + 1];
     /** Part of the amount, and of each fee, that no share has taken yet. */
@@ -61,8 +66,112 @@ final class FeePlanner {
         }
     }
 
-    /** Takes the fees of all captures together, less those of the earlier ones. So fixed parts and caps count once for the order. */
+    /** Lets the order have paid exactly the fees of all its captures. So fixed parts, caps and bands count once for the order. */
     void capture(final Move.Kind kind, final long amount) {
+        if (!books.rules().has(RuleChange.CAPTURES_PAY_SAME_FEE)) {
+            captureByOlderRules(kind, amount);
+            return;
+        }
+        calculate(order.captured());
+        for (int fee = 1; fee <= count; fee++) {
+            paid[fee] = isToOwnPayer(fee) ? fees.amount(fee) : order.legs.amount(Roles.SALE + fee);
+        }
+        calculate(order.captured() + amount);
+        begin(amount);
+        untaken[0] = order.captured() + amount;
+        for (int fee = 1; fee <= count; fee++) {
+            final Leg hold = fees.isOnTop(fee) ? order.holds.first(Roles.SALE + fee) : null;
+            final long due = total(fee, hold) - paid[fee];
+            if (hold != null && hold.slot >= 0 && (due > 0 || kind == Move.Kind.LAST_CAPTURE)) {
+                plan.add(kind, hold, Math.max(0, due));
+            }
+            if (due < 0) {
+                giveBack(fee, -due);
+            } else if (fees.base(fee) != 0) {
+                add(Move.Kind.TRANSFER, receivers[fees.base(fee)], fee, due);
+            } else if (!fees.isOnTop(fee)) {
+                takeFromPayees(fee, due);
+            }
+        }
+    }
+
+    /** Reserves what the fees on top of a raised order need in addition. */
+    void raise(final long amount) {
+        calculate(amount);
+        for (int fee = 1; fee <= count; fee++) {
+            final Leg hold = order.holds.first(Roles.SALE + fee);
+            if (hold == null && fees.isOnTop(fee)) {
+                add(Move.Kind.HOLD, order.holds.get(0).debit, fee, fees.amount(fee));
+            } else if (hold != null && hold.slot >= 0 && fees.amount(fee) > hold.amount + hold.raised) {
+                plan.add(Move.Kind.INCREMENT, hold, fees.amount(fee) - hold.amount - hold.raised);
+            }
+        }
+    }
+
+    /** Lets the fees follow a refund of an order in which a step has named a party. */
+    void returnFeesOfParts(final boolean isAllRefunded) {
+        calculate(0);
+        order.legs.returnFeesOfParts(fees, isAllRefunded);
+    }
+
+    /** Such a fee has no posting, or not of all payees. */
+    private boolean isToOwnPayer(final int fee) {
+        if (fees.isOnTop(fee)) {
+            return order.holds.get(0).debit == receivers[fee];
+        }
+        return fees.base(fee) == 0 ? order.payees.indexOf(fees.receiver(fee)) >= 0 : receivers[fees.base(fee)] == receivers[fee];
+    }
+
+    /** Fee of all captures together. One on top is at most what was reserved for it, and a share what its base leaves. */
+    private long total(final int fee, final Leg hold) {
+        if (fees.isOnTop(fee)) {
+            final long reserved = hold == null ? 0 : hold.left;
+            untaken[fee] = isToOwnPayer(fee) ? fees.amount(fee) : Math.min(fees.amount(fee), paid[fee] + reserved);
+        } else {
+            untaken[fee] = Math.min(fees.amount(fee), untaken[fees.base(fee)]);
+            untaken[fees.base(fee)] -= untaken[fee];
+        }
+        return untaken[fee];
+    }
+
+    /** A larger amount has reached a cheaper band. The newest postings go back first. */
+    private void giveBack(final int fee, final long amount) {
+        long rest = amount;
+        for (int i = order.legs.count() - 1; i >= 0 && rest > 0; i--) {
+            final Leg leg = order.legs.get(i);
+            if (leg.role == Roles.SALE + fee && leg.left > 0) {
+                plan.add(Move.Kind.REFUND, leg, Math.min(rest, leg.left));
+                plan.force();
+                rest -= Math.min(rest, leg.left);
+            }
+        }
+    }
+
+    /** The arriving money pays first. The earlier captures share the rest by their amounts. */
+    private void takeFromPayees(final int fee, final long due) {
+        long rest = Math.max(0, due - left[0]);
+        passOn(fee, due);
+        if (rest == 0) {
+            return;
+        }
+        earlier.count = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            if (order.legs.get(i).role == Roles.SALE) {
+                earlier.add(order.legs.get(i).credit, order.legs.get(i).amount);
+            }
+        }
+        long whole = order.captured();
+        rest = Math.min(rest, whole);
+        for (int i = 0; i < earlier.count; i++) {
+            final long share = FeeAmounts.proportion(earlier.amounts[i], rest, whole);
+            add(Move.Kind.TRANSFER, (int) earlier.accounts[i], fee, share);
+            whole -= earlier.amounts[i];
+            rest -= share;
+        }
+    }
+
+    /** A capture pays no more than its own amount, and returns nothing. */
+    private void captureByOlderRules(final Move.Kind kind, final long amount) {
         calculate(order.captured());
         for (int fee = 1; fee <= count; fee++) {
             paid[fee] = Math.max(fees.amount(fee), order.legs.amount(Roles.SALE + fee));

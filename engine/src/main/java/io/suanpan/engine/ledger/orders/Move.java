@@ -11,6 +11,8 @@ final class Move {
     enum Kind {
         TRANSFER(Operation.TRANSFER, 0),
         HOLD(Operation.HOLD, HoldStatus.HELD.number()),
+        /** Adds to a hold. */
+        INCREMENT(Operation.INCREMENT, 0),
         /** Takes a part of a hold. */
         CAPTURE(Operation.CAPTURE, 0),
         /** Takes a part of a hold, and frees the rest. */
@@ -19,7 +21,7 @@ final class Move {
         RELEASE(Operation.REVERSE, Reversed.HOLD.number()),
         REFUND(Operation.REFUND, 0),
         REVERSAL(Operation.REVERSE, Reversed.POSTING.number()),
-        /** Gives back the refund that a dispute has made. */
+        /** Undoes a refund, or the one that a dispute has made. */
         RESTITUTION(Operation.REFUND, 0);
 
         final int operation;

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.Legs;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
@@ -14,12 +15,18 @@ import java.util.Arrays;
  * rest. {@link OrderReader} fills it for each call.
  */
 final class Order {
-    /** Most captures and refunds, declined ones included. */
+    /** Most captures, raises and refunds, declined ones included. */
     static final int MOST_STEPS = 1_000;
     /** Most disputes, declined ones included. */
     static final int MOST_DISPUTES = 16;
     /** Most holds and postings of the sale, so that a cancellation has room for them, the fees of disputes, and covers. */
     static final int MOST_LEGS = 220;
+
+    /** Most outcomes that replace an earlier one. */
+    static final int MOST_CHANGES = 16;
+    /** Most notes before a capture, raise or refund. One batch must be able to recall them, with those of all facts. */
+    static final int MOST_NOTES = 3_200;
+    static final long NS_A_SECOND = 1_000_000_000L;
 
     private static final int MOST_DECLINES = 6 * OrderFrames.MOST_ATTEMPTS;
 
@@ -28,13 +35,16 @@ final class Order {
     final Side payers = new Side();
     final Side payees = new Side();
     final long[] metadata = new long[Step.METADATA_WORDS];
-    final Step[] steps = new Step[MOST_DECLINES + MOST_STEPS + 2 * MOST_DISPUTES];
+    final Step[] steps = new Step[MOST_DECLINES + 2 * (OrderFrames.MOST_ATTEMPTS + MOST_STEPS + MOST_DISPUTES) + 3 * MOST_CHANGES];
+    /** Expiries of its attempts, which have no notes. */
+    final Step[] expiries = new Step[OrderFrames.MOST_ATTEMPTS];
     /** Records of declines that have no next attempt: first those of payments, then those of plain holds. */
     final int[] openDeclines = new int[MOST_DECLINES];
     /** Refund with the call's number that {@code refund} has made, if {@link #hasPlainRefund}. */
     final Step plainRefund = new Step();
 
     int stepCount;
+    int expiryCount;
     int notes;
     int openPayments;
     int openDeclineCount;
@@ -44,6 +54,14 @@ final class Order {
     int code;
     int rule;
     int timeoutS;
+    /** Time at which its holds expire, if a raise has set one; otherwise 0. */
+    long raisedDueNs;
+    /** Outcomes that have replaced an earlier one. */
+    int changes;
+    /** Whether a step that was done has named a party. */
+    boolean hasNamedParty;
+    /** Whether an attempt has followed one that was made. Such attempts have notes. */
+    boolean isRetried;
     long disputed;
     long chargedBack;
     long refundedWithoutFees;
@@ -62,6 +80,9 @@ final class Order {
     boolean hasOtherMoney;
     /** Part of that which captures have taken, as far as the records tell. */
     long capturedByIds;
+    /** Id of the only capture of the {@code hold} that is this order; 0 = the records do not tell. */
+    long onlyCaptureLo;
+    long onlyCaptureHi;
     /** Row of the account that a captured {@code hold} of this number has debited, or {@link AccountTable#NONE}. */
     int capturedPayer;
     /** Row of the account that it has credited. */
@@ -79,37 +100,37 @@ final class Order {
 
     Order() {
         Arrays.setAll(steps, index -> new Step());
+        Arrays.setAll(expiries, index -> new Step());
+    }
+
+    /** Time a number of unsigned seconds after another; negative = it passes 2^63-1. */
+    static long dueNs(final long fromNs, final int seconds) {
+        return fromNs + NS_A_SECOND * Integer.toUnsignedLong(seconds);
     }
 
     void clear() {
-        holds.clear();
+        clearAttempt();
         legs.clear();
-        payers.count = 0;
-        payees.count = 0;
-        if (metadata[0] != 0) {
-            Arrays.fill(metadata, 0);
-        }
         stepCount = 0;
+        expiryCount = 0;
         notes = 0;
         openPayments = 0;
         openDeclineCount = 0;
         opening = null;
-        ledger = 0;
-        code = 0;
-        rule = FeeRules.NONE;
-        timeoutS = 0;
+        changes = 0;
+        hasNamedParty = false;
+        isRetried = false;
         disputed = 0;
         chargedBack = 0;
         refundedWithoutFees = 0;
-        hasOpenHold = false;
-        hasExpired = false;
         paidHoldLo = 0;
         paidHoldHi = 0;
-        hasTombstone = false;
         needsIds = false;
         isEntryWithHolds = false;
         hasOtherMoney = false;
         capturedByIds = 0;
+        onlyCaptureLo = 0;
+        onlyCaptureHi = 0;
         capturedPayer = AccountTable.NONE;
         nextPayment = 1;
         nextHold = 0;
@@ -117,6 +138,44 @@ final class Order {
         hasPlainRefund = false;
         isVisible = true;
         isChangeable = true;
+    }
+
+    /** Forgets what belongs to one attempt. */
+    void clearAttempt() {
+        holds.clear();
+        payers.count = 0;
+        payees.count = 0;
+        if (metadata[0] != 0) {
+            Arrays.fill(metadata, 0);
+        }
+        ledger = 0;
+        code = 0;
+        rule = FeeRules.NONE;
+        timeoutS = 0;
+        raisedDueNs = 0;
+        hasOpenHold = false;
+        hasExpired = false;
+        hasTombstone = false;
+    }
+
+    /** Links each outcome and each failure to its event, and adds up what the postings do not tell. */
+    void tally() {
+        for (int i = 0; i < stepCount; i++) {
+            if (steps[i].isDone()) {
+                tally(steps[i]);
+            }
+        }
+    }
+
+    /** Notes the expiry of the last attempt, if it has one. Older rules took all that was not captured as its amount. */
+    void noteExpiry(final boolean isExact) {
+        if (!hasExpired) {
+            return;
+        }
+        final Step expiry = expiries[expiryCount++].begin(OrderEvent.Kind.EXPIRY);
+        expiry.timestamp = raisedDueNs != 0 ? raisedDueNs : dueNs(opening.timestamp + holds.count() - 1, timeoutS);
+        expiry.attempt = isExact ? opening.attempt : 1;
+        expiry.amount = isExact && !needsIds ? expired() : Math.max(0, opening.amount - captured());
     }
 
     boolean isMade() {
@@ -132,9 +191,28 @@ final class Order {
         return opening == null ? 0 : opening.attempt;
     }
 
-    /** Its cancellation, which is always the last event; null = there is none. */
+    /** Its cancellation, if that is the last event. Only a fact of the channel can follow one, and opens the order again. */
     Step cancellation() {
         return stepCount > 0 && steps[stepCount - 1].kind == OrderEvent.Kind.CANCELLATION ? steps[stepCount - 1] : null;
+    }
+
+    /** Amount of the last attempt, with its raises. */
+    long amount() {
+        long amount = opening == null ? 0 : opening.amount;
+        for (int i = 0; i < holds.count(); i++) {
+            amount += holds.get(i).role == Roles.SALE ? holds.get(i).raised : 0;
+        }
+        return amount;
+    }
+
+    /** Returns true if its last attempt was made, and has ended without a capture. */
+    boolean isVoid() {
+        return isMade() && !needsIds && !hasOpenHold && legs.count() == 0 && (hasExpired || opening.end != null);
+    }
+
+    /** Returns true if commands with ids have moved an amount for it that its records do not tell. */
+    boolean isGuessed() {
+        return hasOtherMoney && (!isMade() || (opening.kind == OrderEvent.Kind.AUTHORIZATION && !holds.get(0).isOfOrder));
     }
 
     long captured() {
@@ -147,7 +225,7 @@ final class Order {
 
     /** Returns true if a payer is charged, or can be charged without another attempt. */
     boolean hasMoney() {
-        return legs.left(Roles.SALE) != 0 || hasOpenHold || hasOtherMoney || disputed != 0;
+        return legs.isSaleLeft() || hasOpenHold || hasOtherMoney || disputed != 0;
     }
 
     /** Returns true if nothing of it has stayed moved, not even a fee. */
@@ -173,6 +251,9 @@ final class Order {
         if (hasOpenHold) {
             return OrderState.AUTHORIZED;
         }
+        if (legs.count() == 0 && opening.end != null) {
+            return OrderState.DECLINED;
+        }
         if (legs.count() == 0 && !hasOtherMoney) {
             return hasExpired || needsIds ? OrderState.EXPIRED : OrderState.CANCELLED;
         }
@@ -189,11 +270,81 @@ final class Order {
         return null;
     }
 
+    /**
+     * Attempt that was made; null = there is none.
+     *
+     * @param attempt 0 = the first that was made, if {@code isLast} is false
+     */
+    Step findMade(final OrderEvent.Kind kind, final long[] number, final int attempt, final boolean isLast) {
+        for (int i = 0; i < stepCount; i++) {
+            final Step step = steps[isLast ? stepCount - 1 - i : i];
+            if (step.kind == kind && step.isDone() && (attempt == 0 || step.attempt == attempt) && Arrays.equals(step.number, number)) {
+                return step;
+            }
+        }
+        return null;
+    }
+
+    /** Returns true if it has room for no further capture, raise or refund. */
+    boolean isFull() {
+        return count(OrderEvent.Kind.CAPTURE) + count(OrderEvent.Kind.RAISE) + count(OrderEvent.Kind.REFUND) >= MOST_STEPS
+            || notes >= MOST_NOTES;
+    }
+
     int count(final OrderEvent.Kind kind) {
         int count = 0;
         for (int i = 0; i < stepCount; i++) {
             count += steps[i].kind == kind ? 1 : 0;
         }
         return count;
+    }
+
+    private void tally(final Step step) {
+        hasNamedParty |= (step.payer | step.payee) != 0;
+        switch (step.kind) {
+            case REFUND -> refundedWithoutFees += withoutFees(step);
+            case REFUND_FAILED -> refundedWithoutFees -= withoutFees(fail(OrderEvent.Kind.REFUND, step));
+            case AUTHORIZATION_FAILED -> fail(OrderEvent.Kind.AUTHORIZATION, step);
+            case DISPUTE -> disputed += step.amount;
+            case DISPUTE_WON, DISPUTE_LOST -> decide(find(OrderEvent.Kind.DISPUTE, step.number), step);
+            default -> { // its postings say all
+            }
+        }
+    }
+
+    private static long withoutFees(final Step refund) {
+        return refund == null || (refund.flags & OrderFrames.KEEP_FEES) == 0 ? 0 : refund.amount;
+    }
+
+    /** A ledger without a history can have forgotten the event that has failed. */
+    private Step fail(final OrderEvent.Kind kind, final Step failure) {
+        final Step failed = findMade(kind, failure.number, failure.attempt, false);
+        if (failed != null) {
+            failed.end = failure;
+        }
+        return failed;
+    }
+
+    private void decide(final Step dispute, final Step outcome) {
+        final long whole = dispute == null ? outcome.amount : dispute.amount;
+        final Step before = dispute == null ? null : dispute.end;
+        disputed -= before == null ? whole : 0;
+        chargedBack += (before == null ? whole : before.won()) - outcome.won();
+        changes += before == null ? 0 : 1;
+        if (dispute != null) {
+            dispute.end = outcome;
+        }
+    }
+
+    /** Amount that its holds still reserved when they expired. One attempt has one hold for each payer and payee. */
+    private long expired() {
+        long amount = 0;
+        for (int i = 0; i < holds.count(); i++) {
+            final Leg hold = holds.get(i);
+            if (hold.role == Roles.SALE && hold.hasExpired) {
+                amount += hold.amount + hold.raised - legs.amount(Roles.SALE, hold.debit, hold.credit);
+            }
+        }
+        return amount;
     }
 }

@@ -1,10 +1,12 @@
 package io.suanpan.engine.ledger.orders;
 
+import io.suanpan.engine.sbe.OrderStepRowEncoder;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.Roles;
@@ -25,18 +27,18 @@ final class OrderAnswers {
     private static final int MOST_EVENTS = 200;
     private static final int MOST_PARTIES = 2 * OrderFrames.MOST_PARTIES;
     private static final int PART = ReferenceFrames.MAX_BYTES;
-    private static final long NS_A_SECOND = 1_000_000_000L;
 
     private final Books books;
     private final Call call;
     private final Order order;
     private final FeeAmounts fees;
-    private final Step expiry = new Step();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderResultEncoder answer = new OrderResultEncoder();
     private final OrderEventRowEncoder event = new OrderEventRowEncoder();
     private final OrderPartyRowEncoder party = new OrderPartyRowEncoder();
     private final OrderTermsRowEncoder terms = new OrderTermsRowEncoder();
+
+    private final OrderStepRowEncoder more = new OrderStepRowEncoder();
 
     private int rowCount;
 
@@ -58,10 +60,10 @@ final class OrderAnswers {
         Zeros.put(results, result, ResultFrame.BYTES);
         answer.wrapAndApplyHeader(results, result, header).operation((short) call.operation.number()).resultCode(code.number())
             .sequence(call.sequence).timestamp(call.now).idLo(step.idLo).idHi(step.idHi).stepAmount(step.amount).available(step.available)
-            .state((short) state.number()).reason(state == OrderState.DECLINED ? order.opening.result.number() : 0)
+            .state((short) state.number()).reason(state == OrderState.DECLINED ? reason().number() : 0)
             .attempt(order.attempt()).ledger(Integer.toUnsignedLong(order.ledger)).code(order.code)
             .ruleVersion(order.rule == FeeRules.NONE ? 0 : books.feeRules.version(order.rule))
-            .amount(order.opening == null ? 0 : order.opening.amount).reserved(order.holds.left(Roles.SALE)).captured(order.captured())
+            .amount(order.amount()).reserved(order.holds.left(Roles.SALE)).captured(order.captured())
             .refunded(order.refunded()).disputed(order.disputed).chargedBack(order.chargedBack);
         if (order.payers.count > 0) {
             answer.payer(order.payers.accounts[0]).payee(order.payees.accounts[0]);
@@ -74,7 +76,7 @@ final class OrderAnswers {
             if (isFee(leg)) {
                 fee += leg.amount;
                 kept += leg.left;
-                onTop += Roles.isFee(leg.role) && fees.isOnTop(leg.role - Roles.SALE) ? leg.amount : 0;
+                onTop += isOnTop(leg) ? leg.amount : 0;
             }
         }
         return answer.fee(fee).net(order.captured() - (fee - onTop)).feeRefunded(fee - kept);
@@ -88,14 +90,14 @@ final class OrderAnswers {
 
     /** Returns true if there is room for the rows of the order. */
     boolean fits(final RowMemory rows) {
-        return rows.free() > Math.min(MOST_EVENTS, order.stepCount) + 2 * MOST_PARTIES + OrderFrames.METADATA_BYTES / PART;
+        return rows.free() > Math.min(MOST_EVENTS, eventRows()) + order.expiryCount + 2 * MOST_PARTIES + OrderFrames.METADATA_BYTES / PART;
     }
 
     /** Adds the rows of a lookup to the answer that was written last. */
     void addRows(final RowMemory rows) {
         rowCount = 0;
         for (int at = 0; at == 0 || (at < OrderFrames.METADATA_BYTES && byteAt(order.metadata, at) != 0); at += PART) {
-            final int body = terms.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).offset();
+            final int body = terms.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kept(kept()).offset();
             if (order.rule != FeeRules.NONE) {
                 books.feeRules.name(order.rule, rows.buffer(), body + OrderTermsRowEncoder.ruleEncodingOffset());
             }
@@ -103,44 +105,98 @@ final class OrderAnswers {
         }
         addParties(OrderFrames.PAYER, order.payers, rows);
         addParties(OrderFrames.PAYEE, order.payees, rows);
-        boolean isExpiryLeft = order.hasExpired;
-        if (isExpiryLeft) {
-            expiry.begin(OrderEvent.Kind.EXPIRY).timestamp = order.opening.timestamp + order.holds.count() - 1
-                + NS_A_SECOND * Integer.toUnsignedLong(order.timeoutS);
-            expiry.amount = Math.max(0, order.opening.amount - order.captured());
-        }
-        int surplus = order.stepCount - MOST_EVENTS;
+        order.noteExpiry(books.rules().has(RuleChange.TRUE_FIGURES));
+        int expiries = 0;
+        int surplus = eventRows() - MOST_EVENTS;
         for (int i = 0; i <= order.stepCount; i++) {
-            if (isExpiryLeft && (i == order.stepCount || order.steps[i].timestamp >= expiry.timestamp)) {
-                addEvent(expiry, rows);
-                isExpiryLeft = false;
+            while (expiries < order.expiryCount
+                && (i == order.stepCount || order.steps[i].timestamp >= order.expiries[expiries].timestamp)) {
+                addEvent(order.expiries[expiries++], rows);
             }
-            if (surplus > 0 && !isOfDispute(order.steps[i].kind)) {
-                surplus--;
+            if (surplus > 0 && !isOfDispute(order.steps[i])) {
+                surplus -= rowsOf(order.steps[i]);
             } else if (i < order.stepCount) {
                 addEvent(order.steps[i], rows);
             }
         }
-        answer.events(order.stepCount + (order.hasExpired ? 1 : 0)).legs((short) rowCount).legPosition((int) rows.next());
+        answer.events(order.stepCount + order.expiryCount).legs((short) rowCount).legPosition((int) rows.next());
         rows.take(rowCount);
     }
 
     /** These are few, and only their numbers let a caller close a dispute. So a timeline has them all. */
-    private static boolean isOfDispute(final OrderEvent.Kind kind) {
-        return kind == OrderEvent.Kind.DISPUTE || kind == OrderEvent.Kind.DISPUTE_WON || kind == OrderEvent.Kind.DISPUTE_LOST;
+    private static boolean isOfDispute(final Step step) {
+        return step.kind == OrderEvent.Kind.DISPUTE || step.isOutcome();
+    }
+
+    private ResultCode reason() {
+        return order.opening.isDone() ? ResultCode.AUTHORIZATION_FAILED : order.opening.result;
+    }
+
+    private boolean isOnTop(final Leg leg) {
+        return Roles.isFee(leg.role) && fees.isOnTop(leg.role - Roles.SALE);
+    }
+
+    private long kept() {
+        long kept = order.capturedByIds;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            if (leg.role == Roles.SALE) {
+                kept += leg.left;
+            } else if (leg.role == Roles.DISPUTE_FEE || (isFee(leg) && !isOnTop(leg))) {
+                kept -= leg.left;
+            }
+        }
+        return kept;
+    }
+
+    private int eventRows() {
+        int rows = 0;
+        for (int i = 0; i < order.stepCount; i++) {
+            rows += rowsOf(order.steps[i]);
+        }
+        return rows;
+    }
+
+    private static int rowsOf(final Step step) {
+        int parts = 0;
+        while (parts * PART < OrderFrames.METADATA_BYTES && byteAt(step.metadata, parts * PART) != 0) {
+            parts++;
+        }
+        return 1 + Math.max(parts, step.timeoutS == 0 ? 0 : 1);
     }
 
     private void addParties(final int number, final Side side, final RowMemory rows) {
         for (int i = 0; i < Math.min(side.count, MOST_PARTIES); i++) {
-            party.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).side(number).accountId(side.accounts[i]).amount(side.amounts[i]);
+            party.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).side(number).accountId(side.accounts[i])
+                .amount(side.amounts[i] + raised(number, side.accounts[i]));
         }
+    }
+
+    private long raised(final int side, final long account) {
+        long sum = 0;
+        for (int i = 0; i < order.holds.count(); i++) {
+            final Leg hold = order.holds.get(i);
+            sum += hold.role == Roles.SALE && books.accounts.rows[side == OrderFrames.PAYER ? hold.debit : hold.credit] == account
+                ? hold.raised : 0;
+        }
+        return sum;
     }
 
     private void addEvent(final Step step, final RowMemory rows) {
         event.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kind((short) step.kind.number()).resultCode(step.result.number())
-            .attempt(step.attempt).timestamp(step.timestamp).amount(step.amount).fee(step.fee).idLo(step.idLo).idHi(step.idHi)
+            .attempt(step.isOutcome() ? 1 : step.attempt).timestamp(step.timestamp).amount(step.amount).fee(step.fee).idLo(step.idLo)
+            .idHi(step.idHi)
             .bookDate(step.bookDate);
         putText(step.number, 0, rows.buffer(), event.offset() + OrderEventRowEncoder.textEncodingOffset());
+        if (step.isOutcome() && books.rules().has(RuleChange.CHANNEL_FACTS)) {
+            event.round((short) step.attempt).feeReturned((short) ((step.flags & OrderFrames.RETURN_FEE) == 0 ? 0 : 1));
+        } else if (!step.isAttemptToPay()) {
+            event.payer(step.payer).payee(step.payee);
+        }
+        for (int part = 0; part < rowsOf(step) - 1; part++) {
+            more.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).timeoutS(Integer.toUnsignedLong(step.timeoutS));
+            putText(step.metadata, part * PART, rows.buffer(), more.offset() + OrderStepRowEncoder.textEncodingOffset());
+        }
     }
 
     private int nextRow(final RowMemory rows) {

@@ -5,10 +5,13 @@ import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
+import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
@@ -46,14 +49,19 @@ final class OrderReader implements NamedRecords.Visitor {
     private long firstSequence;
     /** Time of the last event. An older note belongs to an order of this number that the ledger has forgotten. */
     private long lastNs;
+    /** Event of the last note; null = there was none. */
+    private Step event;
     /** Text that the next notes continue, and its words so far. */
     private long[] text;
     private int textWords;
+    private int metadataWords;
     private boolean isFollowed;
     private boolean isHoldFollowed;
     /** Id of the {@code hold} of this number; 0 = there is none. */
     private long holdLo;
     private long holdHi;
+    /** Least amount of a capture that proves to be the only one of that hold. */
+    private long onlyCaptureFrom;
     private long capturedOfOpenHolds;
 
     OrderReader(final Books books, final LegWalk finder, final Confinement confinement, final Call call, final Order order,
@@ -76,6 +84,7 @@ final class OrderReader implements NamedRecords.Visitor {
     void read(final NumberUse use, final RecordHistory source) {
         history = source;
         lastNs = 0;
+        event = null;
         text = order.metadata;
         textWords = 0;
         isFollowed = false;
@@ -85,11 +94,28 @@ final class OrderReader implements NamedRecords.Visitor {
         capturedOfOpenHolds = 0;
         order.clear();
         use.walk(walk, books.hasOlderRecords());
+        order.tally();
         if (order.isMade()) {
             complete();
         } else if (isFollowed && order.cancellation() == null) { // by an attempt with an id of its own
             onOtherMoney();
         }
+    }
+
+    /** Counts the only capture of a {@code hold} as the postings of its order, for a read. Returns false if there is no such. */
+    boolean adoptCapture() {
+        boolean isLeg = (order.onlyCaptureLo | order.onlyCaptureHi) != 0
+            && finder.start(order.onlyCaptureLo, order.onlyCaptureHi, call.now, history);
+        if (!isLeg) {
+            return false;
+        }
+        order.rule = RecordRows.rule(finder.records().words, finder.at());
+        order.capturedByIds = 0;
+        for (; isLeg; isLeg = order.rule != FeeRules.NONE && finder.next()) {
+            order.legs.add(finder.records(), finder.record(), finder.leg());
+        }
+        takeTerms();
+        return true;
     }
 
     @Override
@@ -111,7 +137,7 @@ final class OrderReader implements NamedRecords.Visitor {
             return onMissing();
         }
         if (walk.form() == null) {
-            return records.isBare(at) ? onMissing() : records.isPosting(at) ? onLeg() : RecordRows.link(records.words, at);
+            return records.isBare(at) ? onMissing() : onPostingOfNote();
         }
         return switch (walk.form()) {
             case HOLD -> onPlainHold();
@@ -126,6 +152,23 @@ final class OrderReader implements NamedRecords.Visitor {
             return later == 0 && !records.isBare(at);
         }
         return later == walk.leg() - 1 && (firstLead == RecordRows.CHAINED ? RecordRows.isOfEntry(records.words, at) : records.isBurnt(at));
+    }
+
+    private int onPostingOfNote() {
+        if (event.isAttemptToPay() && walk.leg() == 1) {
+            takeTermsOfAttempt();
+            order.ledger = records.ledger(at);
+        }
+        if (records.isPosting(at) || records.kind(at) == HOLD) {
+            return onLeg();
+        }
+        if (event.kind == OrderEvent.Kind.CAPTURE) { // it has returned a fee, which then counts as never paid
+            final Leg fee = order.legs.find(records.words[at + RecordTable.REFERENCE_LO], records.words[at + RecordTable.REFERENCE_HI]);
+            if (fee != null) {
+                fee.amount -= records.words[at + RecordTable.AMOUNT];
+            }
+        }
+        return RecordRows.link(records.words, at);
     }
 
     private int onMissing() {
@@ -179,13 +222,17 @@ final class OrderReader implements NamedRecords.Visitor {
         }
         open();
         order.isVisible = true;
-        order.rule = records.isHoldOfOrder(at) ? (int) records.words[at + RecordTable.HELD_RULE] : RecordRows.rule(records.words, at);
-        order.timeoutS = records.kind(at) == HOLD ? records.timeoutS(at) : 0;
+        takeTermsOfAttempt();
         if (records.kind(at) == Operation.CAPTURE.number()) {
             order.paidHoldLo = records.words[at + RecordTable.REFERENCE_LO];
             order.paidHoldHi = records.words[at + RecordTable.REFERENCE_HI];
         }
         return onLeg();
+    }
+
+    private void takeTermsOfAttempt() {
+        order.rule = records.isHoldOfOrder(at) ? (int) records.words[at + RecordTable.HELD_RULE] : RecordRows.rule(records.words, at);
+        order.timeoutS = records.kind(at) == HOLD ? records.timeoutS(at) : 0;
     }
 
     private Step open() {
@@ -222,7 +269,11 @@ final class OrderReader implements NamedRecords.Visitor {
         hold.slot = slot();
         hold.left = hold.slot < 0 ? 0 : books.holds.remaining(hold.slot);
         order.hasOpenHold |= hold.slot >= 0;
-        order.hasExpired |= records.status(at) == HoldStatus.EXPIRED.number();
+        hold.hasExpired = records.status(at) == HoldStatus.EXPIRED.number();
+        order.hasExpired |= hold.hasExpired;
+        if (hold.isOfOrder && (hold.slot >= 0 || !records.isLiveHold(at))) {
+            hold.raised = (hold.slot >= 0 ? books.holds.total(hold.slot) : records.words[at + RecordTable.HELD]) - hold.amount;
+        }
         if (!records.isHoldOfOrder(at)) {
             order.needsIds = true;
             order.isEntryWithHolds = walk.form() != OrderIds.Form.HOLD;
@@ -258,6 +309,7 @@ final class OrderReader implements NamedRecords.Visitor {
             holdHi = records.words[at + RecordTable.ID_HI];
             order.capturedPayer = capturedOfHold() == 0 ? AccountTable.NONE : records.debitRow(at);
             order.capturedPayee = records.creditRow(at);
+            onlyCaptureFrom = order.isMade() || slot() >= 0 || isPartlyCaptured() ? -1 : books.hasOlderRecords() ? capturedOfHold() : 0;
             if (!order.isMade()) {
                 onPayment();
             } else if (slot() >= 0 || isPartlyCaptured() || (capturedOfHold() != 0 && !order.isPaidByCaptureOf(holdLo, holdHi))) {
@@ -274,6 +326,11 @@ final class OrderReader implements NamedRecords.Visitor {
             order.capturedPayee = records.creditRow(at);
             if (order.legs.count() == 0 && !order.hasOpenHold) {
                 order.capturedByIds = records.words[at + RecordTable.AMOUNT];
+            }
+            if (onlyCaptureFrom >= 0 && records.words[at + RecordTable.AMOUNT] >= onlyCaptureFrom
+                && (records.flags(at) & TransferFlags.NOT_FINAL) == 0) {
+                order.onlyCaptureLo = records.words[at + RecordTable.ID_LO];
+                order.onlyCaptureHi = records.words[at + RecordTable.ID_HI];
             }
             onOtherMoney();
         }
@@ -301,32 +358,52 @@ final class OrderReader implements NamedRecords.Visitor {
         }
         order.notes++;
         lastNs = records.words[at + RecordTable.TIMESTAMP];
-        if (records.code(at) == Step.TEXT) {
-            System.arraycopy(records.words, at + RecordTable.AMOUNT, text, textWords, Step.TEXT_WORDS);
-            textWords += Step.TEXT_WORDS;
-            return RecordRows.LAST;
-        }
-        final Step step = order.steps[order.stepCount++];
-        step.read(records, at);
-        text = step.number;
-        textWords = 0;
-        if (step.isDone()) {
-            count(step);
+        switch (records.code(at)) {
+            case OrderNotes.TEXT -> textWords = appendText(text, textWords);
+            case OrderNotes.METADATA -> metadataWords = appendText(event.isAttemptToPay() ? order.metadata : event.metadata, metadataWords);
+            case OrderNotes.TERMS -> onTerms();
+            default -> onEvent();
         }
         return RecordRows.link(records.words, at);
     }
 
-    private void count(final Step step) {
-        switch (step.kind) {
-            case REFUND -> order.refundedWithoutFees += (step.flags & OrderFrames.KEEP_FEES) == 0 ? 0 : step.amount;
-            case DISPUTE -> order.disputed += step.amount;
-            case DISPUTE_WON -> order.disputed -= step.amount;
-            case DISPUTE_LOST -> {
-                order.disputed -= step.amount;
-                order.chargedBack += step.amount;
-            }
-            default -> { // its postings say all
-            }
+    private int appendText(final long[] target, final int words) {
+        System.arraycopy(records.words, at + OrderNotes.TEXT_AT, target, words, OrderNotes.TEXT_WORDS);
+        return words + OrderNotes.TEXT_WORDS;
+    }
+
+    private void onEvent() {
+        event = order.steps[order.stepCount++];
+        event.read(records, at);
+        text = event.number;
+        textWords = 0;
+        metadataWords = 0;
+        if (event.isAttemptToPay()) {
+            beginAttempt();
+        }
+    }
+
+    /** The attempt before has ended without a capture, and stays only in the timeline. */
+    private void beginAttempt() {
+        if (order.isMade()) {
+            order.opening.amount = order.holds.amount(Roles.SALE);
+            order.noteExpiry(true);
+        }
+        order.clearAttempt();
+        order.opening = event;
+        order.isRetried = true;
+        isFollowed = false;
+    }
+
+    private void onTerms() {
+        event.readTerms(records.words, at);
+        order.raisedDueNs = event.dueNs == 0 ? order.raisedDueNs : event.dueNs;
+        if (event.isAttemptToPay()) {
+            order.ledger = event.ledger;
+            order.code = event.code;
+            order.payers.add(event.payer, event.amount);
+            order.payees.add(event.payee, event.amount);
+            order.isVisible &= confinement.seesBoth(event.payer, event.payee);
         }
     }
 
@@ -339,6 +416,10 @@ final class OrderReader implements NamedRecords.Visitor {
         giveRoles(order.legs);
         giveRoles(order.holds);
         final Legs ordered = order.opening.kind == OrderEvent.Kind.PAYMENT ? order.legs : order.holds;
+        if (ordered.count() == 0) { // the ledger has forgotten the postings of a later attempt
+            order.opening.result = ResultCode.ORDER_NEEDS_IDS;
+            return;
+        }
         order.opening.amount = ordered.amount(Roles.SALE);
         order.code = ordered.first(Roles.SALE).code;
         for (int i = 0; i < ordered.count(); i++) {
@@ -348,13 +429,17 @@ final class OrderReader implements NamedRecords.Visitor {
                 order.payees.add(books.accounts.rows[leg.credit], leg.amount);
             }
         }
+        takeTerms();
+        if (order.opening.amount < 0 || capturedOfOpenHolds > order.captured()) { // or the ledger has forgotten a capture
+            onOtherMoney();
+        }
+    }
+
+    private void takeTerms() {
         if (order.rule != FeeRules.NONE) {
             fees.calculate(order.rule, 0, 0, 0);
         }
         order.legs.takeTerms(fees);
-        if (order.opening.amount < 0 || capturedOfOpenHolds > order.captured()) { // or the ledger has forgotten a capture
-            onOtherMoney();
-        }
     }
 
     /** A leg of an {@code entry} is passed on if another leg credits its payer. At least one is the sale. */

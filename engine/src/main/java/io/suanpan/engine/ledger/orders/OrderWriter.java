@@ -12,6 +12,7 @@ import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.OrderMarks;
+import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
@@ -64,10 +65,13 @@ final class OrderWriter {
 
     /** The same for the notes that the call would write. */
     boolean areNotesFree() {
-        final boolean isPayment = call.operation == Operation.PAY_ORDER;
-        final int words = !isPayment ? Step.TEXT_WORDS + Step.NUMBER_WORDS : call.metadata[0] == 0 ? 0 : Step.METADATA_WORDS;
+        final Step step = call.step;
+        final boolean isFirstAttempt = step.isAttemptToPay() && !order.isRetried && !order.isMade();
+        final boolean mayHaveTerms = step.isAttemptToPay() || step.hasTerms() || step.kind == OrderEvent.Kind.RAISE;
+        final int ofEvent = isFirstAttempt ? 0 : 1 + Step.NUMBER_WORDS / OrderNotes.TEXT_WORDS + (mayHaveTerms ? 1 : 0);
         boolean areFree = true;
-        for (int note = order.notes + words / Step.TEXT_WORDS; note > order.notes; note--) {
+        for (int note = order.notes + ofEvent + (step.metadata[0] == 0 ? 0 : Step.METADATA_WORDS / OrderNotes.TEXT_WORDS); note
+            > order.notes; note--) {
             areFree &= isFree(call.ids.noteLo(note), call.ids.noteHi(note));
         }
         return areFree;
@@ -88,7 +92,7 @@ final class OrderWriter {
 
     /** Writes the metadata of a payment, after its postings. */
     void metadata() {
-        text(call.metadata, call.now);
+        text(call.step.metadata, OrderNotes.TEXT, call.now);
     }
 
     /** Burns the id of an attempt, as that of a {@code pay} is burnt. */
@@ -113,13 +117,20 @@ final class OrderWriter {
         final Step step = call.step;
         final long firstNs = call.now - Math.max(0, plan.count() - 1);
         changePostings();
+        plan.countDebits();
         if (step.kind == OrderEvent.Kind.CANCELLATION) {
             closeNumber(firstNs);
         }
         final int at = beginNote(firstNs);
         step.write(records.words, at);
         enter(at);
-        text(step.number, firstNs);
+        text(step.number, OrderNotes.TEXT, firstNs);
+        if (step.hasTerms()) {
+            final int terms = beginNote(firstNs);
+            step.writeTerms(records.words, terms);
+            enter(terms);
+        }
+        text(step.metadata, OrderNotes.METADATA, firstNs);
         postings();
     }
 
@@ -130,13 +141,23 @@ final class OrderWriter {
                 books.recordBooks.refund(move.leg.record, move.kind == Move.Kind.RESTITUTION ? -move.amount : move.amount);
             }
         }
-        final boolean opens = call.step.isDone() && call.step.kind == OrderEvent.Kind.DISPUTE;
-        final boolean endsAll = call.step.kind == OrderEvent.Kind.DISPUTE_WON && order.disputed + order.chargedBack == call.step.amount;
-        for (int i = 0; (opens || endsAll) && i < order.legs.count(); i++) {
+        final long taken = takenByCall();
+        final boolean endsAll = taken < 0 && order.disputed + order.chargedBack + taken == 0;
+        for (int i = 0; (taken > 0 || endsAll) && i < order.legs.count(); i++) {
             if (order.legs.get(i).role == Roles.SALE) {
-                books.recordBooks.markDisputed(order.legs.get(i).record, opens);
+                books.recordBooks.markDisputed(order.legs.get(i).record, taken > 0);
             }
         }
+    }
+
+    /** Amount by which the call changes what disputes have taken. */
+    private long takenByCall() {
+        final Step step = call.step;
+        if (!step.isOutcome()) {
+            return step.isDone() && step.kind == OrderEvent.Kind.DISPUTE ? step.amount : 0;
+        }
+        final Step before = order.find(OrderEvent.Kind.DISPUTE, step.number).end;
+        return (before == null ? 0 : before.won()) - step.won();
     }
 
     /** Stops the commands with ids too: no decline can be followed, and the next payment and the next hold are reversed. */
@@ -164,10 +185,11 @@ final class OrderWriter {
         enter(at);
     }
 
-    private void text(final long[] words, final long timestamp) {
-        for (int first = 0; first < words.length && words[first] != 0; first += Step.TEXT_WORDS) {
+    private void text(final long[] words, final int code, final long timestamp) {
+        for (int first = 0; first < words.length && words[first] != 0; first += OrderNotes.TEXT_WORDS) {
             final int at = beginNote(timestamp);
-            System.arraycopy(words, first, records.words, at + RecordTable.AMOUNT, Step.TEXT_WORDS);
+            System.arraycopy(words, first, records.words, at + OrderNotes.TEXT_AT, OrderNotes.TEXT_WORDS);
+            records.words[at + RecordTable.TERMS] = RecordTable.terms(0, code, 0);
             enter(at);
         }
     }
@@ -189,6 +211,13 @@ final class OrderWriter {
     private void move(final Move move) {
         switch (move.kind) {
             case HOLD -> post(move, move.amount, 0);
+            case INCREMENT -> {
+                post(move, move.amount, 0);
+                books.holdBooks.raise(move.leg.slot, move.amount);
+                if (call.timeoutS != 0) {
+                    books.holdBooks.restart(move.leg.slot, call.timeoutS, call.now);
+                }
+            }
             case CAPTURE -> {
                 post(move, -move.amount, move.amount);
                 books.holdBooks.capture(move.leg.slot, move.amount, 0);
@@ -223,10 +252,11 @@ final class OrderWriter {
         words[at + RecordTable.REFERENCE_LO] = isHold ? order.rule : move.referenceLo;
         words[at + RecordTable.REFERENCE_HI] = move.referenceHi;
         words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(0,
-            isHold ? call.timeoutS : leg == 1 && records.isPosting(at) ? order.rule : FeeRules.NONE);
+            isHold || move.kind == Move.Kind.INCREMENT ? call.timeoutS : leg == 1 && records.isPosting(at) ? order.rule : FeeRules.NONE);
         words[at + RecordTable.TERMS] = RecordTable.terms(order.ledger, move.code, TransferFlags.HAS_REFERENCE
             | (leg < plan.count() ? TransferFlags.MORE_LEGS : 0) | (move.kind == Move.Kind.CAPTURE ? TransferFlags.NOT_FINAL : 0));
-        OrderMarks.put(records, at, call.step.kind, call.scope);
+        final boolean isFeeOfOutcome = move.role == Roles.DISPUTE_FEE && call.step.isOutcome();
+        OrderMarks.put(records, at, isFeeOfOutcome ? OrderEvent.Kind.DISPUTE_FEE : call.step.kind, call.scope);
         RecordKeys.sign(records, at, call.sequence, call.author);
         books.recordFilled(records.rowAt(at), move.idHash, move.debit, move.credit);
         if (isHold) {

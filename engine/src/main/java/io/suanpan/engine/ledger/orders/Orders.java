@@ -1,8 +1,6 @@
 package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.Field;
-import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
@@ -12,6 +10,7 @@ import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.Books;
@@ -32,8 +31,9 @@ import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.Extension;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Applies the calls on orders: read the order, decide, write, answer. The order of the guard clauses is the precedence of the results. */
@@ -49,6 +49,9 @@ public final class Orders {
     private final OrderReader reader;
     private final PaymentRules payments;
     private final StepRules steps;
+    private final FactRules facts;
+    private final AmountSearch search;
+    private final Confinement confinement;
     private final OrderWriter writer;
     private final OrderAnswers answers;
     private final NumberRules numbers;
@@ -68,13 +71,16 @@ public final class Orders {
         this.batch = batch;
         this.recalls = recalls;
         this.ruling = ruling;
+        this.confinement = confinement;
         final FeeAmounts fees = new FeeAmounts(books.feeRules);
         final LegWalk walk = new LegWalk(books, idempotency);
         plan = new Plan(books, checks, velocities, confinement);
         final FeePlanner planner = new FeePlanner(books, order, plan, fees);
         reader = new OrderReader(books, walk, confinement, call, order, fees);
         payments = new PaymentRules(books, confinement, call, order, plan, planner);
-        steps = new StepRules(books, walk, ruling, call, order, plan, planner);
+        steps = new StepRules(books, ruling, call, order, plan, planner);
+        facts = new FactRules(books, walk, ruling, call, order, plan, planner);
+        search = new AmountSearch(call, plan, ruling, this::judge);
         writer = new OrderWriter(books, idempotency, releases, velocities, call, order, plan);
         answers = new OrderAnswers(books, call, order, fees);
         numbers = new NumberRules(books, idempotency, batch, recalls, call, order, plan, reader, writer);
@@ -129,7 +135,7 @@ public final class Orders {
         }
         read(batch.orderNumber(command));
         reader.read(NumberUse.NONE, null);
-        if (!order.isVisible || !order.isChangeable) {
+        if (!order.isVisible || !order.isChangeable || (isDecidedByOperator() && !confinement.decidesForOperators())) {
             return ResultCode.OUT_OF_BOUNDS;
         }
         ruling.begin();
@@ -140,10 +146,11 @@ public final class Orders {
             code = applyNew();
             reader.read(NumberUse.NONE, null);
         }
-        isAnswered = order.state() != null;
+        isAnswered = order.state() != null && !isGuessed();
         if (isAnswered) {
             answers.write(results, result, code, repeated == null ? call.step : repeated)
-                .marks((short) (repeated == null ? 0 : ResultFrame.REPLAYED)).postings((short) plan.count());
+                .marks((short) (repeated == null ? 0 : ResultFrame.REPLAYED)).postings((short) plan.count()).nextAttempt(nextAttempt(code))
+                .bound((short) (code == ResultCode.OUT_OF_BOUNDS ? confinement.passed() : 0));
         }
         return code;
     }
@@ -171,10 +178,14 @@ public final class Orders {
         if (!order.isVisible) {
             return ResultCode.OUT_OF_BOUNDS;
         }
+        if (isGuessed() && !reader.adoptCapture()) {
+            return ResultCode.ORDER_NEEDS_IDS;
+        }
         if (!answers.fits(rows)) {
             return ResultCode.PAGES_EXHAUSTED;
         }
-        answers.write(results, result, ResultCode.OK, order.opening == null ? call.step : order.opening);
+        answers.write(results, result, ResultCode.OK, order.opening == null ? call.step : order.opening)
+            .nextAttempt(nextAttempt(ResultCode.OK));
         answers.addRows(rows);
         return ResultCode.OK;
     }
@@ -185,7 +196,7 @@ public final class Orders {
      * @param fees receives the ids of the postings that count as its fee, and of the holds for fees
      * @return false = the order is unknown, has holds of commands with ids, or has a dispute that has left the memory
      */
-    public boolean show(final FrameWindow lookup, final UnsafeBuffer result, final Set<Id128> fees) {
+    public boolean show(final FrameWindow lookup, final UnsafeBuffer result, final Map<Id128, Integer> fees) {
         call.read(lookup, 1);
         reader.read(NumberUse.NONE, null);
         final Leg sale = order.legs.first(Roles.SALE);
@@ -197,7 +208,7 @@ public final class Orders {
         for (final Legs legs : List.of(order.legs, order.holds)) {
             for (int i = 0; i < legs.count(); i++) {
                 if (answers.isFee(legs.get(i))) {
-                    fees.add(new Id128(legs.get(i).idHi, legs.get(i).idLo));
+                    fees.put(new Id128(legs.get(i).idHi, legs.get(i).idLo), legs.get(i).role);
                 }
             }
         }
@@ -220,24 +231,28 @@ public final class Orders {
         if (state == null && books.retention.isExpired(call.ids.hi(OrderIds.Form.ORDER, 1), call.now)) {
             return ResultCode.ID_EXPIRED;
         }
-        final Step last = last();
-        if (last != null && last.isDone() && !(isPayment && (state == OrderState.CANCELLED || order.needsIds))) {
-            final ResultCode code = isPayment ? payments.compare() : steps.compare(last);
-            repeated = code == ResultCode.EXISTS ? last : null;
-            return code;
+        if (isFailure() && facts.isAmbiguous()) {
+            return ResultCode.ATTEMPT_MUST_BE_NAMED;
         }
-        if (state == OrderState.CANCELLED && !isCancellation) {
+        final Step last = last();
+        if (last != null && isRepeat(last) && !(isPayment && (state == OrderState.CANCELLED || order.needsIds))) {
+            return judgeRepeat(last);
+        }
+        if (state == OrderState.CANCELLED && !isCancellation && !mayReopen()) {
             return ResultCode.ORDER_CANCELLED;
         }
         if (order.needsIds || !writer.areNotesFree()) {
             return ResultCode.ORDER_NEEDS_IDS;
         }
-        final int declined = last == null ? 0 : last.attempt;
-        if (call.step.attempt <= declined) {
-            repeated = last;
-            return last.result;
+        if (!hasAttempts()) {
+            return null;
         }
-        return call.step.attempt > declined + 1 ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : null;
+        final int ended = last == null ? 0 : last.attempt;
+        if (call.step.attempt <= ended) {
+            repeated = last;
+            return !last.isDone() ? last.result : isPayment ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
+        }
+        return call.step.attempt > ended + 1 ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : null;
     }
 
     /** Last event that the call asks for again; null = there is none. */
@@ -245,9 +260,9 @@ public final class Orders {
         return switch (call.step.kind) {
             case PAYMENT, AUTHORIZATION -> order.opening;
             case CANCELLATION -> order.cancellation();
-            case DISPUTE_WON, DISPUTE_LOST -> {
-                final Step won = order.find(OrderEvent.Kind.DISPUTE_WON, call.step.number);
-                yield won != null ? won : order.find(OrderEvent.Kind.DISPUTE_LOST, call.step.number);
+            case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED, AUTHORIZATION_FAILED -> {
+                final Step subject = facts.subject();
+                yield subject == null ? null : subject.end;
             }
             default -> {
                 final Step own = order.find(call.step.kind, call.step.number);
@@ -256,29 +271,133 @@ public final class Orders {
         };
     }
 
+    /** Returns true if an event was done, and the call is no later attempt or round that replaces it. */
+    private boolean isRepeat(final Step last) {
+        if (last.isOutcome()) {
+            return call.step.attempt <= last.attempt;
+        }
+        return last.isDone() && (!hasEnded(last) || (last.end == null && call.step.attempt <= last.attempt));
+    }
+
+    /** Returns true if an attempt was declined, has failed or has expired. */
+    private boolean hasEnded(final Step attempt) {
+        if (!attempt.isDone()) {
+            return true;
+        }
+        return attempt.isAttemptToPay() ? order.isVoid() && books.rules().has(RuleChange.CHANNEL_FACTS)
+            : attempt.kind == OrderEvent.Kind.REFUND && attempt.end != null;
+    }
+
+    private ResultCode judgeRepeat(final Step last) {
+        if (last.isOutcome() && call.step.attempt < last.attempt) {
+            return ResultCode.OUTCOME_CHANGED;
+        }
+        final ResultCode code = last.isAttemptToPay() ? payments.compare() : steps.compare(last);
+        repeated = code == ResultCode.EXISTS ? last : null;
+        return code;
+    }
+
+    /** Returns true if the call is a fact about money that a cancelled order has had. */
+    private boolean mayReopen() {
+        return switch (call.step.kind) {
+            case DISPUTE -> call.has(OrderFrames.DESPITE_REFUNDS) && order.captured() > 0;
+            case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED -> facts.subject() != null;
+            default -> false;
+        };
+    }
+
+    private boolean isFailure() {
+        return call.operation == Operation.FAIL_ORDER || call.operation == Operation.FAIL_REFUND;
+    }
+
+    private boolean hasAttempts() {
+        return !isFailure() && !call.step.isOutcome() && call.step.kind != OrderEvent.Kind.CANCELLATION;
+    }
+
+    private boolean isDecidedByOperator() {
+        final Step dispute = call.step.isOutcome() ? facts.subject() : null;
+        return dispute != null && (dispute.isOfOperator || (dispute.end != null && dispute.end.isOfOperator));
+    }
+
+    private boolean isGuessed() {
+        return order.isGuessed() && books.rules().has(RuleChange.TRUE_FIGURES);
+    }
+
+    /** Attempt of the call's payment or step that would be judged now; 0 = none, or the first of a call that has not asked for another. */
+    private int nextAttempt(final ResultCode code) {
+        if (!books.rules().has(RuleChange.TRUE_FIGURES) || order.needsIds || order.state() == OrderState.CANCELLED
+            || call.step.isOutcome()) {
+            return 0;
+        }
+        final Step last = switch (call.step.kind) {
+            case CANCELLATION, AUTHORIZATION_FAILED -> order.opening; // a read counts as a cancellation
+            case REFUND_FAILED -> order.find(OrderEvent.Kind.REFUND, call.step.number);
+            default -> last();
+        };
+        if (last == null) {
+            return code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? 1 : 0;
+        }
+        return hasEnded(last) && last.attempt < OrderFrames.MOST_ATTEMPTS ? last.attempt + 1 : 0;
+    }
+
     /** A decline for a reason that can pass is written too, if the call has attempts. So its repeat never moves money. */
     private ResultCode applyNew() {
         final Step step = call.step;
-        final boolean isPayment = call.operation == Operation.PAY_ORDER;
-        step.result = isPayment ? payments.judge() : steps.judge();
+        final boolean isFirstAttempt = step.isAttemptToPay() && !order.isMade() && !order.isRetried;
+        final boolean isCancelled = order.state() == OrderState.CANCELLED;
+        step.result = judge();
+        if (books.rules().has(RuleChange.TRUE_FIGURES)) {
+            search.correct(step.result);
+        }
         step.available = ruling.available;
-        if (step.isDone() ? plan.count() > 0 : isPayment && step.result.isTransient()) {
-            giveId(step);
+        if (step.isDone() ? plan.count() > 0 : isFirstAttempt && step.result.isTransient()) {
+            giveId(step, isFirstAttempt);
             step.result = step.isDone() ? judgeRoom(step) : step.result;
         }
         if (!step.isDone()) {
-            plan.clear();
-            step.idLo = step.result.isTransient() ? step.idLo : 0;
-            step.idHi = step.result.isTransient() ? step.idHi : 0;
+            dropPlan(step);
         }
-        if (isPayment && step.isDone()) {
+        if (isFirstAttempt && step.isDone()) {
             writer.pay();
-        } else if (isPayment && step.result.isTransient()) {
+        } else if (isFirstAttempt && step.result.isTransient()) {
             writer.decline(ruling);
-        } else if (step.isDone() || (step.result.isTransient() && Fields.of(call.operation).has(Field.ATTEMPT))) {
+        } else if (step.isDone() || (step.result.isTransient() && hasAttempts() && !isCancelled)) {
             writer.step();
         }
         return step.result;
+    }
+
+    /** Judges a call that is no repeat, and fills the plan. */
+    private ResultCode judge() {
+        if (call.step.isAttemptToPay()) {
+            return payments.judge();
+        }
+        final ResultCode planned = switch (call.step.kind) {
+            case CAPTURE -> steps.capture();
+            case RAISE -> steps.raise();
+            case REFUND -> steps.refund();
+            case DISPUTE -> facts.dispute();
+            case DISPUTE_WON, DISPUTE_LOST -> facts.close();
+            case REFUND_FAILED -> facts.failRefund();
+            case AUTHORIZATION_FAILED -> facts.failOrder();
+            default -> steps.cancel();
+        };
+        return planned == ResultCode.OK ? plan.judge(call.step.kind, order.rule) : planned;
+    }
+
+    /** The note of a declined attempt has the terms that no posting shows. */
+    private void dropPlan(final Step step) {
+        plan.clear();
+        step.dueNs = 0;
+        if (!step.result.isTransient()) {
+            step.idLo = 0;
+            step.idHi = 0;
+        } else if (step.isAttemptToPay()) {
+            step.payer = call.payers.accounts[0];
+            step.payee = call.payees.accounts[0];
+            step.ledger = order.ledger;
+            step.code = call.code();
+        }
     }
 
     private ResultCode judgeRoom(final Step step) {
@@ -288,12 +407,12 @@ public final class Orders {
         return batch.take(call.offset, plan.count() - 1) ? ResultCode.OK : ResultCode.LEGS_EXHAUSTED;
     }
 
-    private void giveId(final Step step) {
+    private void giveId(final Step step, final boolean isFirstAttempt) {
         final OrderIds ids = call.ids;
-        if (call.operation == Operation.PAY_ORDER) {
+        if (isFirstAttempt) {
             step.idLo = ids.lo(OrderIds.Form.ORDER, step.attempt);
             step.idHi = ids.hi(OrderIds.Form.ORDER, step.attempt);
-        } else if (ids.hasRefund()) {
+        } else if (ids.hasRefund() && order.findMade(OrderEvent.Kind.REFUND, step.number, 0, false) == null) {
             final Leg first = order.legs.get(0);
             step.idLo = OrderIds.refundLo(first.idHi, first.idLo, ids.lo(OrderIds.Form.REFUND, order.nextRefund));
             step.idHi = OrderIds.refundHi(first.idHi, first.idLo, ids.lo(OrderIds.Form.REFUND, order.nextRefund));

@@ -1,6 +1,5 @@
 package io.suanpan.engine.ledger.orders;
 
-import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
@@ -12,7 +11,6 @@ import java.util.Arrays;
 
 /** Rules of {@code pay_order}. They fill the plan, and change nothing. The order of the guard clauses is the precedence of the results. */
 final class PaymentRules {
-    private static final long NS_A_SECOND = 1_000_000_000L;
 
     private final Books books;
     private final Confinement confinement;
@@ -56,7 +54,7 @@ final class PaymentRules {
         if (call.namedCode != 0 && call.namedCode != order.code) {
             return ResultCode.EXISTS_WITH_DIFFERENT_CODE;
         }
-        return Arrays.equals(call.metadata, order.metadata) ? ResultCode.EXISTS : ResultCode.EXISTS_WITH_DIFFERENT_METADATA;
+        return Arrays.equals(call.step.metadata, order.metadata) ? ResultCode.EXISTS : ResultCode.EXISTS_WITH_DIFFERENT_METADATA;
     }
 
     /** Judges the next attempt. Gives the order its ledger and its rule. */
@@ -82,7 +80,7 @@ final class PaymentRules {
         if (!isOfLedger(payers, call.payers.count) || !isOfLedger(payees, call.payees.count) || !fees.calculate(call.step.amount)) {
             return ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
         }
-        if (call.now + NS_A_SECOND * Integer.toUnsignedLong(call.timeoutS) < 0) {
+        if (Order.dueNs(call.now, call.timeoutS) < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
         if (!call.has(OrderFrames.AUTHORIZE)) {
@@ -92,9 +90,7 @@ final class PaymentRules {
         }
         planSale(Move.Kind.HOLD);
         fees.reserve();
-        final ResultCode code = plan.judge(call.step.kind, order.rule);
-        return code == ResultCode.OK && books.holds.slots.size() + plan.count() > books.sizes().of(LedgerTable.HOLDS)
-            ? ResultCode.HOLDS_EXHAUSTED : code;
+        return plan.judge(call.step.kind, order.rule);
     }
 
     /** The first payer pays the first payee until one of them is done; the next one of that side continues. */

@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
@@ -9,6 +10,7 @@ import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.Leg;
+import io.suanpan.engine.ledger.rules.Legs;
 import io.suanpan.engine.ledger.rules.PostingChecks;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import java.util.Arrays;
@@ -42,6 +44,10 @@ final class Plan {
             return isPending ? credits : Math.max(0, credits - debits);
         }
 
+        int times() {
+            return isPending ? holds : 1;
+        }
+
         boolean isDebited() {
             return isPayer || netDebit() > 0;
         }
@@ -51,6 +57,7 @@ final class Plan {
         }
     }
 
+    private final Books books;
     private final AccountTable accounts;
     private final PostingChecks checks;
     private final VelocityRules velocities;
@@ -60,8 +67,10 @@ final class Plan {
 
     private int count;
     private int accountCount;
+    private boolean isForced;
 
     Plan(final Books books, final PostingChecks checks, final VelocityRules velocities, final Confinement confinement) {
+        this.books = books;
         this.accounts = books.accounts;
         this.checks = checks;
         this.velocities = velocities;
@@ -73,6 +82,12 @@ final class Plan {
     void clear() {
         count = 0;
         accountCount = 0;
+        isForced = false;
+    }
+
+    /** Lets no freeze and no guard stop these moves. */
+    void force() {
+        isForced = true;
     }
 
     int count() {
@@ -96,7 +111,7 @@ final class Plan {
         move.referenceHi = 0;
         if (kind == Move.Kind.CAPTURE || kind == Move.Kind.LAST_CAPTURE) {
             change(credit).captured += amount;
-        } else if (kind != Move.Kind.RELEASE) {
+        } else if (kind != Move.Kind.RELEASE && (kind != Move.Kind.INCREMENT || amount != 0)) {
             sum(move, change(debit), change(credit));
         }
         return move;
@@ -112,6 +127,52 @@ final class Plan {
         return move;
     }
 
+    /** Adds a move that gives the payee of a posting again what a record with an id has taken. */
+    void restitute(final Leg leg, final long amount, final Leg taking) {
+        final Move move = add(Move.Kind.RESTITUTION, leg, amount);
+        move.referenceLo = taking.idLo;
+        move.referenceHi = taking.idHi;
+    }
+
+    /** Adds what is due of some postings. The sale comes first, because such moves are made last to first. */
+    void giveBack(final Move.Kind kind, final Legs legs) {
+        for (int role = Roles.SALE; role <= Roles.DISPUTE_FEE; role++) {
+            for (int i = 0; i < legs.count(); i++) {
+                if (legs.get(i).role == role && legs.get(i).due > 0) {
+                    add(kind, legs.get(i), legs.get(i).due);
+                }
+            }
+        }
+    }
+
+    /** Frees the holds that are open. */
+    void release(final Legs holds) {
+        for (int i = 0; i < holds.count(); i++) {
+            if (holds.get(i).slot >= 0) {
+                add(Move.Kind.RELEASE, holds.get(i), holds.get(i).left);
+            }
+        }
+    }
+
+    /** Returns true if a move changes a hold or a posting. */
+    boolean changes(final Leg leg) {
+        for (int i = 0; i < count; i++) {
+            if (leg.equals(moves[i].leg)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Number of the moves of a kind. */
+    int count(final Move.Kind kind) {
+        int some = 0;
+        for (int i = 0; i < count; i++) {
+            some += moves[i].kind == kind ? 1 : 0;
+        }
+        return some;
+    }
+
     /** Part of an account's net debit that its freeze or its guard refuses. */
     long lack(final int row) {
         final long debit = change(row).netDebit();
@@ -120,36 +181,33 @@ final class Plan {
             : 0;
     }
 
-    /**
-     * Judges the moves of an event. Freezes and guards do not stop a dispute, and only a payment counts for velocity limits.
-     *
-     * @param rule fee rule of the order
-     */
+    /** Judges the moves of an event. Only payments and raises count for velocity limits. A capture debits only what is reserved, and fees. */
     ResultCode judge(final OrderEvent.Kind event, final int rule) {
-        final boolean isForced = event == OrderEvent.Kind.DISPUTE;
+        final boolean mayDebit = event == OrderEvent.Kind.CAPTURE;
         ResultCode code = judgeMoves(confinement.namesRule(rule));
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
-            code = judgeFreezes(changes[i]);
+            code = judgeFreezes(changes[i], mayDebit);
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK; i++) {
             code = judgeSums(changes[i]);
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
             final Change change = changes[i];
-            code = change.isDebited() ? checks.judgeDebit(change.row, change.netDebit()) : code;
+            code = change.isDebited() && !mayDebit ? checks.judgeDebit(change.row, change.netDebit()) : code;
             code = code == ResultCode.OK && change.isCredited() ? checks.judgeCredit(change.row, change.netCredit()) : code;
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK; i++) {
-            code = changes[i].isPayer ? velocities.judge(changes[i].row, changes[i].netDebit(), Math.max(1, changes[i].holds)) : code;
+            code = changes[i].isPayer ? velocities.judge(changes[i].row, changes[i].netDebit(), changes[i].times()) : code;
         }
-        return code;
+        return code == ResultCode.OK && books.holds.slots.size() + count(Move.Kind.HOLD) > books.sizes().of(LedgerTable.HOLDS)
+            ? ResultCode.HOLDS_EXHAUSTED : code;
     }
 
     /** Counts the debits of the payers for their velocity limits. Each hold counts, because each gives its count back. */
     void countDebits() {
         for (int i = 0; i < accountCount; i++) {
             if (changes[i].isPayer) {
-                velocities.count(changes[i].row, changes[i].netDebit(), Math.max(1, changes[i].holds));
+                velocities.count(changes[i].row, changes[i].netDebit(), changes[i].times());
             }
         }
     }
@@ -158,7 +216,7 @@ final class Plan {
         for (int i = 0; i < count; i++) {
             final Move move = moves[i];
             final boolean isFree = areFeesFree && (Roles.isFee(move.role) || move.role == Roles.COVER);
-            if (!isFree && !confinement.allowsPosting(move.debit, move.credit, move.code, move.amount)) {
+            if (!isFree && !isInside(move)) {
                 return ResultCode.OUT_OF_BOUNDS;
             }
         }
@@ -169,8 +227,15 @@ final class Plan {
         return code;
     }
 
-    private ResultCode judgeFreezes(final Change change) {
-        if (change.isDebited() && accounts.has(change.row, AccountFlags.DEBIT_FROZEN)) {
+    private boolean isInside(final Move move) {
+        final boolean isFeeBack = move.role != Roles.SALE && (move.kind == Move.Kind.REFUND || move.kind == Move.Kind.REVERSAL);
+        final long amount = move.kind == Move.Kind.INCREMENT ? move.leg.left + move.amount : move.amount;
+        return isFeeBack ? confinement.allowsFeeBack(move.debit, move.credit, move.code, amount)
+            : confinement.allowsPosting(move.debit, move.credit, move.code, amount);
+    }
+
+    private ResultCode judgeFreezes(final Change change, final boolean mayDebit) {
+        if (change.isDebited() && !mayDebit && accounts.has(change.row, AccountFlags.DEBIT_FROZEN)) {
             return ResultCode.DEBIT_ACCOUNT_FROZEN;
         }
         return change.isCredited() && accounts.has(change.row, AccountFlags.CREDIT_FROZEN) ? ResultCode.CREDIT_ACCOUNT_FROZEN
@@ -188,13 +253,14 @@ final class Plan {
 
     private static void sum(final Move move, final Change debited, final Change credited) {
         final boolean isHold = move.kind == Move.Kind.HOLD;
-        final boolean isSale = move.role == Roles.SALE && (isHold || move.kind == Move.Kind.TRANSFER);
+        final boolean isPending = isHold || move.kind == Move.Kind.INCREMENT;
+        final boolean isSale = move.role == Roles.SALE && (isPending || move.kind == Move.Kind.TRANSFER);
         debited.debits = plus(debited.debits, move.amount);
         debited.holds += isHold ? 1 : 0;
-        debited.isPending = isHold;
-        debited.isPayer |= isSale;
+        debited.isPending = isPending;
+        debited.isPayer |= isSale || isPending;
         credited.credits = plus(credited.credits, move.amount);
-        credited.isPending = isHold;
+        credited.isPending = isPending;
         credited.isPayee |= isSale;
     }
 

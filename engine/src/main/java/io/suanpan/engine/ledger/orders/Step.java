@@ -4,33 +4,23 @@ import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ledger.books.OrderNotes;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordTable;
 import java.util.Arrays;
 
-/**
- * Event of an order. Attempts to pay are read from their own records. Each later event is a <em>note</em>: a record without accounts,
- * which never changes. Notes with text follow the event that they belong to; those before all events have the metadata. Reused.
- */
+/** Event of an order. The first attempts to pay are read from their own records, and all later events from {@link OrderNotes}. Reused. */
 final class Step {
-    /** Code of a note with text. Other notes have the number of their kind. */
-    static final int TEXT = 0;
-    /** Words of text in one note, from {@link RecordTable#AMOUNT} on. */
-    static final int TEXT_WORDS = 7;
-    static final int NUMBER_WORDS = 2 * TEXT_WORDS;
-    static final int METADATA_WORDS = 6 * TEXT_WORDS;
-
-    private static final int ASKED = RecordTable.REFERENCE_LO;
-    private static final int FEE = RecordTable.REFERENCE_HI;
-    private static final int FEE_ACCOUNT = RecordTable.USER_DATA_32_TIMEOUT;
-    private static final int AVAILABLE = RecordTable.USER_DATA_64;
-    private static final int FIRST_LO = RecordTable.USER_DATA_128_LO;
-    private static final int FIRST_HI = RecordTable.USER_DATA_128_HI;
+    static final int NUMBER_WORDS = 2 * OrderNotes.TEXT_WORDS;
+    static final int METADATA_WORDS = 6 * OrderNotes.TEXT_WORDS;
 
     /** Its number, in little-endian words. */
     final long[] number = new long[NUMBER_WORDS];
+    final long[] metadata = new long[METADATA_WORDS];
 
     OrderEvent.Kind kind;
     ResultCode result;
+    /** Of an outcome, its round. */
     int attempt;
     int flags;
     long amount;
@@ -45,6 +35,18 @@ final class Step {
     long idHi;
     long timestamp;
     int bookDate;
+    /** The only payer and payee that a step concerns, or the first ones of a declined attempt; 0 = none. */
+    long payer;
+    long payee;
+    /** Timeout that a raise has named, and the time at which its order expires because of the raise; 0 = none. */
+    int timeoutS;
+    long dueNs;
+    /** Terms of a declined attempt. */
+    int ledger;
+    int code;
+    boolean isOfOperator;
+    /** Failure of a refund or an authorization, or the last outcome of a dispute; null = there is none. */
+    Step end;
 
     /** Makes this an event that was done, and has nothing else. */
     Step begin(final OrderEvent.Kind of) {
@@ -62,11 +64,40 @@ final class Step {
         idHi = 0;
         timestamp = 0;
         bookDate = 0;
+        payer = 0;
+        payee = 0;
+        timeoutS = 0;
+        dueNs = 0;
+        ledger = 0;
+        code = 0;
+        isOfOperator = false;
+        end = null;
+        if (metadata[0] != 0) {
+            Arrays.fill(metadata, 0);
+        }
         return this;
     }
 
     boolean isDone() {
         return result == ResultCode.OK;
+    }
+
+    boolean isAttemptToPay() {
+        return kind == OrderEvent.Kind.PAYMENT || kind == OrderEvent.Kind.AUTHORIZATION;
+    }
+
+    boolean isOutcome() {
+        return kind == OrderEvent.Kind.DISPUTE_WON || kind == OrderEvent.Kind.DISPUTE_LOST;
+    }
+
+    /** Part of a dispute that this outcome gives to the payees. */
+    long won() {
+        return kind == OrderEvent.Kind.DISPUTE_WON ? amount : 0;
+    }
+
+    /** Returns true if it needs a note with terms. */
+    boolean hasTerms() {
+        return (payer | payee | timeoutS | dueNs) != 0;
     }
 
     /** Reads the record of a payment, a hold or a refund. */
@@ -88,25 +119,46 @@ final class Step {
         result = ResultCode.ofNumber((int) words[at + RecordTable.REASON]);
         attempt = records.ledger(at);
         flags = records.flags(at) & ~TransferFlags.MORE_LEGS;
-        asked = words[at + ASKED];
-        fee = words[at + FEE];
-        feeAccount = words[at + FEE_ACCOUNT];
-        available = words[at + AVAILABLE];
-        idLo = words[at + FIRST_LO];
-        idHi = words[at + FIRST_HI];
+        asked = words[at + OrderNotes.ASKED];
+        fee = words[at + OrderNotes.FEE];
+        feeAccount = words[at + OrderNotes.FEE_ACCOUNT];
+        available = words[at + OrderNotes.AVAILABLE];
+        idLo = words[at + OrderNotes.FIRST_LO];
+        idHi = words[at + OrderNotes.FIRST_HI];
+        isOfOperator = RecordKeys.isOfOperator(records, at);
     }
 
-    /** Writes a note. Later calls need the postings of a capture or a dispute, so its note leads to them. */
+    void readTerms(final long[] words, final int at) {
+        payer = words[at + OrderNotes.PAYER];
+        payee = words[at + OrderNotes.PAYEE];
+        timeoutS = (int) words[at + OrderNotes.TIMEOUT_S];
+        dueNs = words[at + OrderNotes.DUE_NS];
+        ledger = (int) words[at + OrderNotes.LEDGER];
+        code = (int) words[at + OrderNotes.CODE];
+    }
+
+    /** Writes a note. It leads to the postings that later calls need. */
     void write(final long[] words, final int at) {
-        final boolean leads = isDone() && (kind == OrderEvent.Kind.CAPTURE || kind == OrderEvent.Kind.DISPUTE);
+        final boolean leads = isDone()
+            && (kind == OrderEvent.Kind.CAPTURE || kind == OrderEvent.Kind.DISPUTE || kind == OrderEvent.Kind.RAISE || isAttemptToPay());
         words[at + RecordTable.TERMS] = RecordTable.terms(attempt, kind.number(), flags | (leads ? TransferFlags.MORE_LEGS : 0));
         words[at + RecordTable.AMOUNT] = amount;
         words[at + RecordTable.REASON] = result.number();
-        words[at + ASKED] = asked;
-        words[at + FEE] = fee;
-        words[at + FEE_ACCOUNT] = feeAccount;
-        words[at + AVAILABLE] = available;
-        words[at + FIRST_LO] = idLo;
-        words[at + FIRST_HI] = idHi;
+        words[at + OrderNotes.ASKED] = asked;
+        words[at + OrderNotes.FEE] = fee;
+        words[at + OrderNotes.FEE_ACCOUNT] = feeAccount;
+        words[at + OrderNotes.AVAILABLE] = available;
+        words[at + OrderNotes.FIRST_LO] = idLo;
+        words[at + OrderNotes.FIRST_HI] = idHi;
+    }
+
+    void writeTerms(final long[] words, final int at) {
+        words[at + RecordTable.TERMS] = RecordTable.terms(0, OrderNotes.TERMS, 0);
+        words[at + OrderNotes.PAYER] = payer;
+        words[at + OrderNotes.PAYEE] = payee;
+        words[at + OrderNotes.TIMEOUT_S] = Integer.toUnsignedLong(timeoutS);
+        words[at + OrderNotes.DUE_NS] = dueNs;
+        words[at + OrderNotes.LEDGER] = Integer.toUnsignedLong(ledger);
+        words[at + OrderNotes.CODE] = code;
     }
 }

@@ -14,6 +14,7 @@ import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
+import java.util.function.IntToLongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -38,13 +39,19 @@ public final class NamedRecords {
     private final OrderWalk walk = new OrderWalk(orderIds, this::visitCounted);
 
     private Visitor visitor;
+    private IntToLongFunction visited;
     private boolean heedsOrders;
     private boolean hasOlderRecords;
     private boolean hasOrders;
     private int legs;
 
-    /** Begins a batch. */
-    public void begin(final RulesVersion rules, final boolean withOlderRecords, final Visitor target) {
+    /**
+     * Begins a batch.
+     *
+     * @param lastRecord reads a word of the record that the visitor has found last
+     */
+    public void begin(final RulesVersion rules, final boolean withOlderRecords, final Visitor target, final IntToLongFunction lastRecord) {
+        visited = lastRecord;
         heedsOrders = rules.has(RuleChange.NUMBERS_ARE_ORDERS);
         hasOlderRecords = withOlderRecords;
         visitor = target;
@@ -74,7 +81,7 @@ public final class NamedRecords {
         } else if (hasOrders && Extension.ORDER_NUMBER.isAt(commands.buffer(), commands.offset(index))) {
             final int call = index - ReferenceFrames.distance(commands.buffer(), commands.offset(index));
             guesses.giveTo(place, orderIds.of(commands, call, index));
-            visitCall(commands.buffer(), commands.offset(call));
+            visitCall(commands, commands.offset(call), index);
         } else if (hasOrders) {
             visitor.visit(guesses.lo(place, AttemptIds.OTHER_FORM), guesses.hi(place, AttemptIds.OTHER_FORM));
             visitor.visit(guesses.lo(place, AttemptIds.NEXT), guesses.hi(place, AttemptIds.NEXT));
@@ -99,7 +106,7 @@ public final class NamedRecords {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), Integer.MAX_VALUE);
         } else if (type == Extension.ORDER_NUMBER && command >= 0) {
             orderIds.of(commands, command, index);
-            visitCall(buffer, commands.offset(command));
+            visitCall(commands, commands.offset(command), index);
         } else if (type == Extension.REFERENCE && command >= 0) { // the batch may not be checked yet
             if (heedsOrders) {
                 visitOrder(commands, command, index);
@@ -116,8 +123,13 @@ public final class NamedRecords {
     }
 
     /** Lists the order, and the call's own attempt. That can have been reversed long before the decline that leads to it. */
-    private void visitCall(final UnsafeBuffer buffer, final int call) {
-        walk.all(hasOlderRecords);
+    private void visitCall(final FrameWindow commands, final int call, final int number) {
+        final UnsafeBuffer buffer = commands.buffer();
+        if (CommandFrame.operation(buffer, call) == Operation.FAIL_REFUND.number() && number + 1 < commands.count()) {
+            walk.withRefund(hasOlderRecords, buffer, commands.offset(number + 1), visited);
+        } else {
+            walk.all(hasOlderRecords);
+        }
         final int attempt = OrderFrames.attempt(buffer, call);
         if (attempt > 1 && attempt <= OrderFrames.MOST_ATTEMPTS && CommandFrame.operation(buffer, call) == Operation.PAY_ORDER.number()) {
             visitCounted(orderIds.lo(OrderIds.Form.ORDER, attempt), orderIds.hi(OrderIds.Form.ORDER, attempt));

@@ -1,11 +1,18 @@
 package io.suanpan.engine.ledger.recall;
 
 import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.ids.OrderIds;
+import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
+import io.suanpan.engine.wire.ReferenceFrames;
+import java.util.function.IntToLongFunction;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Lists the ids of all records of one order. Both the readers of the history and the rules walk with it, so nothing is read that was
@@ -20,6 +27,14 @@ public final class OrderWalk {
     private OrderIds.Form form;
     private int attempt;
     private int leg;
+    /** Reads the record that was visited last. */
+    private IntToLongFunction visited;
+    /** Frames with the number of the refund whose postings are wanted, and its offset; null = none are. */
+    private UnsafeBuffer refund;
+    private int refundAt;
+    /** First posting of the note before, if that was a refund; 0 = it was none. */
+    private long refundLo;
+    private long refundHi;
 
     public OrderWalk(final OrderIds ids, final NamedRecords.Visitor visitor) {
         this.ids = ids;
@@ -40,6 +55,17 @@ public final class OrderWalk {
         if (ids.hasRefund()) {
             series(OrderIds.Form.REFUND);
         }
+    }
+
+    /** As {@link #all}, with the postings of the refunds whose number is in the frame at an offset. No note leads to them. */
+    void withRefund(final boolean hasGaps, final UnsafeBuffer buffer, final int frame, final IntToLongFunction lastRecord) {
+        refund = buffer;
+        refundAt = frame;
+        visited = lastRecord;
+        refundLo = 0;
+        refundHi = 0;
+        all(hasGaps);
+        refund = null;
     }
 
     /** Lists the attempts to pay, and the notes. Only these lead to the captures of an authorized order. */
@@ -93,9 +119,29 @@ public final class OrderWalk {
             final long hi = ids.noteHi(note);
             leg = 0;
             lead = visitor.visit(lo, hi);
+            if (refund != null && lead != RecordRows.UNKNOWN) {
+                followRefund();
+            }
             if (lead == RecordRows.MADE) {
                 withLegs(OrderIds.postingLo(hi, lo), OrderIds.postingHi(hi, lo));
             }
+        }
+    }
+
+    /** The note behind that of a refund has the beginning of its number. */
+    private void followRefund() {
+        final long lo = refundLo;
+        final long hi = refundHi;
+        final boolean isRefund = OrderNotes.code(visited.applyAsLong(RecordTable.TERMS)) == OrderEvent.Kind.REFUND.number();
+        refundLo = isRefund ? visited.applyAsLong(OrderNotes.FIRST_LO) : 0;
+        refundHi = isRefund ? visited.applyAsLong(OrderNotes.FIRST_HI) : 0;
+        boolean isWanted = (lo | hi) != 0;
+        for (int word = 0; isWanted && word < OrderNotes.TEXT_WORDS; word++) {
+            isWanted = visited.applyAsLong(OrderNotes.TEXT_AT + word)
+                == FrameMemory.getLong(refund, refundAt, ReferenceFrames.TEXT + word * Long.BYTES);
+        }
+        if (isWanted) {
+            withLegs(lo, hi);
         }
     }
 

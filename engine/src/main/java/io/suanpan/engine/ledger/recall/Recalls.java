@@ -16,6 +16,7 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.engine.wire.KeptOutcomes;
 import io.suanpan.engine.wire.RecordFrames;
+import java.util.function.IntToLongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -40,6 +41,10 @@ public final class Recalls {
     private final NamedRecords named = new NamedRecords();
     private final NamedRecords.Visitor guard = this::guard;
 
+    private final IntToLongFunction visited = this::visited;
+    /** Record that was found last: its words, and the index of the first. */
+    private long[] lastWords;
+    private int lastAt;
     private RecordHistory history;
     /** Memory of frames that bring their guessed ids, and those; null = there is none. */
     private UnsafeBuffer frames;
@@ -89,7 +94,7 @@ public final class Recalls {
         isNeeded = isRecalled && CommandFrame.idLo(buffer, start) < books.retention.lastPast(0);
         areLegsMissing = isRecalled && CommandFrame.idHi(buffer, start) != 0;
         pastNs = isRecalled ? -1 : books.retention.pastNs();
-        named.begin(books.rules(), books.hasOlderRecords(), guard);
+        named.begin(books.rules(), books.hasOlderRecords(), guard, visited);
         int legs = 0;
         int next = first;
         int offset;
@@ -171,11 +176,20 @@ public final class Recalls {
 
     /** Begins a batch in a list of ids, as this ledger needs it. */
     public void begin(final NamedRecords list, final NamedRecords.Visitor visitor) {
-        list.begin(books.rules(), books.hasOlderRecords(), visitor);
+        list.begin(books.rules(), books.hasOlderRecords(), visitor, visited);
     }
 
     private int link(final int known) {
-        return known == IdIndex.NONE ? RecordRows.UNKNOWN : RecordRows.lead(books.records.words, books.records.at(known));
+        if (known == IdIndex.NONE) {
+            return RecordRows.UNKNOWN;
+        }
+        lastWords = books.records.words;
+        lastAt = books.records.at(known);
+        return RecordRows.lead(lastWords, lastAt);
+    }
+
+    private long visited(final int word) {
+        return lastWords[lastAt + word];
     }
 
     /** Takes half of a record from the history; with the second half, the ledger remembers it again. */
@@ -237,6 +251,8 @@ public final class Recalls {
     /** As {@link #find}, without a second search of the memory. Only right after {@link #mayBeNeeded} was true for the id. */
     public boolean findNeeded(final long idLo, final long idHi, final long[] row) {
         final int known = asked;
+        lastWords = row;
+        lastAt = 0;
         if (known == IdIndex.NONE) {
             final long ordinal = history.find(idLo, idHi, row);
             if (ordinal == RecordHistory.LOST) {

@@ -8,6 +8,7 @@ import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RuleNames;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.keys.Bound;
@@ -51,6 +52,10 @@ public final class Confinement {
     private long readFor = NO_BATCH;
     /** Key of the current command; 0 = it has no bounds. */
     private int key;
+    /** Bound of the last check that said no; null = none is to blame. */
+    private Bound passed;
+    /** Whether the leg that is judged gives back a fee. */
+    private boolean returnsFee;
 
     public Confinement(final Books books, final Idempotency idempotency, final Lookahead lookahead, final OpenBatch batch) {
         this.books = books;
@@ -71,6 +76,7 @@ public final class Confinement {
 
     private void confine(final UnsafeBuffer buffer, final int offset) {
         key = KeyFrames.author(buffer, offset);
+        passed = null;
         final int end = batch.end(offset);
         final long last = CommandFrame.sequence(buffer, batch.entry().offset(end - 1));
         if (last != readFor) {
@@ -84,6 +90,7 @@ public final class Confinement {
         key = KeyFrames.isConfined(frames.buffer(), frames.offset(0)) ? KeyFrames.author(frames.buffer(), frames.offset(0)) : 0;
         if (key != 0) {
             bounds.read(frames, frames.count());
+            passed = null;
             readFor = NO_BATCH;
         }
     }
@@ -96,6 +103,29 @@ public final class Confinement {
     /** Whether the key may send a read, a command about an account, a transfer-like command with a new id, or a leg. */
     public boolean allows(final UnsafeBuffer buffer, final int offset) {
         return key == 0 || (!bounds.isNone() && isInside(buffer, offset));
+    }
+
+    /** As {@link #allows}, for a leg in a frame of its own. A fee can come back from an account without a guard. */
+    boolean allowsLeg(final UnsafeBuffer frame, final boolean isFeeBack) {
+        returnsFee = isFeeBack;
+        final boolean isAllowed = allows(frame, 0);
+        returnsFee = false;
+        return isAllowed;
+    }
+
+    /** Number of the bound that a refused command has passed, from 1; 0 = none. */
+    public int passed() {
+        return passed == null ? 0 : passed.ordinal() + 1;
+    }
+
+    /** Whether the key may decide a dispute that an operator has opened or decided. */
+    public boolean decidesForOperators() {
+        return key == 0 || !books.rules().has(RuleChange.RIGHTS_FOR_FACTS) || keeps(Bound.CHANNEL_FACTS, bounds.has(Bound.CHANNEL_FACTS));
+    }
+
+    /** Whether the key sees the figures of a decline between two accounts. */
+    public boolean seesBoth(final long payer, final long payee) {
+        return key == 0 || (hasId(payer) && hasId(payee));
     }
 
     /** Whether the key sees a record of any table. */
@@ -111,28 +141,37 @@ public final class Confinement {
 
     /** Whether the key sees a record of the ledger's memory, or there is none. Only then may its id decide a command. */
     public boolean sees(final int record) {
-        return key == 0 || record == IdIndex.NONE || (!bounds.has(Bound.SCOPES) && sees(records, records.at(record)));
+        return key == 0 || record == IdIndex.NONE || (lacks(Bound.SCOPES) && sees(records, records.at(record)));
     }
 
     /** Whether the key may change a posting or a hold of any table. */
     public boolean actsOn(final RecordTable table, final int at) {
-        return key == 0 || (!RecordKeys.isOfOperator(table, at) && bounds.allows(Bound.CODES, table.code(at)) && hasRow(table.debitRow(at))
-            && hasRow(table.creditRow(at)));
+        return key == 0
+            || (keeps(null, !RecordKeys.isOfOperator(table, at)) && passes(Bound.CODES, table.code(at)) && hasRow(table.debitRow(at))
+                && hasRow(table.creditRow(at)));
     }
 
     /** Whether the key may name an account, which need not exist, in an order with a code and an amount. */
     public boolean allowsParty(final long id, final int code, final long amount) {
-        return key == 0 || (hasId(id) && bounds.allows(Bound.CODES, code) && bounds.allows(Bound.MAX_AMOUNT, amount));
+        return key == 0 || (hasId(id) && passes(Bound.CODES, code) && passes(Bound.MAX_AMOUNT, amount));
     }
 
     /** Whether the key may make a posting between two rows. */
     public boolean allowsPosting(final int debit, final int credit, final int code, final long amount) {
-        return key == 0 || (bounds.allows(Bound.CODES, code) && hasRow(debit) && hasRow(credit) && allowsDebit(debit, 0, amount));
+        return key == 0 || (passes(Bound.CODES, code) && hasRow(debit) && hasRow(credit) && allowsDebit(debit, 0, amount));
+    }
+
+    /** The same for a posting that gives back a fee. */
+    public boolean allowsFeeBack(final int debit, final int credit, final int code, final long amount) {
+        returnsFee = true;
+        final boolean isAllowed = allowsPosting(debit, credit, code, amount);
+        returnsFee = false;
+        return isAllowed;
     }
 
     /** Whether the fees of a version of a rule may leave the bounds, because these name the rule. */
     public boolean namesRule(final int rule) {
-        return key != 0 && rule != FeeRules.NONE && bounds.has(Bound.RULES) && bounds.allows(Bound.RULES, books.feeRules.key(rule));
+        return key != 0 && rule != FeeRules.NONE && bounds.has(Bound.RULES) && passes(Bound.RULES, books.feeRules.key(rule));
     }
 
     /** Whether the key may read a version of a fee rule. */
@@ -171,12 +210,12 @@ public final class Confinement {
     }
 
     private boolean hasBoth(final int at) {
-        return bounds.allows(Bound.CODES, records.code(at)) && hasRow(records.debitRow(at)) && hasRow(records.creditRow(at));
+        return passes(Bound.CODES, records.code(at)) && hasRow(records.debitRow(at)) && hasRow(records.creditRow(at));
     }
 
     private boolean isInside(final UnsafeBuffer buffer, final int offset) {
         final long id = CommandFrame.idLo(buffer, offset);
-        if (bounds.has(Bound.SCOPES) && Operation.namesRecord(CommandFrame.operation(buffer, offset))) {
+        if (Operation.namesRecord(CommandFrame.operation(buffer, offset)) && !lacks(Bound.SCOPES)) {
             return false;
         }
         return switch (Operation.ofNumber(CommandFrame.operation(buffer, offset))) {
@@ -184,34 +223,46 @@ public final class Confinement {
             case CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE -> allowsRule(buffer, offset) && allowsOnRecord(buffer, offset);
             case OPEN_ACCOUNT -> accounts.find(id) == AccountTable.NONE ? allowsOpening(buffer, offset) : hasId(id);
             case LOOKUP_ACCOUNT, BALANCES_AT -> hasId(id);
-            case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> hasId(id) && !bounds.has(Bound.CODES) && !bounds.has(Bound.SCOPES);
-            case TRIAL_BALANCE -> !bounds.has(Bound.ACCOUNTS);
+            case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> hasId(id) && lacks(Bound.CODES) && lacks(Bound.SCOPES);
+            case TRIAL_BALANCE -> lacks(Bound.ACCOUNTS);
             case LOOKUP_TRANSFER -> true;
-            case LOOKUP_RULE -> bounds.allows(Bound.RULES, RuleNames.key(buffer, offset + RuleNames.NAME));
+            case LOOKUP_RULE -> passes(Bound.RULES, RuleNames.key(buffer, offset + RuleNames.NAME));
             case SET_NAME -> NameFrames.subject(buffer, offset) == Names.Subject.ACCOUNT && hasId(id);
             case LOOKUP_NAME -> NameFrames.subject(buffer, offset) == Names.Subject.ACCOUNT ? hasId(id)
-                : bounds.allows(Bound.of(NameFrames.subject(buffer, offset)), NameFrames.number(buffer, offset));
+                : passes(Bound.of(NameFrames.subject(buffer, offset)), NameFrames.number(buffer, offset));
             default -> Operations.isOnOrder(CommandFrame.operation(buffer, offset)) && allowsCall(buffer, offset);
         };
     }
 
-    /** A dispute can overdraw any account. */
     private boolean allowsCall(final UnsafeBuffer buffer, final int offset) {
-        return bounds.allows(Bound.SCOPES, RuleNames.key(buffer, offset + OrderFrames.SCOPE)) && allowsRule(buffer, offset)
-            && !(bounds.has(Bound.GUARDED_ONLY) && CommandFrame.operation(buffer, offset) == Operation.DISPUTE_ORDER.number());
+        final Operation call = Operation.ofNumber(CommandFrame.operation(buffer, offset));
+        return passes(Bound.SCOPES, RuleNames.key(buffer, offset + OrderFrames.SCOPE)) && allowsRule(buffer, offset)
+            && (buffer.getByte(offset + OrderFrames.SCOPE) != 0 || lacks(Bound.NEEDS_SCOPE))
+            && (call != Operation.PAY_ORDER || CommandFrame.ruleKey(buffer, offset) != 0 || lacks(Bound.NEEDS_RULE))
+            && (call == Operation.PAY_ORDER || allowsFact(call, buffer, offset));
+    }
+
+    /** A fact can overdraw any account. */
+    private boolean allowsFact(final Operation call, final UnsafeBuffer buffer, final int offset) {
+        final boolean isOfDispute = call == Operation.DISPUTE_ORDER || call == Operation.CLOSE_DISPUTE;
+        final boolean undoes = call == Operation.FAIL_REFUND
+            || (call == Operation.CLOSE_DISPUTE && OrderFrames.attempt(buffer, offset) > 1);
+        final boolean needsRight = undoes
+            || (CommandFrame.flags(buffer, offset) & (OrderFrames.DESPITE_REFUNDS | OrderFrames.RETURN_FEE)) != 0;
+        return (!isOfDispute || lacks(Bound.NO_DISPUTES)) && (!(undoes || call == Operation.DISPUTE_ORDER) || lacks(Bound.GUARDED_ONLY))
+            && (!needsRight || keeps(Bound.CHANNEL_FACTS, bounds.has(Bound.CHANNEL_FACTS)));
     }
 
     private boolean allowsOpening(final UnsafeBuffer buffer, final int offset) {
         final int flags = CommandFrame.flags(buffer, offset);
-        return bounds.allowsAccount(CommandFrame.idLo(buffer, offset), CommandFrame.ledger(buffer, offset),
-            CommandFrame.code(buffer, offset))
-            && (!bounds.has(Bound.GUARDED_ONLY)
-                || ((flags & (GUARD | AccountFlags.CLOSED)) == GUARD && CommandFrame.creditLimit(buffer, offset) == 0));
+        return allowsAccount(CommandFrame.idLo(buffer, offset), CommandFrame.ledger(buffer, offset), CommandFrame.code(buffer, offset))
+            && (((flags & (GUARD | AccountFlags.CLOSED)) == GUARD && CommandFrame.creditLimit(buffer, offset) == 0)
+                || lacks(Bound.GUARDED_ONLY));
     }
 
     private boolean allowsRule(final UnsafeBuffer buffer, final int offset) {
         final long rule = CommandFrame.ruleKey(buffer, offset);
-        return rule == 0 || bounds.allows(Bound.RULES, rule);
+        return rule == 0 || passes(Bound.RULES, rule);
     }
 
     private boolean allowsPayment(final UnsafeBuffer buffer, final int offset) {
@@ -245,7 +296,7 @@ public final class Confinement {
                 operation == INCREMENT ? held + named : operation == CAPTURE && named != CommandFrame.ALL ? named : held);
         }
         if (records.isPosting(at) && Operations.isOnOriginal(operation)) {
-            final long left = records.words[at + RecordTable.AMOUNT] - records.words[at + RecordTable.REFUNDED];
+            final long left = Math.max(0, records.words[at + RecordTable.AMOUNT] - records.words[at + RecordTable.REFUNDED]);
             return allowsDebit(records.creditRow(at), 0, operation == REFUND && named != CommandFrame.ALL ? named : left);
         }
         return true;
@@ -253,12 +304,13 @@ public final class Confinement {
 
     /** A sum that has overflowed is negative, and so in no range. */
     private boolean allowsDebit(final int row, final int flags, final long amount) {
-        return bounds.allows(Bound.MAX_AMOUNT, amount)
-            && (!bounds.has(Bound.GUARDED_ONLY) || ((flags & CLOSING) == 0 && (row == AccountTable.NONE || accounts.has(row, GUARD))));
+        final boolean isGuarded = row == AccountTable.NONE || accounts.has(row, GUARD)
+            || (returnsFee && books.rules().has(RuleChange.RIGHTS_FOR_FACTS));
+        return passes(Bound.MAX_AMOUNT, amount) && (((flags & CLOSING) == 0 && isGuarded) || lacks(Bound.GUARDED_ONLY));
     }
 
     private boolean allowsTerms(final int ledger, final int code) {
-        return bounds.allows(Bound.LEDGERS, Integer.toUnsignedLong(ledger)) && bounds.allows(Bound.CODES, code);
+        return passes(Bound.LEDGERS, Integer.toUnsignedLong(ledger)) && passes(Bound.CODES, code);
     }
 
     private boolean hasId(final long id) {
@@ -267,10 +319,29 @@ public final class Confinement {
 
     /** An account that does not exist is inside if its id is. */
     private boolean has(final long id, final int row) {
-        return row == AccountTable.NONE ? bounds.allows(Bound.ACCOUNTS, id) : hasRow(row);
+        return row == AccountTable.NONE ? passes(Bound.ACCOUNTS, id) : hasRow(row);
     }
 
     private boolean hasRow(final int row) {
-        return books.isInside(row, bounds);
+        return allowsAccount(accounts.rows[row + AccountTable.ID], books.ledger(row), books.groups.code(accounts.group(row)));
+    }
+
+    private boolean allowsAccount(final long id, final int ledger, final int code) {
+        return passes(Bound.ACCOUNTS, id) && passes(Bound.LEDGERS, Integer.toUnsignedLong(ledger)) && passes(Bound.ACCOUNT_CODES, code);
+    }
+
+    private boolean passes(final Bound kind, final long value) {
+        return keeps(kind, bounds.allows(kind, value));
+    }
+
+    private boolean lacks(final Bound kind) {
+        return keeps(kind, !bounds.has(kind));
+    }
+
+    private boolean keeps(final Bound kind, final boolean isKept) {
+        if (!isKept) {
+            passed = kind;
+        }
+        return isKept;
     }
 }

@@ -8,6 +8,9 @@ public final class Leg {
     public int slot;
     public long idLo;
     public long idHi;
+    /** Id that its record refers to. */
+    public long referenceLo;
+    public long referenceHi;
     /** Rows of its accounts. */
     public int debit;
     public int credit;
@@ -18,10 +21,17 @@ public final class Leg {
     /** Role of the legs out of which a fee of a rule is paid; otherwise none. */
     int base;
     public long amount;
-    /** Part of the amount that was not given back; of a hold, what it still reserves. */
+    /** Amount that raises have added to a hold. */
+    public long raised;
+    /** Part of the amount that was not given back, negative after a dispute of refunded money; of a hold, what it still reserves. */
     public long left;
     /** Part of that which the current command takes. */
     public long due;
+    /** Weight by which an amount is divided, see {@link Legs#divide}. */
+    public long weight;
+    /** Whether it is a hold that a call has made. */
+    public boolean isOfOrder;
+    public boolean hasExpired;
     /** Whether refunds leave it where it is. */
     public boolean isKept;
 }

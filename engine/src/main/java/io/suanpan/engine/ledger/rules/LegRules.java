@@ -61,6 +61,8 @@ public final class LegRules {
     private int count;
     /** Whether the further legs are fees of a rule that the bounds of the key name. */
     private boolean areFeesFree;
+    /** Whether the further legs give back the fees of a rule. */
+    private boolean returnsFees;
 
     public LegRules(
         final Books books, final Idempotency idempotency, final SingleRules singleRules, final RecordWriter recordWriter,
@@ -83,6 +85,7 @@ public final class LegRules {
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
         final int operation = CommandFrame.operation(buffer, offset);
         final long key = CommandFrame.ruleKey(buffer, offset);
+        returnsFees = false;
         if (key != 0) {
             return applyWithFees(buffer, offset, books.feeRules.newest(key));
         }
@@ -109,6 +112,7 @@ public final class LegRules {
         final int first = walk.at();
         targets[1] = 1;
         areFeesFree = confinement.namesRule(RecordRows.rule(records.words, first));
+        returnsFees = Operations.isOnOriginal(operation) && RecordRows.rule(records.words, first) != FeeRules.NONE;
         if (operation == REVERSE) {
             planReverse(buffer, offset, first);
         } else if (operation == REFUND) {
@@ -146,7 +150,7 @@ public final class LegRules {
 
     private void planRefund(final long named, final int first) {
         final long gross = records.words[first + RecordTable.AMOUNT];
-        final long before = records.words[first + RecordTable.REFUNDED];
+        final long before = Math.min(gross, records.words[first + RecordTable.REFUNDED]);
         if (!records.isPosting(first) || named > gross - before) {
             return;
         }
@@ -288,7 +292,7 @@ public final class LegRules {
         final boolean isTaken = number > 1
             && idempotency.claim(Mixing.mix(lo, hi), lo, hi, CommandFrame.timestamp(frame, 0)) != IdIndex.NONE;
         final ResultCode code = isTaken ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS
-            : number > 1 && !areFeesFree && !confinement.allows(frame, 0) ? ResultCode.OUT_OF_BOUNDS
+            : number > 1 && !areFeesFree && !confinement.allowsLeg(frame, returnsFees) ? ResultCode.OUT_OF_BOUNDS
             : isPassedOn ? singleRules.applyFee(frame, 0) : singleRules.applyLeg(frame, 0);
         ruling.leg = code == ResultCode.OK || count == 1 ? 0 : named;
         return code;

@@ -38,6 +38,8 @@ public final class Legs {
         leg.slot = -1;
         leg.idLo = records.words[at + RecordTable.ID_LO];
         leg.idHi = records.words[at + RecordTable.ID_HI];
+        leg.referenceLo = records.words[at + RecordTable.REFERENCE_LO];
+        leg.referenceHi = records.words[at + RecordTable.REFERENCE_HI];
         leg.debit = records.debitRow(at);
         leg.credit = records.creditRow(at);
         leg.code = records.code(at);
@@ -46,6 +48,9 @@ public final class Legs {
         leg.base = Roles.NONE;
         leg.amount = records.words[at + RecordTable.AMOUNT];
         leg.left = leg.amount - records.words[at + RecordTable.REFUNDED];
+        leg.raised = 0;
+        leg.isOfOrder = records.isHoldOfOrder(at);
+        leg.hasExpired = false;
         leg.due = 0;
         leg.isKept = role == Roles.DISPUTE_FEE;
         return leg;
@@ -71,13 +76,41 @@ public final class Legs {
         return sum;
     }
 
-    /** Sum of what is left of them. */
+    /** The same for the legs between two accounts. */
+    public long amount(final int role, final int debit, final int credit) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += legs[i].role == role && legs[i].debit == debit && legs[i].credit == credit ? legs[i].amount : 0;
+        }
+        return sum;
+    }
+
+    /** Sum of what is left of the legs with a role. */
     public long left(final int role) {
         long sum = 0;
         for (int i = 0; i < count; i++) {
             sum += legs[i].role == role ? legs[i].left : 0;
         }
         return sum;
+    }
+
+    /** Returns true if something is left of a leg of the sale. */
+    public boolean isSaleLeft() {
+        boolean isLeft = false;
+        for (int i = 0; i < count; i++) {
+            isLeft |= legs[i].role == Roles.SALE && legs[i].left > 0;
+        }
+        return isLeft;
+    }
+
+    /** Leg with an id; null = there is none. */
+    public Leg find(final long idLo, final long idHi) {
+        for (int i = 0; i < count; i++) {
+            if (legs[i].idLo == idLo && legs[i].idHi == idHi) {
+                return legs[i];
+            }
+        }
+        return null;
     }
 
     /** First leg with a role; null = there is none. */
@@ -90,16 +123,18 @@ public final class Legs {
         return null;
     }
 
-    /** Divides an amount among the legs of the sale itself, in proportion to what is left of them. It is at most that. */
+    /** Adds to what is due of each leg its part of an amount, by their weights. The amount is at most their sum. */
     public void divide(final long amount) {
         long rest = amount;
-        long whole = left(Roles.SALE);
+        long whole = 0;
         for (int i = 0; i < count; i++) {
-            if (legs[i].role == Roles.SALE) {
-                legs[i].due = FeeAmounts.proportion(legs[i].left, rest, whole);
-                rest -= legs[i].due;
-                whole -= legs[i].left;
-            }
+            whole += legs[i].weight;
+        }
+        for (int i = 0; i < count; i++) {
+            final long part = FeeAmounts.proportion(legs[i].weight, rest, whole);
+            legs[i].due += part;
+            rest -= part;
+            whole -= legs[i].weight;
         }
     }
 
@@ -111,6 +146,37 @@ public final class Legs {
                 leg.due = Math.max(0, FeeAmounts.proportion(leg.amount, refunded, gross) - (leg.amount - leg.left));
             }
         }
+    }
+
+    /**
+     * Lets each fee follow the part of the sale that it was paid for: a payee's fee its own part, and any other the whole. The dues of the
+     * sale are set.
+     *
+     * @param isAllRefunded whether only refunds with fees have taken from the sale
+     */
+    public void returnFeesOfParts(final FeeAmounts fees, final boolean isAllRefunded) {
+        for (int i = 0; i < count; i++) {
+            final Leg leg = legs[i];
+            if (leg.role != Roles.SALE && !leg.isKept) {
+                final boolean isOfPayee = leg.base == Roles.SALE && !fees.isOnTop(leg.role - Roles.SALE);
+                leg.due = feeOfPart(leg, isOfPayee, isAllRefunded);
+            }
+        }
+    }
+
+    private long feeOfPart(final Leg fee, final boolean isOfPayee, final boolean isAllRefunded) {
+        long gross = 0;
+        long before = 0;
+        long due = 0;
+        for (int i = 0; i < count; i++) {
+            if (legs[i].role == Roles.SALE && (!isOfPayee || legs[i].credit == fee.debit)) {
+                gross += legs[i].amount;
+                before += legs[i].amount - Math.max(0, legs[i].left);
+                due += legs[i].due;
+            }
+        }
+        final long part = FeeAmounts.proportion(fee.amount, before + due, gross) - FeeAmounts.proportion(fee.amount, before, gross);
+        return isAllRefunded && due > 0 && before + due == gross ? fee.left : Math.min(fee.left, part);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.PaymentFrames;
 import io.suanpan.engine.command.ResultCode;
@@ -124,7 +125,7 @@ public final class References {
                 number + ReferenceFrames.TEXT);
         } else if (postings > 0 || (isPayment && ResultCode.ofNumber(answer.resultCode()).isTransient())) {
             takeLegs(walk.start(answer.idLo(), answer.idHi(), answer.timestamp(), null), buffer,
-                answer.operation() == Operation.REFUND_ORDER.number() ? commands.offset(index + 1) : number);
+                Operations.isOnRefund(answer.operation()) ? commands.offset(index + 1) : number);
         }
     }
 

@@ -72,7 +72,7 @@ public final class RefundRules {
 
     /** Amount of a posting that can still be refunded. */
     public long refundable(final int at) {
-        return records.words[at + RecordTable.AMOUNT] - records.words[at + RecordTable.REFUNDED];
+        return Math.max(0, records.words[at + RecordTable.AMOUNT] - records.words[at + RecordTable.REFUNDED]);
     }
 
     /** Refunds an amount of a posting, at most the rest, if its accounts allow it. */

@@ -1,0 +1,245 @@
+package io.suanpan.engine.ledger.orders;
+
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.FeeAmounts;
+import io.suanpan.engine.ledger.rules.Leg;
+import io.suanpan.engine.ledger.rules.LegWalk;
+import io.suanpan.engine.ledger.rules.Legs;
+import io.suanpan.engine.ledger.rules.Ruling;
+import io.suanpan.engine.wire.OrderFrames;
+
+/**
+ * Rules of what the channel has already done: disputes, their outcomes, and failures. They fill the plan, and change nothing. The order of
+ * the guard clauses is the precedence of the results.
+ */
+final class FactRules {
+    private final Books books;
+    private final LegWalk walk;
+    private final Ruling ruling;
+    private final Call call;
+    private final Step step;
+    private final Order order;
+    private final Plan plan;
+    private final FeePlanner fees;
+    private final NamedParts parts;
+    /** Postings of one dispute or refund. */
+    private final Legs taken = new Legs();
+
+    FactRules(final Books books, final LegWalk walk, final Ruling ruling, final Call call, final Order order, final Plan plan,
+        final FeePlanner fees) {
+        this.books = books;
+        this.walk = walk;
+        this.ruling = ruling;
+        this.call = call;
+        this.step = call.step;
+        this.order = order;
+        this.plan = plan;
+        this.fees = fees;
+        this.parts = new NamedParts(books.accounts, step, order);
+    }
+
+    /** Dispute that an outcome names, or the attempt that a failure names; null = none was made. */
+    Step subject() {
+        return order.findMade(subjectKind(), step.number, step.isOutcome() ? 0 : call.namedAttempt, false);
+    }
+
+    /** Returns true if a failure names no attempt, although several were made. */
+    boolean isAmbiguous() {
+        final Step first = subject();
+        return call.namedAttempt == 0 && first != null && !first.equals(order.findMade(subjectKind(), step.number, 0, true));
+    }
+
+    ResultCode dispute() {
+        final ResultCode code = parts.judgePaid();
+        if (code != ResultCode.OK) {
+            return code;
+        }
+        final long left = parts.weighLeft(order.legs);
+        final long most = call.has(OrderFrames.DESPITE_REFUNDS) ? weighUndisputed() : left;
+        step.amount = step.asked == CommandFrame.ALL ? most : step.asked;
+        if (step.amount > most || most == 0) {
+            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most, 0);
+        }
+        if (order.count(OrderEvent.Kind.DISPUTE) == Order.MOST_DISPUTES || order.legs.isFull()) {
+            return ResultCode.STEPS_EXHAUSTED;
+        }
+        parts.weighLeft(order.legs);
+        order.legs.divide(Math.min(step.amount, left));
+        if (step.amount > left) {
+            weighUndisputed();
+            order.legs.divide(step.amount - left);
+        }
+        plan.giveBack(Move.Kind.REFUND, order.legs);
+        plan.force();
+        return step.fee == 0 ? ResultCode.OK : chargeFee();
+    }
+
+    /** An outcome says how the dispute stands, so it moves only the difference to the outcome before. */
+    ResultCode close() {
+        final Step dispute = subject();
+        if (dispute == null) {
+            return ResultCode.DISPUTE_NOT_FOUND;
+        }
+        step.amount = step.asked == 0 ? dispute.amount : step.asked;
+        if (step.amount > dispute.amount) {
+            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, dispute.amount, 0);
+        }
+        if (dispute.end != null && order.changes == Order.MOST_CHANGES) {
+            return ResultCode.STEPS_EXHAUSTED;
+        }
+        read(dispute);
+        divide(dispute.end == null ? 0 : dispute.end.won(), dispute.amount, -1);
+        divide(step.won(), dispute.amount, 1);
+        final boolean wasReturned = dispute.end != null && (dispute.end.flags & OrderFrames.RETURN_FEE) != 0;
+        for (int i = 0; i < taken.count(); i++) {
+            if (taken.get(i).role == Roles.SALE) {
+                restitute(taken.get(i), taken.get(i).due);
+            } else if (wasReturned != call.has(OrderFrames.RETURN_FEE)) {
+                moveFee(order.legs.find(taken.get(i).idLo, taken.get(i).idHi), wasReturned);
+            }
+        }
+        if (dispute.end != null && step.won() <= dispute.end.won()) {
+            plan.force();
+        }
+        return ResultCode.OK;
+    }
+
+    ResultCode failRefund() {
+        final Step refund = subject();
+        if (refund == null) {
+            return ResultCode.REFUND_NOT_FOUND;
+        }
+        step.attempt = refund.attempt;
+        step.amount = refund.amount;
+        read(refund);
+        if (taken.amount(Roles.SALE) != refund.amount) { // the ledger has forgotten some
+            return ResultCode.ORDER_NEEDS_IDS;
+        }
+        for (int i = 0; i < taken.count(); i++) {
+            final Leg posting = taken.get(i);
+            if (posting.role != Roles.COVER) {
+                restitute(posting, posting.amount);
+            } else if (posting.left > 0) {
+                plan.add(Move.Kind.REFUND, posting, posting.left);
+            }
+        }
+        plan.force();
+        return ResultCode.OK;
+    }
+
+    /** An attempt that has expired has nothing to free, and its failure is only noted. */
+    ResultCode failOrder() {
+        final Step authorization = subject();
+        final boolean isLast = authorization != null && authorization.equals(order.opening);
+        if (authorization == null || (isLast && !order.hasOpenHold && !order.isVoid())) {
+            return ResultCode.ORDER_NOT_AUTHORIZED;
+        }
+        step.attempt = authorization.attempt;
+        if (isLast) {
+            step.amount = order.holds.left(Roles.SALE);
+            plan.release(order.holds);
+        }
+        return ResultCode.OK;
+    }
+
+    private OrderEvent.Kind subjectKind() {
+        return switch (step.kind) {
+            case REFUND_FAILED -> OrderEvent.Kind.REFUND;
+            case AUTHORIZATION_FAILED -> OrderEvent.Kind.AUTHORIZATION;
+            default -> OrderEvent.Kind.DISPUTE;
+        };
+    }
+
+    /** Gives each part the weight of what no dispute has taken, and is not due. Returns the sum. */
+    private long weighUndisputed() {
+        for (int i = 0; i < order.legs.count(); i++) {
+            order.legs.get(i).weight = order.legs.get(i).amount - order.legs.get(i).due;
+        }
+        for (int i = 0; i < order.stepCount; i++) {
+            if (order.steps[i].kind == OrderEvent.Kind.DISPUTE && order.steps[i].isDone()) {
+                subtract(order.steps[i]);
+            }
+        }
+        long sum = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            leg.weight = parts.has(leg) ? Math.max(0, leg.weight) : 0;
+            sum += leg.weight;
+        }
+        return sum;
+    }
+
+    private void subtract(final Step dispute) {
+        read(dispute);
+        divide(dispute.end == null ? 0 : dispute.end.won(), dispute.amount, 1);
+        for (int i = 0; i < taken.count(); i++) {
+            final Leg sale = taken.get(i).role == Roles.SALE ? originalOf(taken.get(i)) : null;
+            if (sale != null) {
+                sale.weight -= taken.get(i).amount - taken.get(i).due;
+            }
+        }
+    }
+
+    private ResultCode chargeFee() {
+        final long account = step.feeAccount != 0 ? step.feeAccount : fees.firstReceiver();
+        final int payee = parts.firstPosting().credit;
+        final int receiver = account == 0 ? AccountTable.NONE : books.accounts.find(account);
+        if (receiver == AccountTable.NONE) {
+            return ResultCode.ACCOUNT_NOT_FOUND;
+        }
+        if (receiver == payee) {
+            return ResultCode.ACCOUNTS_MUST_BE_DIFFERENT;
+        }
+        plan.add(Move.Kind.TRANSFER, payee, receiver, step.fee, Roles.DISPUTE_FEE, fees.firstCode());
+        return books.ledger(receiver) == order.ledger ? ResultCode.OK : ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
+    }
+
+    /** A cancellation or a refund by id can have given the fee back. */
+    private void moveFee(final Leg fee, final boolean isCharged) {
+        final long amount = fee == null ? 0 : isCharged ? fee.amount - fee.left : fee.left;
+        if (amount > 0) {
+            plan.add(isCharged ? Move.Kind.RESTITUTION : Move.Kind.REFUND, fee, amount);
+        }
+    }
+
+    private void read(final Step event) {
+        taken.clear();
+        for (boolean isLeg = walk.start(event.idLo, event.idHi, call.now, null); isLeg; isLeg = walk.next()) {
+            taken.add(books.records, walk.record(), books.records.role(walk.at()));
+        }
+    }
+
+    /** Divides a won amount among the postings of a dispute, and adds the parts with a sign to what is due. */
+    private void divide(final long won, final long disputed, final int sign) {
+        long rest = won;
+        long whole = disputed;
+        for (int i = 0; i < taken.count(); i++) {
+            final Leg posting = taken.get(i);
+            if (posting.role == Roles.SALE) {
+                final long part = FeeAmounts.proportion(posting.amount, rest, whole);
+                posting.due += sign * part;
+                rest -= part;
+                whole -= posting.amount;
+            }
+        }
+    }
+
+    /** Gives the receiver of a posting again what another has taken. A negative amount takes it once more. */
+    private void restitute(final Leg taking, final long amount) {
+        final Leg original = originalOf(taking);
+        if (original != null && amount > 0) {
+            plan.restitute(original, amount, taking);
+        } else if (original != null && amount < 0) {
+            plan.add(Move.Kind.REFUND, original, -amount);
+        }
+    }
+
+    private Leg originalOf(final Leg taking) {
+        return order.legs.find(taking.referenceLo, taking.referenceHi);
+    }
+}

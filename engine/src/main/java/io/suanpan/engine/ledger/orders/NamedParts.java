@@ -1,0 +1,70 @@
+package io.suanpan.engine.ledger.orders;
+
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.Leg;
+import io.suanpan.engine.ledger.rules.Legs;
+
+/** Parts of a sale that a step concerns: those of the payer and the payee that it names, or else all. */
+final class NamedParts {
+    private final AccountTable accounts;
+    private final Step step;
+    private final Order order;
+
+    NamedParts(final AccountTable accounts, final Step step, final Order order) {
+        this.accounts = accounts;
+        this.step = step;
+        this.order = order;
+    }
+
+    /** Returns true if the order has the named parties. */
+    boolean exist() {
+        return (step.payer == 0 || order.payers.indexOf(step.payer) >= 0) && (step.payee == 0 || order.payees.indexOf(step.payee) >= 0);
+    }
+
+    /** Judges whether a step can take money back from them. */
+    ResultCode judgePaid() {
+        if (order.legs.count() == 0) {
+            return ResultCode.ORDER_NOT_PAID;
+        }
+        return exist() ? ResultCode.OK : ResultCode.PARTY_NOT_FOUND;
+    }
+
+    boolean has(final Leg leg) {
+        return leg.role == Roles.SALE && (step.payer == 0 || accounts.rows[leg.debit] == step.payer)
+            && (step.payee == 0 || accounts.rows[leg.credit] == step.payee);
+    }
+
+    /** Gives each part the weight of what is left of it, and all other legs none. Nothing is due yet. Returns the sum. */
+    long weighLeft(final Legs legs) {
+        long sum = 0;
+        for (int i = 0; i < legs.count(); i++) {
+            final Leg leg = legs.get(i);
+            leg.due = 0;
+            leg.weight = has(leg) ? Math.max(0, leg.left) : 0;
+            sum += leg.weight;
+        }
+        return sum;
+    }
+
+    /** First posting; null = there is none. */
+    Leg firstPosting() {
+        for (int i = 0; i < order.legs.count(); i++) {
+            if (has(order.legs.get(i))) {
+                return order.legs.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** First hold that is open; null = there is none. */
+    Leg firstOpenHold() {
+        for (int i = 0; i < order.holds.count(); i++) {
+            if (order.holds.get(i).slot >= 0 && has(order.holds.get(i))) {
+                return order.holds.get(i);
+            }
+        }
+        return null;
+    }
+}

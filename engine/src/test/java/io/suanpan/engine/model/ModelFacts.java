@@ -1,0 +1,78 @@
+package io.suanpan.engine.model;
+
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.wire.OrderFrames;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Postings that a fact of the channel needs. Changes nothing. */
+final class ModelFacts {
+    private final ModelOrder order;
+
+    ModelFacts(final ModelOrder order) {
+        this.order = order;
+    }
+
+    /** Most that a dispute can take. */
+    long disputable(final Command call) {
+        final boolean isDespite = (call.flags() & OrderFrames.DESPITE_REFUNDS) != 0;
+        return named(call).stream().mapToLong(sale -> isDespite ? undisputed(sale) : sale.target().refundable()).sum();
+    }
+
+    /** Takes what is left first, and then what was refunded. */
+    List<ModelMove> dispute(final Command call, final long amount) {
+        final List<ModelMove> sales = named(call);
+        final List<Long> left = sales.stream().map(sale -> sale.target().refundable()).toList();
+        final long ofLeft = Math.min(amount, left.stream().mapToLong(Long::longValue).sum());
+        final List<Long> first = ModelMove.divide(ofLeft, left);
+        final List<Long> second = ModelMove.divide(amount - ofLeft,
+            IntStream.range(0, sales.size()).mapToObj(i -> Math.max(0, undisputed(sales.get(i)) - first.get(i))).toList());
+        return IntStream.range(0, sales.size()).mapToObj(i -> sales.get(i).back(Operation.REFUND, first.get(i) + second.get(i)))
+            .filter(move -> move.amount() > 0).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    List<ModelMove> close(final ModelNote dispute, final long won, final boolean returnsFee) {
+        final List<ModelMove> moves = new ArrayList<>();
+        final Iterator<Long> before = wonParts(dispute, order.won(dispute)).iterator();
+        final Iterator<Long> after = wonParts(dispute, won).iterator();
+        final boolean wasReturned = order.end(dispute) != null && order.end(dispute).has(OrderFrames.RETURN_FEE);
+        for (final ModelMove posting : order.postingsOf(dispute)) {
+            if (posting.isSale()) {
+                final long more = after.next() - before.next();
+                moves.add(more > 0 ? posting.back(Operation.REFUND, more) : order.originalOf(posting).back(Operation.REFUND, -more));
+            } else if (returnsFee != wasReturned) {
+                moves.add(returnsFee ? posting.back(Operation.REFUND, posting.left()) : posting.again(Operation.REFUND, posting.given()));
+            }
+        }
+        return moves.stream().filter(move -> move.amount() > 0).toList();
+    }
+
+    List<ModelMove> failRefund(final ModelNote refund) {
+        return order.postingsOf(refund).stream().map(posting -> posting.back(Operation.REFUND, posting.left()))
+            .filter(move -> move.amount() > 0).toList();
+    }
+
+    private List<ModelMove> named(final Command call) {
+        return order.postings().stream().filter(leg -> leg.isNamedBy(call)).toList();
+    }
+
+    private long undisputed(final ModelMove sale) {
+        long rest = sale.amount();
+        for (final ModelNote dispute : order.disputes().toList()) {
+            final Iterator<Long> won = wonParts(dispute, order.won(dispute)).iterator();
+            for (final ModelMove part : order.postingsOf(dispute).stream().filter(ModelMove::isSale).toList()) {
+                final long taken = part.amount() - won.next();
+                rest -= part.target().content().reference().equals(sale.target().id()) ? taken : 0;
+            }
+        }
+        return Math.max(0, rest);
+    }
+
+    private List<Long> wonParts(final ModelNote dispute, final long won) {
+        return ModelMove.divide(won, order.postingsOf(dispute).stream().filter(ModelMove::isSale).map(ModelMove::amount).toList());
+    }
+}
