@@ -226,9 +226,9 @@ async function stayWithinBounds(page) {
   await search(String(MERCHANT));
   await see('Nothing found');
   await search('TOPUP-1');
-  await see(/50.00 CNYPaid.*No settlement is known/);
+  await see(/50.00 CNYPaid.*Not visible with this key/);
   await search(ATTACK);
-  await see('Nothing found');
+  await see(`Its bounds may hide it: accounts=${WALLET}`);
   await click('Sign out');
   await signIn(reader);
   await click('Overview', 'link');

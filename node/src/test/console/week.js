@@ -1,7 +1,7 @@
 // Support and finance on the Monday after the acquirer's week, in both languages.
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
-const { click, fact, panel, photograph, run, search, see } = require('./browser');
+const { click, confirm, fact, panel, photograph, run, search, see } = require('./browser');
 const { CHANNEL, MERCHANT, home, send, suanpan, week } = require('./nodes');
 
 const BOTH = ['desktop-light', 'phone-dark'];
@@ -20,7 +20,7 @@ async function runTheWeek(page) {
 
 async function askWhatWasPaidAndRefunded() {
   await search('CAKE-R');
-  await see(/99.00 CNYPartly refunded.*Fees1.49Net97.51Refunded33.33.*Cards.*Bakery/);
+  await see(/99.00 CNYPartly refunded.*Fees1.49Refunded33.33The merchant keeps64.68.*Cards.*Bakery/);
   await search('CAKE');
   await see(/Payment 99.00 CNY.*Refund 33.33 CNY.*CAKE-R/, panel('Timeline'));
   await see('2025-05-02Paid out20250429-20010002', payday());
@@ -51,6 +51,34 @@ async function findAMerchant(page) {
   await see('20250501-200100062025-05-02Paid out189.78', panel('Payouts'));
   await see('FLIGHTshop-6610.00 CNYDisputed', panel('Disputes'));
   await photograph('merchant', BOTH);
+}
+
+async function followAPayout(page) {
+  await search('CAKE');
+  await click('20250429-20010002', 'link');
+  await see(/Paid out.*Bakery.*2025-05-02/);
+  await see(/CAKE.*0428-20010002-0/, panel('Orders')); // the payout of the day before had come back
+  await photograph('payout', BOTH);
+  const [, id] = fs.readFileSync(`${home}/week/payouts/payouts-2025-04-28.xml`, 'utf8').match(/<Ustrd>(\w+) /);
+  await search(id);
+  await see(/20250428-2001000\d/, fact('Payout'));
+  await page.goto(`${node.url}/console#orders?account=20010002`);
+  await page.getByLabel('From date').fill('2025-04-29');
+  await page.getByLabel('To date').fill('2025-04-29');
+  await click('Show');
+  await page.locator('tbody:not(:has-text("2025-04-30")):not(:has-text("2025-04-28"))', { hasText: 'CAKE' }).waitFor();
+}
+
+async function refundAndCancel(page) {
+  await send(node, { op: 'pay_order', number: 'SLIP', scope: 's', payer: CHANNEL, payee: MERCHANT, amount: 500 });
+  await search('SLIP');
+  await click('Refund this order');
+  await page.getByRole('textbox', { name: 'Amount' }).fill('1.5');
+  await confirm('will give back 1.50 CNY');
+  await see('3.50', fact('The merchant keeps'));
+  await click('Cancel this order');
+  await confirm('will give back 3.50 CNY');
+  await see('Never: the order is cancelled.', payday());
 }
 
 async function closeTheDay() {
@@ -100,5 +128,5 @@ async function readInChinese(page) {
   }
 }
 
-run(runTheWeek, askWhatWasPaidAndRefunded, askForPaydays, findAMerchant, closeTheDay, listByState, followChangedTerms,
-  readInChinese);
+run(runTheWeek, askWhatWasPaidAndRefunded, askForPaydays, findAMerchant, followAPayout, closeTheDay, listByState,
+  refundAndCancel, followChangedTerms, readInChinese);

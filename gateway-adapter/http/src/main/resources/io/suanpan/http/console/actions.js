@@ -12,6 +12,9 @@ const dialog = document.querySelector('dialog');
 const action = (node, title, plan) =>
   node.mayOperate && button(title, () => ask(node.key, title, plan()), { disabled: !node.isLive });
 
+/** Button for keys that may change orders. */
+const onOrder = (node, title, plan) => action({ ...node, mayOperate: node.mayTransact }, title, plan);
+
 /** Opens the dialog. The effect describes the values of the fields, and run sends them. */
 function ask(key, title, { fields, effect, run, isOfKey = true }) {
   const [preview, outcome] = [h('p.effect', { id: 'effect' }), h('p', { role: 'status' })];
@@ -121,6 +124,22 @@ export const release = (node, hold) => action(node, t('Release'), () => {
       { op: 'release', id, hold_id: hold.id, amount: hold.remaining, reference: `console:${node.key.name}` }),
   };
 });
+
+export const refund = (node, { number, scope, ledger }, left) => onOrder(node, t('Refund this order'), () => {
+  const step = `console-${BigInt(newId(node)).toString(36)}`; // the same for each attempt
+  return {
+    fields: amountField(t('Amount'), left, ledger),
+    effect: values => t('Order {0} will give back {1}, with its share of the fees. This tells no channel.', number,
+      money(minorUnits(values.amount, ledger), ledger)),
+    run: values => command({ op: 'refund_order', scope, order_number: number, number: step, amount: minorUnits(values.amount, ledger) }),
+  };
+});
+
+export const cancelOrder = (node, { number, scope, ledger, reserved }, left) => onOrder(node, t('Cancel this order'), () => ({
+  effect: () => t('Order {0} will give back {1}, and free {2}. You cannot undo this. It tells no channel.', number,
+    money(left, ledger), money(reserved, ledger)),
+  run: () => command({ op: 'cancel_order', scope, number }),
+}));
 
 const addDays = (date, days) => new Date(Date.parse(date) + days * 86400e3).toISOString().slice(0, 10);
 

@@ -5,7 +5,8 @@ import { h } from './dom.js';
 import { bookDate } from './node.js';
 import { orderList } from './orders.js';
 import {
-  accountLink, accountName, badge, empty, facts, heading, href, note, pager, panel, refreshButton, table, tiles, when,
+  accountLink, accountName, badge, empty, facts, filter, heading, href, none, note, pager, panel, payoutLink, refreshButton,
+  route, table, tiles, when,
 } from './parts.js';
 import { dateOf, dayOf, loadPayout, loadTerms, payday } from './settlement.js';
 import { readInBounds } from './story.js';
@@ -21,7 +22,7 @@ const STATES = {
   unclear: ['bad', t('Needs a person')], mismatched: ['bad', t('Needs a person')],
   carried: ['unknown', t('Carried forward: too little to pay')], expected: ['warn', t('Expected')],
   late: ['bad', t('Overdue: not settled yet')], held_back: ['bad', t('Held back')], paused: ['warn', t('Paused')],
-  unknown: ['unknown', t('No settlement is known')],
+  unknown: ['unknown', t('No settlement is known')], hidden: ['unknown', t('Not visible with this key')],
 };
 /** By the positions in the class Arrears. */
 const ARREARS = [t('Its row in the list of merchants is not valid.'), t('An account of its row does not fit.'),
@@ -40,6 +41,9 @@ export const paydayOf = ({ state, payday: day }) => day && state !== 'carried' ?
 export const reserveOf = terms => t('{0}% of payments, for {1} days', terms.reservePercent, terms.reserveDays);
 /** @type {(account: Row) => bigint} */
 const own = account => BigInt(account.credits_posted) - BigInt(account.debits_posted);
+
+/** @type {(node: any, isKnown: boolean) => string} */
+const orHidden = (node, isKnown) => node.key.bounds && !isKnown ? t('not visible') : NONE;
 
 /** @type {(terms: Row) => string} */
 export function cycleOf({ cycle, number }) {
@@ -70,16 +74,17 @@ export function merchant(node, { id, before }) {
       h('a', { href: href({ page: 'orders', account: id }) }, t('Orders')),
       h('a', { href: href({ page: 'account', id }) }, t('Statement and limits')), refreshButton()),
     when(source, found => !found ? empty(t('There is no such account.')) : [
-      figures(found), conditions(found), payouts(found), panel(t('Disputes'), null, orderList(node, id, 'disputes'))]),
+      figures(node, found), conditions(found), payouts(node, found),
+      panel(t('Disputes'), null, orderList(node, id, 'disputes'))]),
   ];
 }
 
-/** @type {(found: Row) => any} */
-const figures = ({ account, reserve, payday: day }) => tiles([
+/** @type {(node: any, found: Row) => any} */
+const figures = (node, { account, terms, reserve, payday: day }) => tiles([
   [`${t('Balance')} · ${currency(account.ledger)}`, amount(own(account), account.ledger), own(account) < 0 && 'warn'],
   [t('Of it on hold or on its way'), amount(account.debits_pending, account.ledger)],
-  [t('Reserve'), reserve ? amount(own(reserve), reserve.ledger) : NONE],
-  [t('Payday for today’s orders'), paydayOf({ payday: day })]]);
+  [t('Reserve'), reserve ? amount(own(reserve), reserve.ledger) : orHidden(node, terms && !terms.reserve)],
+  [t('Payday for today’s orders'), day ? dateOf(day) : orHidden(node, terms)]]);
 
 /** @type {(found: Row) => any} */
 const conditions = ({ account, terms, reserve }) => panel(t('Terms'), null,
@@ -90,10 +95,11 @@ const conditions = ({ account, terms, reserve }) => panel(t('Terms'), null,
     terms.reservePercent > 0 && [t('Kept in the reserve'), reserveOf(terms)],
     reserve && [t('Reserve account'), accountLink(reserve.id)]]));
 
-/** @type {(found: Row) => any} */
-const payouts = ({ payouts: rows, days, reserve }) => panel(t('Payouts'), null,
-  !rows.length ? empty(t('No payouts.')) : table(t('Payouts'), rows, [
-    [t('Payout'), payout => payout.number],
+/** @type {(node: any, found: Row) => any} */
+const payouts = (node, { payouts: rows, days, reserve }) => panel(t('Payouts'),
+  filter(t('Before'), { type: 'date', name: 'before', value: /** @type {Row} */ (route()).before }),
+  !rows.length ? none(node, t('No payouts.')) : table(t('Payouts'), rows, [
+    [t('Payout'), payoutLink],
     [t('Payday'), paydayOf],
     [t('State'), payoutState],
     reserve && [t('Kept in the reserve'), payout => amount(payout.kept ?? 0, payout.ledger), 'number'],

@@ -86,6 +86,7 @@ export function useNode() {
     ...pulse.data, key: key.data, error: pulse.error, stop, isLive,
     members: pulse.data?.own && useMembers(pulse.data, isLive),
     mayAudit: ['audit', 'operate'].includes(key.data?.role),
+    mayTransact: ['transact', 'operate'].includes(key.data?.role) && pulse.data?.role !== 'standby',
     mayOperate: key.data?.role === 'operate' && pulse.data?.role !== 'standby',
   };
 }

@@ -1,32 +1,36 @@
 // Page of an order: state, amounts, parties, the payout to each payee, and the timeline.
+import { cancelOrder, refund } from './actions.js';
 import { useOnce } from './api.js';
 import { h } from './dom.js';
 import { cycleOf, paydayOf, payoutState, reserveOf } from './merchant.js';
 import { bookDate } from './node.js';
 import { loadOrder, orderState } from './orders.js';
 import {
-  accountLink, badge, empty, facts, filter, heading, href, marked, note, panel, refreshButton, table, tiles, when,
+  accountLink, badge, facts, filter, heading, href, marked, none, note, panel, payoutLink, refreshButton, table, tiles, when,
 } from './parts.js';
 import { dayOf, loadWay } from './settlement.js';
 import { term } from './terms.js';
 import { NONE, amount, money, t, time } from './text.js';
 
+const SETBACKS = ['dispute', 'dispute_lost', 'expiry', 'authorization_failed', 'refund_failed'];
+
 /** @typedef {Record<string, any>} Row */
-/** @typedef {Row & {payers: Row[], payees: Row[], timeline: Row[]}} Order */
+/** @typedef {Row & {number: string, scope: string, ledger: number, reserved: number,
+ *   payers: Row[], payees: Row[], timeline: Row[]}} Order */
 
 /** @type {(node: any, route: Row) => any[]} */
 export const order = (node, { number = '', scope }) => [
   heading(h('bdi', number || t('Order')), refreshButton()),
   when(useOnce(`order ${scope}\n${number}`, () => loadOrder({ reference: number, scope })), found => found
     ? orderView(node, found) : panel(t('Nothing found'), filter(t('Scope'), { name: 'scope', value: scope }),
-      empty(t('This scope has no such order.')))),
+      none(node, t('This scope has no such order.')))),
 ];
 
 /** @type {(node: any, found: Order) => any[]} */
 export const orderView = (node, found) => [
   h('h2.sum', found.amount > 0 && money(found.amount, found.ledger), orderState(found)),
   found.reason && h('p.effect.bad', h('b', term(found.reason)), ' ', h('code', found.reason)),
-  (found.captured > 0 || found.reserved > 0) && figures(found), details(found), found.captured > 0 && payout(node, found),
+  (found.captured > 0 || found.reserved > 0) && figures(found), details(node, found), found.captured > 0 && payout(node, found),
   panel(t('Timeline'), found.id && h('a', { href: href({ page: 'search', q: found.id, postings: 1 }) }, t('Postings')),
     found.events_omitted && note(marked('warn', t('Older events that are not shown: {0}', found.events_omitted))),
     h('ol.steps', found.timeline.map(one => event(one, found.ledger)))),
@@ -34,19 +38,25 @@ export const orderView = (node, found) => [
 
 /** @type {(found: Order) => any} */
 function figures(found) {
-  const usual = { captured: t('Paid'), fee: t('Fees'), net: t('Net'), refunded: t('Refunded') };
+  const usual = { captured: t('Paid'), fee: t('Fees'), refunded: t('Refunded'), kept: t('The merchant keeps') };
   const rare = { fee_refunded: t('Fees given back'), reserved: t('Authorized'), disputed: t('Disputed'),
     charged_back: t('Charged back') };
   return tiles([...Object.entries(usual), ...Object.entries(rare).filter(([name]) => found[name] > 0)]
     .map(([name, title]) => [title, amount(found[name], found.ledger)]));
 }
 
-/** @type {(found: Order) => any} */
-function details({ number, scope, payers, payees, ledger, rule, rule_version: version, metadata }) {
+/** @type {(found: Order) => bigint} */
+const leftOf = found => BigInt(found.captured) - BigInt(found.refunded) - BigInt(found.disputed) - BigInt(found.charged_back);
+
+/** @type {(node: any, found: Order) => any} */
+function details(node, found) {
+  const { number, scope, payers, payees, ledger, rule, rule_version: version, metadata } = found;
+  const actions = [leftOf(found) > 0 && refund(node, found, leftOf(found)),
+    ['authorized', 'paid', 'partly_refunded'].includes(found.state) && cancelOrder(node, found, leftOf(found))];
   /** @type {(title: string, parties: Row[], page: string) => any[]} */
   const side = (title, parties, page) => parties.map(party =>
     [title, [accountLink(party.account, page), parties.length > 1 && ` · ${money(party.amount, ledger)}`]]);
-  return panel(t('Details'), null, facts([
+  return panel(t('Details'), actions, facts([
     [t('Order'), h('bdi', number)], scope && [t('Scope'), h('bdi', scope)],
     ...side(t('Payer'), payers, 'account'), ...side(t('Payee'), payees, 'merchant'),
     rule && [t('Fee rule'), [h('bdi', rule), h('small', ' ', t('version {0}', version))]],
@@ -65,32 +75,39 @@ async function loadWays({ payees, timeline }, today) {
   return [...new Map(ways.flat().map(row => [`${row.account} ${row.day} ${row.payday}`, row])).values()];
 }
 
-/** @type {(node: any, found: Order) => any} */
+/**
+ * A cancelled order has no payday, unless a payout had it before.
+ * @type {(node: any, found: Order) => any}
+ */
 const payout = (node, found) => panel(t('When does the merchant get it?'), null,
-  BigInt(found.captured) === BigInt(found.refunded) + BigInt(found.disputed) + BigInt(found.charged_back)
-    && h('p', marked('warn', t('All of it has gone back to the payer, and is deducted from the payouts.'))),
-  when(useOnce(`way ${found.id} ${found.captured}`, () => loadWays(found, dayOf(bookDate(node) ?? ''))), ways));
+  leftOf(found) <= 0 && h('p', marked('warn', t('All of it has gone back to the payer, and is deducted from the payouts.'))),
+  when(useOnce(`way ${found.id} ${found.captured}`, () => loadWays(found, dayOf(bookDate(node) ?? ''))),
+    (/** @type {Row[]} */ rows) => ways(rows.filter(row => found.state !== 'cancelled' || row.ns < BigInt(found.timeline.at(-1)?.timestamp ?? 0))
+      .map(row => row.state === 'unknown' && node.key.bounds ? { ...row, state: 'hidden' } : row))));
 
 /** @type {(rows: Row[]) => any[]} */
-const ways = rows => [
+const ways = rows => !rows.length ? [note(t('Never: the order is cancelled.'))] : [
   table(t('Payouts'), rows, [
     [t('Merchant'), row => [accountLink(row.account, 'merchant'), row.terms && h('small', ' ', cycleOf(row.terms))]],
     [t('Payday'), row => h('b', paydayOf(row))],
     [t('State'), payoutState],
-    [t('Payout'), row => row.number ?? NONE],
+    [t('Payout'), row => row.number ? payoutLink(row) : NONE],
     [t('Whole payout'), row => row.amount ? money(row.amount, row.ledger) : NONE, 'number']]),
-  rows.some(row => row.state !== 'unknown')
+  rows.some(row => !['unknown', 'hidden'].includes(row.state))
     && note(t('A payout has all that is due. Refunds and disputes count in the payout of their own book date.')),
   [...new Map(rows.map(row => [row.account, row.terms]))].map(([account, terms]) => terms?.reservePercent > 0
     && note(t('The reserve of {0} keeps {1}.', account, reserveOf(terms))))];
 
 /** @type {(one: Row, ledger: number) => any} */
-function event({ kind, result, number, attempt, amount: minor, fee, timestamp, book_date: date }, ledger) {
-  const level = result !== 'ok' ? 'bad' : ['dispute', 'dispute_lost', 'expiry'].includes(kind) ? 'warn' : 'ok';
+function event({ kind, result, number, attempt, amount: minor, fee, timestamp, book_date: date, ...more }, ledger) {
+  const level = result !== 'ok' ? 'bad' : SETBACKS.includes(kind) ? 'warn' : 'ok';
   return h(`li.${level}`,
     h('div.head', h('h3', term(kind), ' ', minor > 0 && money(minor, ledger), result !== 'ok' && badge(level, t('Declined'))),
       h('small', time(timestamp))),
     result !== 'ok' && h('p.effect', h('b', term(result)), ' ', h('code', result)),
     note([number && h('bdi', number), attempt > 1 && t('Attempt {0}', attempt), fee && `${t('Fees')} ${money(fee, ledger)}`,
+      more.payer && [t('Payer'), ' ', accountLink(more.payer)], more.payee && [t('Payee'), ' ', accountLink(more.payee)],
+      more.round > 1 && t('Round {0}', more.round), more.fee_returned && t('Fees given back'),
+      ...Object.entries(more.metadata ?? {}).map(pair => h('bdi', pair.join(': '))),
       date && `${t('Book date')} ${date}`].filter(Boolean).map((part, i) => [i > 0 && ' · ', part])));
 }

@@ -3,7 +3,7 @@ import { isAccountId } from './account.js';
 import { read, request, useOnce } from './api.js';
 import { h } from './dom.js';
 import {
-  accountLink, accountName, badge, empty, field, go, heading, href, marked, note, onValues, pager, panel, refreshButton,
+  accountLink, accountName, badge, empty, field, go, heading, href, marked, none, note, onValues, pager, panel, refreshButton,
   route, table, when,
 } from './parts.js';
 import { parentOf, readInBounds } from './story.js';
@@ -12,7 +12,9 @@ import { NONE, amount, money, t, time } from './text.js';
 /** A page ends after this many orders, or after the lookups or rows below. */
 const ORDERS_A_PAGE = 25;
 const MOST_LOOKUPS = 100;
+const MOST_EMPTY_PAGES = 10;
 const STATEMENT_ROWS = 1000;
+const OPENINGS = ['payment', 'authorization'];
 const DERIVED_ID = /^.{13}-8/;
 
 /** @typedef {Record<string, any>} Row */
@@ -38,8 +40,10 @@ const STATES = {
 /** @type {(order: Row) => any} */
 export const orderState = ({ state }) => badge(STATES[state][0], STATES[state][1]);
 /** @type {(record: Row) => boolean} */
-const isAttempt = ({ step, kind, id }) => step ? ['payment', 'authorization'].includes(step)
+const isAttempt = ({ step, kind, id }) => step ? OPENINGS.includes(step)
   : ['transfer', 'hold', 'capture'].includes(kind) && DERIVED_ID.test(id);
+/** @type {(order: Row) => string} */
+const dateOf = ({ timeline }) => (timeline.findLast((/** @type {Row} */ one) => OPENINGS.includes(one.kind)) ?? timeline[0])?.book_date;
 /** @type {(attempt: Row) => string} */
 const keyOf = ({ reference, scope }) => `${scope ?? ''}\n${reference}`;
 
@@ -66,7 +70,7 @@ const attemptOf = async (record, hops = 3) => hops && record && parentOf(record)
  * Orders of records, each once. `rest` is the first record that was not looked at.
  * @type {(records: Row[], state?: string) => Promise<{orders: Row[], rest?: Row}>}
  */
-async function loadOrders(records, state) {
+export async function loadOrders(records, state) {
   const [seen, orders] = [new Set(), /** @type {Row[]} */ ([])];
   for (const record of records) {
     const attempt = await attemptOf(record);
@@ -91,13 +95,42 @@ export const findOrders = (node, text, records) =>
 const scopesOf = node =>
   node.key.bounds?.match(/scopes=(\S+)/)?.[1].split(',').map(scope => decodeURIComponent(scope.replaceAll('+', ' ')));
 
-/** @type {(account: string, state: string, to?: string) => Promise<Row & {attempts: Row[]}>} */
-async function readStatement(account, state, to) {
-  const page = await read(`/v1/accounts/${account}/transfers`, { reversed: true, limit: STATEMENT_ROWS, to });
+/**
+ * Page of the node's own list. One of its pages can be empty, so this reads on for a while.
+ * @type {(account: string, state: string, place: Row) => Promise<Row>}
+ */
+async function readList(account, state, { from_date: from, to_date: to, next }) {
+  let page = { orders: [], next };
+  for (let i = 0; i < MOST_EMPTY_PAGES && !page.orders.length && (i === 0 || page.next); i++) {
+    page = await read('/v1/orders',
+      { account_id: account, state, from_date: from, to_date: to, limit: ORDERS_A_PAGE, next: page.next }) ?? { orders: [] };
+  }
+  return { found: page.orders, next: page.next };
+}
+
+/**
+ * Orders that have had a dispute. A key without statements gets those whose dispute is open or lost.
+ * @type {(node: any, account: string, place: Row) => Promise<Row>}
+ */
+async function readDisputes(node, account, { next }) {
+  if (/(^| )(scopes|codes)=/.test(node.key.bounds)) {
+    const lists = await Promise.all(['disputed', 'charged_back'].map(state => readList(account, state, {})));
+    return { found: lists.flatMap(list => list.found), isCut: lists.some(list => list.next) };
+  }
+  const page = await read(`/v1/accounts/${account}/transfers`, { reversed: true, limit: STATEMENT_ROWS, to: next });
   /** @type {Row[]} */
   const rows = page?.transfers ?? [];
-  return { attempts: rows.filter(state === 'disputes' ? row => row.step === 'dispute' : isAttempt),
-    next: page?.next && BigInt(rows.at(-1)?.timestamp) - 1n, truncated_at: page?.truncated_at };
+  const { orders: found, rest } = await loadOrders(rows.filter(row => row.step === 'dispute'));
+  return { found, untilNs: rest?.timestamp ?? (page?.next && BigInt(rows.at(-1)?.timestamp) - 1n), isCut: page?.truncated_at };
+}
+
+/** @type {(account: string, state: string, place: Row) => Promise<Row>} */
+async function readAttempts(account, state, { from_date: from, to_date: to, next }) {
+  const [, , kind, fits = Boolean] = STATES[state] ?? [];
+  const page = await read('/v1/attempts', { account_id: account, kind, to: next });
+  const { orders: found, rest } = await loadOrders(page.attempts.filter(fits), state);
+  return { found: found.filter(one => (!from || dateOf(one) >= from) && (!to || dateOf(one) <= to)), isOfMemory: true,
+    untilNs: rest?.timestamp ?? page.next, lacksNumbers: page.attempts.some((/** @type {Row} */ one) => !one.reference) };
 }
 
 /**
@@ -105,28 +138,19 @@ async function readStatement(account, state, to) {
  * @type {(node: any, account: string, state: string) => any}
  */
 export function orderList(node, account, state) {
-  const { to } = /** @type {Row} */ (route());
-  const hasStatement = account && state !== 'declined' && !/(^| )(scopes|codes)=/.test(node.key.bounds);
-  if (!hasStatement && !node.mayAudit) {
+  const place = /** @type {Row} */ (route());
+  const isListed = account && state !== 'declined';
+  if (!isListed && !node.mayAudit) {
     return empty(t('Without the role audit, a key lists only the orders in the statement of an account.'));
   }
-  const load = async () => {
-    const wanted = state === 'disputes' && !hasStatement ? 'disputed' : state;
-    const [, , kind, fits = Boolean] = STATES[wanted] ?? [];
-    const page = await (hasStatement ? readStatement(account, state, to)
-      : read('/v1/attempts', { account_id: account, kind, to }));
-    const { orders: found, rest } = await loadOrders(page.attempts.filter(fits), kind && wanted);
-    return { ...page, found, next: rest?.timestamp ?? page.next };
-  };
-  return when(useOnce(`orders ${account} ${state} ${to}`, load), page => [
-    page.found.length ? orderTable(page.found) : empty(t('None was found.')),
-    page.next && note(t('Searched back to {0}.', time(page.next).slice(0, 19))),
-    !hasStatement && note(t('This list has only what is in the memory of the node. That of an account goes further back.')),
-    page.attempts.some((/** @type {Row} */ one) => !one.reference) && !page.found.length
-      && note(marked('warn', t('Lists need the order numbers in the history of the node.'))),
-    page.truncated_at
-      && note(marked('warn', t('Rows before {0} may be missing; suanpan statement has them.', time(page.truncated_at)))),
-    pager('to', page.next)]);
+  const load = () => state === 'disputes' ? readDisputes(node, account, place) : (isListed ? readList : readAttempts)(account, state, place);
+  return when(useOnce(`orders ${account} ${state} ${place.from_date} ${place.to_date} ${place.next}`, load), page => [
+    page.found.length ? orderTable(page.found) : none(node, t('None was found.')),
+    page.untilNs && note(t('Searched back to {0}.', time(page.untilNs).slice(0, 19))),
+    page.isOfMemory && note(t('This list has only what is in the memory of the node. That of an account goes further back.')),
+    page.lacksNumbers && !page.found.length && note(marked('warn', t('Lists need the order numbers in the history of the node.'))),
+    page.isCut && note(marked('warn', t('Older orders may be missing here.'))),
+    pager('next', page.untilNs ?? page.next)]);
 }
 
 /** @type {(found: Row[]) => any} */
@@ -140,16 +164,19 @@ export const orderTable = found => table(t('Orders'), found, [
     && [t('Disputes'), one => amount(BigInt(one.disputed) + BigInt(one.charged_back), one.ledger), 'number'],
   [t('Payer'), one => one.payer ? accountLink(one.payer) : NONE],
   [t('Payee'), one => one.payee ? accountLink(one.payee, 'merchant') : NONE],
-  [t('Book date'), one => one.timeline[0]?.book_date ?? NONE]]);
+  [t('Book date'), one => dateOf(one) ?? NONE]]);
 
 /** @type {(node: any, route: Row) => any[]} */
-export function orders(node, { account = '', state = '' }) {
+export function orders(node, { account = '', state = '', from_date: from, to_date: to }) {
   const options = [['', t('All')], ...Object.entries(STATES).map(([name, [, title]]) => [name, title])];
   const form = h('form.tools',
-    { 'data-key': `${account} ${state}`, onsubmit: onValues((/** @type {Row} */ values) => go({ ...values, to: null })) },
+    { 'data-key': `${account} ${state} ${from} ${to}`,
+      onsubmit: onValues((/** @type {Row} */ values) => go({ ...values, next: null })) },
     field(t('Account'), { name: 'account', value: account, pattern: '[1-9][0-9]*', inputmode: 'numeric' }),
     h('label', t('State'), h('select', { name: 'state' },
       options.map(([value, title]) => h('option', { value, selected: value === state }, title)))),
+    field(t('From date'), { type: 'date', name: 'from_date', value: from }),
+    field(t('To date'), { type: 'date', name: 'to_date', value: to }),
     h('button', t('Show')));
   return [heading([t('Orders'), isAccountId(account) && accountName(account)], refreshButton()),
     panel(t('Newest first'), form, account && !isAccountId(account) ? empty(t('There is no such account.'))

@@ -7,6 +7,9 @@ import { t } from './text.js';
 export const badge = (level, text) => h(`span.badge.${level}`, text);
 export const marked = (level, text) => level ? h(`span.marked.${level}`, text) : text;
 export const empty = text => h('p.empty', text);
+/** Says that there is nothing, unless the bounds of the key can hide something. */
+export const none = ({ key }, text) =>
+  empty(key.bounds ? marked('warn', t('This key sees nothing here. Its bounds may hide it: {0}', key.bounds)) : text);
 export const note = (...text) => h('p.note', text);
 export const loading = () => h('p.empty.loading', t('Loading…'));
 export const button = (text, onclick, attributes) => h('button', { type: 'button', onclick, ...attributes }, text);
@@ -92,5 +95,6 @@ export function accountName(id) {
 export const keyName = ({ key, key_name: name }) => key && [name && [h('bdi', name), ' '], h('small', `#${key}`)];
 
 export const accountLink = (id, page = 'account') => h('a.account', { href: href({ page, id }) }, id, accountName(id));
+export const payoutLink = ({ number }) => h('a', { href: href({ page: 'payout', number }) }, number);
 export const paymentLink = ({ id, reference }) =>
   h('a.reference', { href: href({ page: 'search', q: id }) }, h('bdi', reference ?? id));

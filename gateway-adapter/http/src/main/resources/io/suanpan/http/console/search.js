@@ -7,9 +7,11 @@ import { nameOf } from './names.js';
 import { orderView } from './order.js';
 import { findOrders, orderTable } from './orders.js';
 import {
-  accountLink, accountName, badge, codeName, heading, href, keyName, marked, note, panel, paymentLink, refreshButton,
+  accountLink, accountName, badge, codeName, heading, href, keyName, marked, none, note, panel, paymentLink, refreshButton,
   table, when,
 } from './parts.js';
+import { payoutView } from './payout.js';
+import { findPayout } from './settlement.js';
 import { idOf, loadStory, parentOf } from './story.js';
 import { term } from './terms.js';
 import { count, money, t, time } from './text.js';
@@ -19,11 +21,11 @@ const MOST_OWNERS = 100;
 
 /** The timeline of an order tells all that calls on it have done. */
 async function load(node, text, postings) {
-  const story = await loadStory(text);
+  const [story, payout] = await Promise.all([loadStory(text), !postings && findPayout(text)]);
   const { orders, rest } = postings ? { orders: [] } : await findOrders(node, text, story.matches);
-  const isTold = orders.length > 0 && story.steps.every(one => one.step);
+  const isTold = orders.length > 0 ? story.steps.every(one => one.step) : payout;
   const named = node.mayAudit && text && !story.steps.length && !orders.length && await read('/v1/owners', { text });
-  return { ...story, ...isTold && { steps: [], isPartial: false }, orders, rest, owners: named?.accounts ?? [] };
+  return { ...story, ...isTold && { steps: [], isPartial: false }, payout, orders, rest, owners: named?.accounts ?? [] };
 }
 
 const ownerList = owners => panel(t('Accounts'), null,
@@ -37,8 +39,9 @@ const ownerList = owners => panel(t('Accounts'), null,
 export const search = (node, { q = '', postings }) => [
   heading(h('bdi', q || t('Search')), refreshButton()),
   when(useOnce(`search ${postings} ${q}`, () => load(node, q, postings)), ({
-    account, steps, refusal, isPartial, orders, rest, owners,
+    account, steps, refusal, isPartial, payout, orders, rest, owners,
   }) => [
+    payout && payoutView(node, payout),
     orders.length === 1 && orderView(node, orders[0]),
     orders.length > 1 && panel(t('Orders'),
       rest && h('a', { href: href({ page: 'order', number: q, scope: '?' }) }, t('Another scope')), orderTable(orders)),
@@ -48,8 +51,8 @@ export const search = (node, { q = '', postings }) => [
     owners.length > 0 && ownerList(owners),
     steps.length > 0 && panel(t('What happened'), null,
       h('ol.steps', steps.slice(0, MOST_STEPS).map(one => step(node, one, steps)))),
-    !account && !steps.length && !orders.length && !owners.length && panel(t('Nothing found'), null,
-      h('p', t('No order, payment or account has exactly this number.')),
+    !account && !payout && !steps.length && !orders.length && !owners.length && panel(t('Nothing found'), null,
+      none(node, t('No order, payout, payment or account has exactly this number.')),
       !node.mayAudit && note(t('A search by name or owner needs the role audit.')),
       note(t('The ledger keeps no record of an invalid command, such as a refund above the original amount.'))),
     (isPartial || steps.length > MOST_STEPS)

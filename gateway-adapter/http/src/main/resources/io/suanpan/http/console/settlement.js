@@ -1,5 +1,6 @@
 // Reads what settlement has left in the ledger. Its classes Step, Remark, Payout and Notices define ids and contents.
 // A day is an epoch day.
+import { isAccountId } from './account.js';
 import { idOf, readInBounds } from './story.js';
 
 const DAY_MS = 86400000;
@@ -9,6 +10,8 @@ const REMARKS = { watched: 1, closed: 3, sums: 6, failed: 7 };
 const NOTICES = { plan: 0, calendar: 1, terms: 2 };
 const STATES = ['written', 'accepted', 'rejected', 'given_back', 'paid', 'debited', 'returning', 'returned', 'unclear',
   'mismatched'];
+/** States in which the merchant's account has the money. */
+const STAYS = ['carried', 'given_back', 'returned'];
 const CYCLES = ['daily', 'weekly', 'monthly', 'paused'];
 const MARKS = 1000;
 /** Days in which a payout is searched: the longest cycle, and a month for an account without known terms. */
@@ -165,6 +168,33 @@ export async function loadPayout(account, terms, day) {
 }
 
 /**
+ * Payout with a number in its long or short form, as the class PayoutNumber has them; null = none.
+ * @type {(text: string) => Promise<Row | null>}
+ */
+export async function findPayout(text) {
+  const [, year, month, date, long] = text.match(/^(\d{4})(\d\d)(\d\d)-([1-9]\d*)$/) ?? [];
+  const [, short, digits] = text.match(/^([a-z][\da-z]{2})([01][\da-z]{12})$/i) ?? [];
+  const day = short ? parseInt(short, 36) - 10 * 36 * 36 + dayOf('2000-01-01') : dayOf(`${year}-${month}-${date}`);
+  const account = long ?? String([...digits ?? ''].reduce((sum, digit) => sum * 36n + BigInt(parseInt(digit, 36)), 0n));
+  if (!(day > 0) || !isAccountId(account) || (long && dateOf(day) !== `${year}-${month}-${date}`)) return null;
+  const terms = await loadTerms(account);
+  const found = await loadPayout(account, terms, day);
+  return found && { ...found, account, terms };
+}
+
+/**
+ * Time from which a payout has the takings: the end of the last one whose money had not come back by then.
+ * @type {(payout: Row, firstDay: number) => Promise<bigint>}
+ */
+export async function loadStart({ account, day, ns }, firstDay) {
+  for (let before = day - 1; before >= (firstDay || day - MOST_DAYS); before--) {
+    const earlier = await loadPayout(account, null, before);
+    if (earlier && !(STAYS.includes(earlier.state) && earlier.backNs < ns)) return earlier.untilNs;
+  }
+  return 0n;
+}
+
+/**
  * Way of a payee's money: the settlements that have had it, and last what it still waits for.
  * @type {(account: string, event: Row, today: number) => Promise<Row[]>}
  */
@@ -177,7 +207,7 @@ export async function loadWay(account, event, today) {
     const payout = await loadPayout(account, terms, day);
     if (payout && payout.untilNs > BigInt(event.timestamp) && payout.ns > (way.at(-1)?.backNs ?? 0)) {
       way.push({ ...payout, account, terms });
-      if (!['carried', 'given_back', 'returned'].includes(payout.state)) return way;
+      if (!STAYS.includes(payout.state)) return way;
     }
   }
   if (!terms || day !== today) return [...way, { account, state: 'unknown' }];

@@ -8,6 +8,8 @@ const TERMS = {
   pay: t('Transfer'), refund: t('Refund'), reverse: t('Reversal'),
   payment: t('Payment'), authorization: t('Authorization'), dispute: t('Dispute'), dispute_won: t('Dispute won'),
   dispute_lost: t('Dispute lost'), cancellation: t('Cancellation'), expiry: t('Expired'),
+  raise: t('Raise'), authorization_failed: t('Refused by the channel'), refund_failed: t('Refund failed'),
+  dispute_fee: t('Dispute fee'), order_disputed: t('The order has a dispute'), order_cancelled: t('The order is cancelled'),
   held: t('Open'), captured: t('Captured'), released: t('Released'), expired: t('Expired'),
   accounts: t('Accounts'), holds: t('Open holds'), groups: t('Account groups'), velocities: t('Daily limits'),
   closed: t('Closed'), debit_frozen: t('Debits frozen'), credit_frozen: t('Credits frozen'),
