@@ -101,6 +101,12 @@ export interface OfStep extends OfOrder, Change {
     attempt?: number;
     /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
     amount?: Integer;
+    /** The only payer that the step concerns. The default is all. */
+    payer?: Integer;
+    /** The only payee that the step concerns. The default is all. */
+    payee?: Integer;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
 }
 
 export interface Opening extends UserData, Change {
@@ -244,7 +250,7 @@ export interface PayOrder extends OfOrder, Change {
     capture?: boolean;
     /** Seconds after which a hold or an authorization expires; 0 = never. */
     timeout_s?: number;
-    /** Texts of the caller about an order. */
+    /** Texts of the caller about an order or a step. */
     metadata?: {[key: string]: string};
 }
 
@@ -266,21 +272,62 @@ export interface DisputeOrder extends OfStep {
     fee?: Integer;
     /** Account that receives the fee. The default is that of the first fee of the order's rule. */
     fee_account?: Integer;
+    /** True = the channel has taken the amount, even if it was refunded. */
+    despite_refunds?: boolean;
 }
 
 export interface CloseDispute extends OfOrder, Change {
     order_number: string;
     outcome: "won" | "lost";
+    /** Part of the dispute that is won. The default is all of it. */
+    amount?: Integer;
+    /** True = the fee of the dispute comes back. */
+    return_fee?: boolean;
+    /** 2 if the first outcome has changed, and so on. */
+    round?: number;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
 }
 
 export interface LookupOrder extends OfOrder {
 }
 
+export interface FailOrder extends OfOrder, Change {
+    /** Attempt that has failed. It is needed if several were made. */
+    attempt?: number;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
+}
+
+export interface FailRefund extends OfOrder, Change {
+    order_number: string;
+    /** Attempt that has failed. It is needed if several were made. */
+    attempt?: number;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
+}
+
+export interface RaiseOrder extends OfOrder, Change {
+    order_number: string;
+    /** 2 after the first attempt was declined, and so on. */
+    attempt?: number;
+    /** Amount to reserve in addition, in the smallest unit. */
+    amount?: Integer;
+    /** Seconds from now until the order expires. By default, its time stays. */
+    timeout_s?: number;
+    /** The only payer that the step concerns. The default is all. */
+    payer?: Integer;
+    /** The only payee that the step concerns. The default is all. */
+    payee?: Integer;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
+}
+
 export interface OrderEvent {
     kind: "payment" | "authorization" | "capture" | "refund" | "dispute" | "dispute_won" | "dispute_lost" |
-        "cancellation" | "expiry";
+        "cancellation" | "expiry" | "raise" | "authorization_failed" | "refund_failed" | "dispute_fee";
     result: string;
-    /** Of a capture, refund or dispute. */
+    /** Of a step. */
     number?: string;
     attempt: number;
     amount: bigint;
@@ -290,6 +337,18 @@ export interface OrderEvent {
     id?: string;
     timestamp: bigint;
     book_date: string | null;
+    /** The only payer that the step concerns. */
+    payer?: number | string;
+    /** The only payee that the step concerns. */
+    payee?: number | string;
+    /** Round of the outcome of a dispute, from 1. */
+    round?: number;
+    /** Whether the outcome returns the fee of the dispute. */
+    fee_returned?: boolean;
+    /** New timeout of a raise, in unsigned seconds. */
+    timeout_s?: number;
+    /** Texts of the caller about the step. */
+    metadata?: {[key: string]: string};
 }
 
 export interface Order {
@@ -323,6 +382,16 @@ export interface Order {
     timeline?: OrderEvent[];
     /** Number of older events that the timeline leaves out. */
     events_omitted?: number;
+    /** What the payees keep, after fees, refunds and disputes. */
+    kept?: bigint;
+    /** Attempt of this payment or step that is judged anew. */
+    next_attempt?: number;
+    /** Number of the order, or of the step that was called. */
+    number?: string;
+    /** Owner of a series of order numbers, such as a shop. */
+    scope?: string;
+    /** Only as false: the number is cancelled, but no order has had it. */
+    arrived?: boolean;
 }
 // End of the generated part
 
@@ -522,14 +591,26 @@ export class Client {
     cancelOrder(members: CancelOrder): Promise<Outcome>;
     /** Takes all or part of an order back from its payees, until the dispute is closed. */
     disputeOrder(members: DisputeOrder): Promise<Outcome>;
-    /** Ends a dispute as won or lost. */
+    /** Ends a dispute as won, partly won or lost, or changes its outcome. */
     closeDispute(members: CloseDispute): Promise<Outcome>;
     /** Reads an order with its timeline. */
     lookupOrder(members: LookupOrder): Promise<Outcome>;
+    /** Frees an authorized order that the channel has refused. */
+    failOrder(members: FailOrder): Promise<Outcome>;
+    /** Undoes a refund that the channel has failed, with its fees. */
+    failRefund(members: FailRefund): Promise<Outcome>;
+    /** Reserves more for an authorized order, or for a longer time. */
+    raiseOrder(members: RaiseOrder): Promise<Outcome>;
     // End of the generated part
 
     /** Reads an order with its timeline. null = there is none; it may still arrive. Throws an Error if no node shows it. */
     order(number: string, options?: {scope?: string}): Promise<Order | null>;
+
+    /**
+     * Reads the orders that an account pays or receives, newest first: all, or those with a state and in a range of book dates, as
+     * YYYY-MM-DD. Throws a TypeError if there is no such account, and an Error if no node shows them.
+     */
+    orders(accountId: Integer, options?: {state?: Order["state"]; fromDate?: string; toDate?: string}): AsyncGenerator<Order, void, void>;
 
     /**
      * Reads an account, with every payment that was answered before. Throws an Error if no node answers.

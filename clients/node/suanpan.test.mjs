@@ -99,6 +99,33 @@ test("the life of an order", async () => {
     await assert.rejects(client.cancelOrder({__proto__: {scope}, number: "1"}), /scope: must be an own/);
 });
 
+test("facts of the channel, and lists", async () => {
+    const [scope, shop] = [`facts-${RUN}`, 7700 + Number(RUN)];
+    await client.openAccount({id: shop, ledger: CNY, code: 1});
+    const sale = {scope, number: "1", payer: CHANNEL, payee: shop, amount: 100};
+    const step = {scope, order_number: "1", number: "S"};
+    const outcomes = await Promise.all([
+        client.payOrder({...sale, capture: false}), client.raiseOrder({...step, amount: 5}), client.failOrder({scope, number: "1"}),
+        client.payOrder({...sale, capture: false}), client.payOrder({...sale, attempt: 2}), client.refundOrder(step),
+        client.failRefund(step), client.refundOrder(step)]);
+    assert.deepEqual(outcomes.flatMap((one, i) => one.status === "succeeded" ? [] : [i]), [3, 7]);
+    assert.match(outcomes.at(-1).text, /the next attempt is 2/);
+    assert.match((await client.cancelOrder({number: scope})).text, /no order was there/);
+    await Promise.all(Array.from({length: 120}, (_, n) => client.payOrder({...sale, number: `N${n}`})));
+    await client.refundOrder({...step, attempt: 2, amount: 30});
+    const list = async (...options) => {
+        const orders = [];
+        for await (const one of client.orders(...options)) {
+            orders.push(`${one.number} ${one.kept}`);
+        }
+        return orders;
+    };
+    assert.equal(new Set(await list(shop)).size, 121);
+    assert.deepEqual(await list(shop, {state: "partly_refunded"}), ["1 70"]);
+    assert.deepEqual(await list(shop, {fromDate: "2999-01-01"}), []);
+    await assert.rejects(list(shop + 100), /no account/);
+});
+
 test("a decline is reported only if it is certain", async context => {
     const answers = [];
     const {address} = await proxy(context, response => response.writeHead(answers[0][0]).end(JSON.stringify(answers.shift()[1])));

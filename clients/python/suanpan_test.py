@@ -84,6 +84,25 @@ class ClientTest(unittest.TestCase):
                          (amount, shop, payees, metadata, amount))
         self.assertIsNone(client.order("1"))
 
+    def test_facts_of_the_channel_and_lists(self) -> None:
+        client, scope, shop = self.client, f"facts-{RUN}", 7700 + int(RUN)
+        client.open_account(id=shop, ledger=CNY, code=1)
+        sale = {"scope": scope, "number": "1", "payer": CHANNEL, "payee": shop, "amount": 100}
+        step = {"scope": scope, "order_number": "1", "number": "S"}
+        outcomes = [client.pay_order(**sale, capture=False), client.raise_order(**step, amount=5), client.fail_order(scope=scope, number="1"),
+                    client.pay_order(**sale, capture=False), client.pay_order(**sale, attempt=2), client.refund_order(**step),
+                    client.fail_refund(**step), client.refund_order(**step)]
+        self.assertEqual([i for i, one in enumerate(outcomes) if one.status is not Status.SUCCEEDED], [3, 7])
+        self.assertIn("the next attempt is 2", outcomes[-1].text)
+        self.assertIn("no order was there", client.cancel_order(number=scope).text)
+        for call in [client.submit("pay_order", **{**sale, "number": f"N{n}"}) for n in range(120)]:
+            call.result()
+        client.refund_order(**step, attempt=2, amount=30)
+        self.assertEqual(len({one["number"] for one in client.orders(shop)}), 121)
+        self.assertEqual([(one["number"], one["kept"]) for one in client.orders(shop, "partly_refunded")], [("1", 70)])
+        self.assertEqual(list(client.orders(shop, from_date="2999-01-01")), [])
+        self.assertRaises(ValueError, list, client.orders(shop + 100))
+
     def test_decline_is_reported_only_if_it_is_certain(self) -> None:
         class Node(BaseHTTPRequestHandler):
             def do_POST(self) -> None:

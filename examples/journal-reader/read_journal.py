@@ -6,6 +6,7 @@
 docs/reference/journal-format.md describes the format. Archived files must be decompressed first: zstd -d FILE.cq4.zst
 """
 import json
+import re
 import struct
 import sys
 import uuid
@@ -17,7 +18,7 @@ OPERATIONS = {
     20: "lookup_account", 21: "lookup_transfer", 22: "account_transfers", 23: "account_balances", 24: "balances_at",
     25: "trial_balance", 17: "grow", 19: "act", 26: "upgrade", 27: "pay", 28: "set_rule", 29: "set_name",
     30: "lookup_rule", 31: "lookup_name", 32: "pay_order", 33: "capture_order", 34: "refund_order", 35: "cancel_order",
-    36: "dispute_order", 37: "close_dispute", 38: "lookup_order"}
+    36: "dispute_order", 37: "close_dispute", 38: "lookup_order", 39: "fail_order", 40: "fail_refund", 41: "raise_order"}
 FRAME = struct.Struct("<HHHH BBHHH 16sQQQ 16s16sQ IIIiqq")
 FIELDS = ("block_length", "template", "schema", "version", "op", "control", "flags", "code", "overcapture_bps", "id",
           "debit_account_id", "credit_account_id", "amount", "reference_id", "user_data_128", "user_data_64",
@@ -26,11 +27,12 @@ FEE_FIELDS = ("rounding", "code", "credit_account_id", "from", "fixed", "min", "
 # Templates of a call on an order, and of its extensions.
 CALL, PARTY = 21, 25
 TEXTS = {22: "order_number", 23: "step_number", 24: "metadata"}
-CALL_FRAME = struct.Struct("<9x BHHH 16x QQQQ 32s 4x IQ")
-CALL_FIELDS = ("control", "flags", "code", "attempt", "payer", "payee", "amount", "rule_key", "scope", "timeout_s", "fee")
+CALL_FRAME = struct.Struct("<9x BHHH Q 8x QQQQ 32s 4x IQ")
+CALL_FIELDS = ("control", "flags", "code", "attempt", "step_payee", "payer", "payee", "amount", "rule_key", "scope", "timeout_s", "fee")
 # Versions of a header that has the number of a key instead of the schema, and the kinds of a key's bounds.
 WITH_KEY = (0x4B01, 0x4B02, 0x4B03)
-BOUNDS = (None, "ledgers", "accounts", "account-codes", "codes", "amounts", "rules", "guarded-only", "scopes")
+BOUNDS = (None, "ledgers", "accounts", "account-codes", "codes", "amounts", "rules", "guarded-only", "scopes",
+          "needs-scope", "needs-rule", "no-disputes", "channel-facts")
 # Names of the fields that commands of these templates use for something else.
 ACCOUNT, BOOK, REFERENCE = 1, 4, 6
 OTHER_NAMES = {
@@ -103,7 +105,11 @@ def order_fields(template: int, frame: bytes) -> dict[str, int | str]:
     """The fields of a call on an order, or of one of its extensions."""
     if template == CALL:
         call = dict(zip(CALL_FIELDS, CALL_FRAME.unpack_from(frame)))
-        return {**call, "scope": call["scope"].rstrip(b"\0").decode()}
+        scope = call["scope"].rstrip(b"\0")
+        if not re.fullmatch(rb"[\xb0-\xe6][0-9a-fA-F]{31}", scope):
+            return {**call, "scope": scope.decode()}
+        digits = chr(scope[0] - 128) + scope[1:].decode()  # a UUID
+        return {**call, "scope": "-".join((digits[:8], digits[8:12], digits[12:16], digits[16:20], digits[20:]))}
     if template == PARTY:
         side, account, amount = struct.unpack_from("<IQQ", frame, 12)
         return {"payee" if side else "payer": account, "amount": amount}

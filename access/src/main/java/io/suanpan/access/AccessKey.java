@@ -1,5 +1,6 @@
 package io.suanpan.access;
 
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.keys.Signatures;
@@ -63,6 +64,13 @@ public final class AccessKey {
         if (number != 0) {
             Signatures.sign(batch, role == Role.OPERATE ? number | KeyFrames.OPERATOR : number, bounds);
         }
+    }
+
+    /** Lookup that stands for a search in the checks of this key, so that it counts once against the rate. */
+    public CommandBatch searchAsCommand() {
+        final CommandBatch lookup = CommandBatch.onHeap(1 + bounds.frames());
+        lookup.lookup(Operation.LOOKUP_TRANSFER);
+        return lookup;
     }
 
     /** Counts commands against the rate limit. False = they are too many. */

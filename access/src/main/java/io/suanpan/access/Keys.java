@@ -3,7 +3,6 @@ package io.suanpan.access;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.keys.Bounds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -154,8 +153,8 @@ public final class Keys {
     /** As {@link #check(AccessKey, int)}, for a ledger that follows some rules. */
     public Refusal check(final AccessKey key, final int operations, final RulesVersion rules) {
         final Refusal refusal = check(key, operations);
-        final RuleChange needed = key.bounds().has(Bound.SCOPES) ? RuleChange.ORDER_CALLS : RuleChange.KEYS_AND_BOUNDS;
-        return refusal != null || key.bounds().isNone() || rules.has(needed) ? refusal : refuse(key, Refusal.BOUNDS_NEED_UPGRADE);
+        return refusal != null || key.bounds().isNone() || key.bounds().areKnown(rules) ? refusal
+            : refuse(key, Refusal.BOUNDS_NEED_UPGRADE);
     }
 
     /**

@@ -71,7 +71,8 @@ abstract class ConfinedKeyChecks {
         "rival transact accounts=200-299", "guarded transact guarded-only", "coded transact account-codes=1 codes=1",
         "auditor audit accounts=100-199", "yuan audit ledgers=156",
         "many transact accounts=" + IntStream.range(1_000, 1_046).mapToObj(id -> id + ",").collect(Collectors.joining()) + "101,102",
-        "scoped transact scopes=a");
+        "scoped transact scopes=a", "gateway transact ledgers=156 needs-scope needs-rule channel-facts",
+        "plain transact no-disputes");
     /** Routes that show no account, payment or amount. */
     private static final Pattern NEUTRAL = Pattern.compile(
         "/health/.*|/metrics|/openapi.json|/v1/(trends|rules|sizes|snapshots|cluster|cluster/members|standby|stop-notice|books|nights)");

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,8 @@ class ReleasedAnswersTest {
     private static final int COMMANDS = 2_000;
     /** Line between the settings, the script and the answers of a run, and behind each run. */
     private static final String END = "\n====\n";
+    /** Members that version 5 has added to the answers under all rules. */
+    private static final Pattern LATER_MEMBERS = Pattern.compile(",\"(next_attempt|kept)\":-?\\d+|,\"arrived\":false");
 
     @TempDir
     private Path home;
@@ -70,7 +73,7 @@ class ReleasedAnswersTest {
             new Script(node, clock, new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)), out)
                 .on(node, settings.engine().maxDaysAhead()).run();
         }
-        return out.toString(StandardCharsets.UTF_8);
+        return LATER_MEMBERS.matcher(out.toString(StandardCharsets.UTF_8)).replaceAll("");
     }
 
     private String record(final Release release) throws IOException, InterruptedException {

@@ -52,6 +52,11 @@ final class ChainSales {
             chargeIfLinkedFee(paid.get(0));
         }
         addSales(paid);
+        if (payment.operation() == Operation.CAPTURE_ORDER) {
+            payment.legs().stream().map(Movement::posting).filter(leg -> leg.kind() == Operation.REFUND && role(leg) == Role.FEE)
+                .filter(leg -> bearers.containsKey(leg.credit().accountId()))
+                .forEach(leg -> fees.merge(bearers.get(leg.credit().accountId()).id(), -leg.amount(), Long::sum));
+        }
     }
 
     /** As the ledger reads an entry: a leg is no sale if another one credits its debit account. */

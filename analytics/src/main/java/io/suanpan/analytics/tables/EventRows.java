@@ -5,8 +5,8 @@ import io.suanpan.backoffice.events.DeclineEvent;
 import io.suanpan.backoffice.events.ExpiryEvent;
 import io.suanpan.backoffice.events.PaymentEvent;
 import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.Payment;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Turns payments, expiries, declines and changes of orders into rows. */
 final class EventRows {
@@ -58,7 +59,8 @@ final class EventRows {
 
     private static boolean namesAndChangesOrder(final BookEvent event) {
         if (event instanceof DeclineEvent decline) {
-            return decline.command().order() == null || !decline.id().equals(Id128.ZERO);
+            return decline.command().order() == null
+                || (decline.command().operation() == Operation.PAY_ORDER && decline.result().isTransient());
         }
         return event instanceof PaymentEvent payment ? payment.operation() != Operation.RELEASE : !(event instanceof ExpiryEvent);
     }
@@ -86,13 +88,16 @@ final class EventRows {
                 final Long fees = sales.fees(posting);
                 begin(Table.POSTINGS, leg).text(leg.kind()).id(posting.id()).number(isBackwards ? made.size() - i : i + 1)
                     .id(posting.reference()).numberIf(posting.key() != 0, posting.key()).order(payment.order())
-                    .role(sales.role(posting)).numberIf(fees != null, fees == null ? 0 : fees).end();
+                    .role(sales.role(posting)).numberIf(fees != null, fees == null ? 0 : fees)
+                    .text(posting.order() == null ? null : posting.order().step().text()).end();
             }
             if (!postsMoney(leg) || posting.kind() == Operation.CAPTURE) {
                 addHoldChange(leg, payment.order(), payment.isCall() ? sales.role(posting) : null);
             }
         }
-        if (!posted.isEmpty() && sales.role(posted.get(0).posting()) != Role.DISPUTE) {
+        if (payment.operation() == Operation.FAIL_REFUND) {
+            addFailure(payment, posted, sales);
+        } else if (!posted.isEmpty() && payment.operation() != Operation.DISPUTE_ORDER && payment.operation() != Operation.CLOSE_DISPUTE) {
             addSummary(payment, posted, sales);
         }
     }
@@ -121,6 +126,8 @@ final class EventRows {
                 amount += leg.amount();
             } else if (role == Role.FEE && merchants.contains((isBack ? leg.credit() : leg.debit()).accountId())) {
                 fees += leg.amount();
+            } else if (role == Role.FEE && !isBack && leg.kind() == Operation.REFUND && merchants.contains(leg.credit().accountId())) {
+                fees -= leg.amount(); // a capture has reached a cheaper band
             }
         }
         final Rows row = begin(isBack ? Table.REFUNDS : Table.PAYMENTS, legs.get(0), amount)
@@ -130,6 +137,18 @@ final class EventRows {
             row.text(first.rule()).numberIf(first.ruleVersion() != 0, first.ruleVersion());
         }
         row.order(payment.order()).end();
+    }
+
+    /** The row of the refund again, with negative amounts. So sums show what has really gone back. */
+    private void addFailure(final PaymentEvent failure, final List<Movement> legs, final ChainSales sales) throws SQLException {
+        final List<Posting> postings = legs.stream().map(Movement::posting).toList();
+        final Set<Long> merchants = postings.stream().filter(leg -> sales.role(leg) == Role.SALE).map(leg -> leg.credit().accountId())
+            .collect(Collectors.toSet());
+        final long fees = postings.stream().filter(leg -> sales.role(leg) == Role.FEE && merchants.contains(leg.debit().accountId()))
+            .mapToLong(Posting::amount).sum();
+        final Posting first = postings.get(0);
+        begin(Table.REFUNDS, legs.get(0), -failure.amount(), first.credit(), first.debit()).text(failure.operation().text()).number(-fees)
+            .number(legs.size()).id(first.reference()).order(failure.order()).end();
     }
 
     private void addHoldChange(final Movement change, final OrderView order, final Role role) throws SQLException {
@@ -165,10 +184,15 @@ final class EventRows {
     }
 
     private Rows begin(final Table table, final Movement movement, final long amount) throws SQLException {
+        return begin(table, movement, amount, movement.posting().debit(), movement.posting().credit());
+    }
+
+    private Rows begin(final Table table, final Movement movement, final long amount, final Balances debit, final Balances credit)
+        throws SQLException {
         final Posting posting = movement.posting();
         return stage.rows(table).begin().unsigned(posting.ledger()).number(posting.sequence()).time(posting.timestamp())
-            .id(posting.paymentId()).text(movement.reference()).number(posting.code()).number(posting.debit().accountId())
-            .number(posting.credit().accountId()).number(amount)
+            .id(posting.paymentId()).text(movement.reference()).number(posting.code()).number(debit.accountId())
+            .number(credit.accountId()).number(amount)
             .userData(posting.userData128(), posting.userData64(), posting.userData32());
     }
 

@@ -30,7 +30,8 @@ enum Role {
             case Roles.SALE -> call == Operation.DISPUTE_ORDER || call == Operation.CLOSE_DISPUTE ? DISPUTE : SALE;
             case Roles.DISPUTE_FEE -> DISPUTE_FEE;
             case Roles.COVER -> COVER;
-            default -> order.fees().contains(posting.id()) || order.fees().contains(posting.reference()) ? FEE : FEE_SHARE;
+            default -> (call == Operation.FAIL_REFUND && order.feeRoles().contains(posting.order().role()))
+                || order.fees().contains(posting.id()) || order.fees().contains(posting.reference()) ? FEE : FEE_SHARE;
         };
     }
 }

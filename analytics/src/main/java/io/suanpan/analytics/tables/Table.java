@@ -10,7 +10,7 @@ public enum Table {
     /** Each movement of posted money, once. */
     POSTINGS(Layout.BY_LEDGER_AND_DATE, "amount",
         Table.MOVEMENT + ", kind varchar, transfer_id uuid, leg bigint, reference_id uuid, key_number bigint, " + Table.ORDER
-            + ", role varchar, fees bigint"),
+            + ", role varchar, fees bigint, step varchar"),
     /** Each payment that has posted money, with its fees. */
     PAYMENTS(Layout.BY_LEDGER_AND_DATE, "amount",
         Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id uuid, rule varchar, rule_version bigint, "

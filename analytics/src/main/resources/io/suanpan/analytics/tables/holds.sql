@@ -5,6 +5,7 @@ with outcomes as (
            coalesce(sum(amount) filter (kind = 'capture'), 0) as captured,
            count(*) filter (kind = 'capture') as captures,
            sum(pending) as remaining,
+           arg_max(time + to_seconds(timeout_s), timestamp) filter (timeout_s is not null) as expires_at,
            arg_min(kind, timestamp) filter (ends_hold) as ended_by,
            min(time) filter (ends_hold) as ended_at
     from hold_changes
@@ -14,6 +15,6 @@ select book_date, ledger, sequence, time, timestamp, hold_id, payment_id, refere
        incremented, captured, captures, remaining,
        case ended_by when 'capture' then 'captured' when 'release' then 'released' when 'reverse' then 'reversed'
                      when 'expiry' then 'expired' else 'open' end as status,
-       time + to_seconds(timeout_s) as expires_at, ended_at, user_data_128, user_data_64, user_data_32, scope, order_number, role
+       expires_at, ended_at, user_data_128, user_data_64, user_data_32, scope, order_number, role
 from hold_changes join outcomes using (hold_id)
 where kind = 'hold'

@@ -1,7 +1,9 @@
 -- Refunds, reversals and cancellations by day and merchant, as a share of what the merchant has received on the same day.
--- Returned fees and disputes do not count.
+-- Returned fees, disputes and refunds that have failed do not count.
 with back as (
-    from postings where kind in ('refund', 'reverse')
+    from postings
+    where kind in ('refund', 'reverse') and step is distinct from 'refund_failed'
+        and transfer_id not in (select reference_id from postings where step = 'refund_failed')
 ), original as ( -- a node that forgets ids can have used one twice
     select transfer_id, arg_max(role, sequence) as role from postings where transfer_id in (select reference_id from back) group by 1
 ), sums as (

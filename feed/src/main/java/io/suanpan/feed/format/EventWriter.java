@@ -68,7 +68,7 @@ public final class EventWriter {
         } else if (event instanceof OrderChangeEvent change) {
             head("order_change", event);
             json.name("op").text(change.call().operation().text()).name("amount").unsigned(change.amount());
-            unlessEmpty("step_number", change.call().order().stepNumber());
+            step(change.call().operation(), change.call().order());
         } else {
             head("day_cut", event);
             dayCut((DayCutEvent) event);
@@ -116,7 +116,7 @@ public final class EventWriter {
             json.name("rule").escaped(first.posting().rule()).name("rule_version").plain(first.posting().ruleVersion());
         }
         if (payment.isCall()) {
-            unlessEmpty("step_number", first.posting().order().terms().stepNumber());
+            step(payment.operation(), first.posting().order().terms());
         }
         summary(first.posting(), payment.amount());
         if (first.posting().key() != 0) {
@@ -137,6 +137,18 @@ public final class EventWriter {
         json.name("op").text(isEntry && (operation == Operation.TRANSFER || operation == Operation.HOLD) ? "entry" : operation.text());
         id("payment_id", id);
         unlessEmpty("reference", reference);
+    }
+
+    private void step(final Operation call, final OrderTerms terms) {
+        unlessEmpty("step_number", terms.stepNumber());
+        if (terms.attempt() != 0) {
+            json.name(call == Operation.CLOSE_DISPUTE ? "round" : "attempt").plain(terms.attempt());
+        }
+        if (!terms.metadata().isEmpty()) {
+            json.name("metadata").startObject();
+            terms.metadata().forEach((key, value) -> json.escapedName(key).escaped(value));
+            json.endObject();
+        }
     }
 
     private void state(final OrderView view) {
@@ -179,6 +191,9 @@ public final class EventWriter {
             if (!posting.expired()) {
                 id("id", posting.id());
             }
+            if (posting.order() != null) {
+                json.name("step").text(posting.order().step().text());
+            }
             links(movement);
             json.name("ledger").plain(Integer.toUnsignedLong(posting.ledger())).name("code").plain(posting.code())
                 .name("amount").unsigned(posting.amount()).name("pending").plain(movement.pending()).name("posted")
@@ -205,6 +220,9 @@ public final class EventWriter {
         } else if (posting.kind() != Operation.TRANSFER) {
             id("hold_id", posting.reference());
             json.name("ends_hold").bool(posting.endsHold());
+            if (movement.timeoutS() != 0) {
+                json.name("timeout_s").plain(Integer.toUnsignedLong(movement.timeoutS()));
+            }
         }
     }
 

@@ -122,7 +122,8 @@ final class OrderCall {
 
     private boolean isCancelled() {
         return CrossingRecord.read(client, home, order.number).map(CrossingRecord::state).orElseGet(() -> {
-            final OrderRecord known = client.rulesVersion() < RULES_WITH_ORDERS ? null : client.execute(OrderRecord.read(order.number));
+            final OrderRecord known = client.rulesVersion() < RULES_WITH_ORDERS ? null
+                : client.execute(OrderRecord.readIfShown(null, order.number));
             return known == null ? null : known.state();
         }) == OrderState.CANCELLED;
     }

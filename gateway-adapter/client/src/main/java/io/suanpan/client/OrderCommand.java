@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Command on an order, which the ledger knows by its scope and number. Sent again, it is applied only once.
@@ -29,9 +30,13 @@ import java.util.TreeMap;
 public final class OrderCommand extends Request<Outcome> {
     static final String END_OF_ITEM = String.valueOf((char) Layout.END_OF_ITEM);
 
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    /** A frame has the digits of a UUID, with this added to the first. */
+    private static final int UUID_MARK = 0x80;
+
     /** Members that only some calls have. */
     private enum Member {
-        ORDER_NUMBER, AMOUNT, ATTEMPT, RULE, CODE, CAPTURE, METADATA, FINAL, FEES, FEE;
+        ORDER_NUMBER, AMOUNT, ATTEMPT, RULE, CODE, CAPTURE, METADATA, FINAL, FEES, FEE, PAYER, PAYEE, DESPITE_REFUNDS, RETURN_FEE, ROUND;
 
         private final String text = name().toLowerCase(Locale.ROOT);
         private final long operations = Operation.having(text);
@@ -54,6 +59,7 @@ public final class OrderCommand extends Request<Outcome> {
     private long payer;
     /** Of a dispute, the account of its fee. */
     private long payee;
+    private long stepPayee;
     private long amount;
     private long ruleKey;
     private long fee;
@@ -65,7 +71,7 @@ public final class OrderCommand extends Request<Outcome> {
         Layout.requireText(Member.ORDER_NUMBER.isOf(operation) ? "order_number" : "number", orderNumber, 1, Layout.REFERENCE_BYTES);
         this.operation = operation;
         this.number = orderNumber;
-        this.amount = Member.AMOUNT.isOf(operation) ? Command.ALL : 0;
+        this.amount = Member.AMOUNT.isOf(operation) && operation != Operation.CLOSE_DISPUTE ? Command.ALL : 0;
     }
 
     /** Pays an amount from one account to another. */
@@ -104,7 +110,7 @@ public final class OrderCommand extends Request<Outcome> {
         return step(Operation.DISPUTE_ORDER, orderNumber, number);
     }
 
-    /** Closes a dispute: the payees get the money again. */
+    /** Closes a dispute: the payees get the money again, or an {@link #amount} of it. */
     public static OrderCommand winDispute(final String orderNumber, final String number) {
         return step(Operation.CLOSE_DISPUTE, orderNumber, number).flag(Layout.WON);
     }
@@ -114,9 +120,24 @@ public final class OrderCommand extends Request<Outcome> {
         return step(Operation.CLOSE_DISPUTE, orderNumber, number).flag(Layout.LOST);
     }
 
-    /** Sets the owner of the order's number, such as a shop; null = none. */
+    /** Reserves a further amount for an authorized order. With a {@link #timeout}, the amount can be 0. */
+    public static OrderCommand raise(final String orderNumber, final String number, final long amount) {
+        return step(Operation.RAISE_ORDER, orderNumber, number).amount(amount);
+    }
+
+    /** Frees an authorized order that the channel has refused. Its next {@link #attempt} is judged anew. */
+    public static OrderCommand fail(final String number) {
+        return new OrderCommand(Operation.FAIL_ORDER, number);
+    }
+
+    /** Undoes a refund that the channel has failed, with its fees. Its next {@link #attempt} is judged anew. */
+    public static OrderCommand failRefund(final String orderNumber, final String number) {
+        return step(Operation.FAIL_REFUND, orderNumber, number);
+    }
+
+    /** Sets the owner of the order's number, such as a shop: up to 32 bytes, or a UUID; null = none. */
     public OrderCommand scope(final String value) {
-        if (value != null) {
+        if (value != null && !isUuid(value)) {
             Layout.requireText("scope", value, 1, Layout.SCOPE_BYTES);
         }
         scope = value;
@@ -125,7 +146,8 @@ public final class OrderCommand extends Request<Outcome> {
 
     /** Sets the amount, in place of all that is reserved or left. */
     public OrderCommand amount(final long value) {
-        final long least = operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER ? 0 : 1;
+        final long least = operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER || operation == Operation.RAISE_ORDER
+            ? 0 : 1;
         require(Member.AMOUNT);
         amount = Layout.inRange("amount", value, least, Long.MAX_VALUE);
         return this;
@@ -141,7 +163,52 @@ public final class OrderCommand extends Request<Outcome> {
         return party("payees", payees, Layout.PAYEE, account, share);
     }
 
-    /** Tries again after a decline. The first attempt is 1. After an unknown outcome, send the same attempt again. */
+    /** Lets a step concern only one payer. */
+    public OrderCommand payer(final long account) {
+        requireStep(Member.PAYER);
+        payer = Layout.inRange("payer", account, 1, Long.MAX_VALUE);
+        return this;
+    }
+
+    /** Lets a step concern only one payee. */
+    public OrderCommand payee(final long account) {
+        requireStep(Member.PAYEE);
+        stepPayee = Layout.inRange("payee", account, 1, Long.MAX_VALUE);
+        return this;
+    }
+
+    /** Lets a raised order expire a number of unsigned seconds from now. */
+    public OrderCommand timeout(final int seconds) {
+        if (operation != Operation.RAISE_ORDER) {
+            throw new IllegalArgumentException("timeout_s: only a raise has it; a payment has authorize");
+        }
+        timeoutS = seconds;
+        return this;
+    }
+
+    /** Lets a dispute also take what was refunded, as the issuer of a card does. */
+    public OrderCommand despiteRefunds() {
+        require(Member.DESPITE_REFUNDS);
+        return flag(Layout.DESPITE_REFUNDS);
+    }
+
+    /** Lets an outcome return the fee of its dispute. */
+    public OrderCommand returnFee() {
+        require(Member.RETURN_FEE);
+        return flag(Layout.RETURN_FEE);
+    }
+
+    /** Replaces the outcome of an earlier round. The first round is 1. */
+    public OrderCommand round(final int value) {
+        require(Member.ROUND);
+        attempt = (char) Layout.inRange("round", value, 1, Layout.MOST_ATTEMPTS);
+        return this;
+    }
+
+    /**
+     * Tries again after a decline or a failure, or names the attempt that has failed. The first attempt is 1. After an unknown outcome, send
+     * the same attempt again.
+     */
     public OrderCommand attempt(final int value) {
         require(Member.ATTEMPT);
         attempt = (char) Layout.inRange("attempt", value, 1, Layout.MOST_ATTEMPTS);
@@ -169,7 +236,7 @@ public final class OrderCommand extends Request<Outcome> {
         return flag(Layout.AUTHORIZE);
     }
 
-    /** Stores texts with the order: up to 300 bytes in UTF-8, where each key and each value counts one more. */
+    /** Stores texts with the order or the step: up to 300 bytes in UTF-8, where each key and each value counts one more. */
     public OrderCommand metadata(final Map<String, String> value) {
         require(Member.METADATA);
         final Map<String, String> items = new TreeMap<>();
@@ -227,8 +294,12 @@ public final class OrderCommand extends Request<Outcome> {
         final int at = message.add(operation);
         message.frames().putShort(at + Layout.FLAGS, flags).putChar(at + Layout.CALL_CODE, code).putChar(at + Layout.CALL_ATTEMPT, attempt)
             .putLong(at + Layout.CALL_PAYER, payer).putLong(at + Layout.CALL_PAYEE, payee).putLong(at + Layout.CALL_AMOUNT, amount)
-            .putLong(at + Layout.CALL_RULE_KEY, ruleKey).putInt(at + Layout.CALL_TIMEOUT_S, timeoutS).putLong(at + Layout.CALL_FEE, fee);
-        if (scope != null) {
+            .putLong(at + Layout.CALL_RULE_KEY, ruleKey).putInt(at + Layout.CALL_TIMEOUT_S, timeoutS).putLong(at + Layout.CALL_FEE, fee)
+            .putLong(at + Layout.CALL_STEP_PAYEE, stepPayee);
+        if (scope != null && isUuid(scope)) {
+            message.text(at + Layout.CALL_SCOPE, scope.replace("-", ""));
+            message.frames().put(at + Layout.CALL_SCOPE, (byte) (scope.charAt(0) | UUID_MARK));
+        } else if (scope != null) {
             message.text(at + Layout.CALL_SCOPE, scope);
         }
         message.attach(Layout.OF_ORDER_NUMBER, number);
@@ -242,7 +313,10 @@ public final class OrderCommand extends Request<Outcome> {
 
     @Override
     Outcome read(final Answer answer, final int first, final boolean wasLost) {
-        return Outcome.ofOrder(answer, first, wasLost, Member.ATTEMPT.isOf(operation));
+        final boolean charges = operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER
+            || operation == Operation.RAISE_ORDER;
+        return Outcome.ofOrder(answer, first, wasLost,
+            charges || operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER, charges);
     }
 
     @Override
@@ -280,6 +354,17 @@ public final class OrderCommand extends Request<Outcome> {
             .putLong(Layout.PARTY_ACCOUNT_ID, Layout.inRange(name + ": account", account, 1, Long.MAX_VALUE))
             .putLong(Layout.PARTY_AMOUNT, Layout.inRange(name + ": amount", share, 1, Long.MAX_VALUE)));
         return this;
+    }
+
+    private static boolean isUuid(final String text) {
+        return text.length() > Layout.SCOPE_BYTES && UUID_TEXT.matcher(text).matches();
+    }
+
+    private void requireStep(final Member member) {
+        require(member);
+        if (stepNumber == null) {
+            throw new IllegalArgumentException(member.text + ": needs its share in a payment");
+        }
     }
 
     private boolean isSplit() {

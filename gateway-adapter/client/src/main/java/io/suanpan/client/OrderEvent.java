@@ -3,6 +3,8 @@ package io.suanpan.client;
 import io.suanpan.client.wire.Layout;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** Event in the timeline of an order. Immutable. */
@@ -20,7 +22,7 @@ public final class OrderEvent {
         REFUND,
         /** A dispute has taken money back. */
         DISPUTE,
-        /** The payees have got that money again. */
+        /** The payees have got that money again, or a part of it. */
         DISPUTE_WON,
         /** The payers keep it. */
         DISPUTE_LOST,
@@ -28,6 +30,14 @@ public final class OrderEvent {
         CANCELLATION,
         /** The authorization has run out. */
         EXPIRY,
+        /** More money was reserved, or for a longer time. */
+        RAISE,
+        /** The channel has refused the authorization, and its money is free. */
+        AUTHORIZATION_FAILED,
+        /** The channel has failed a refund, and the payees have its money again. */
+        REFUND_FAILED,
+        /** Only of postings: an outcome has returned the fee of its dispute, or charged it again. */
+        DISPUTE_FEE,
         // End of the generated part
         /** A kind that this client does not know. */
         OTHER
@@ -35,8 +45,12 @@ public final class OrderEvent {
 
     private final ByteBuffer frame;
 
-    OrderEvent(final ByteBuffer frame) {
+    /** Rows with its timeout and its metadata. */
+    private final List<ByteBuffer> more;
+
+    OrderEvent(final ByteBuffer frame, final List<ByteBuffer> more) {
         this.frame = frame;
+        this.more = more;
     }
 
     /** Thing that was done or tried. */
@@ -49,7 +63,7 @@ public final class OrderEvent {
         return Reason.ofNumber(frame.getChar(Layout.EVENT_RESULT_CODE));
     }
 
-    /** Number of a capture, refund or dispute; otherwise null. */
+    /** Number of a step; otherwise null. */
     public String number() {
         return Layout.text(frame, Layout.EVENT_TEXT, Layout.REFERENCE_BYTES);
     }
@@ -67,6 +81,36 @@ public final class OrderEvent {
     /** Fee of a dispute. */
     public long fee() {
         return frame.getLong(Layout.EVENT_FEE);
+    }
+
+    /** The only payer that the step concerns; 0 = all. */
+    public long payer() {
+        return frame.getLong(Layout.EVENT_PAYER);
+    }
+
+    /** The only payee that the step concerns; 0 = all. */
+    public long payee() {
+        return frame.getLong(Layout.EVENT_PAYEE);
+    }
+
+    /** Round of the outcome of a dispute, from 1; 0 = it is no outcome. */
+    public int round() {
+        return frame.get(Layout.EVENT_ROUND);
+    }
+
+    /** Returns true if the outcome returns the fee of the dispute. */
+    public boolean isFeeReturned() {
+        return frame.get(Layout.EVENT_FEE_RETURNED) != 0;
+    }
+
+    /** New timeout of a raise, in unsigned seconds; 0 = none. */
+    public int timeoutS() {
+        return more.isEmpty() ? 0 : more.get(0).getInt(Layout.STEP_TIMEOUT_S);
+    }
+
+    /** Texts that the caller has stored with the step. */
+    public Map<String, String> metadata() {
+        return OrderRecord.metadata(more.stream(), Layout.STEP_TEXT);
     }
 
     /** Id of the first posting, or of a declined payment; all zeros = none. */

@@ -1,11 +1,13 @@
 package io.suanpan.client;
 
+import io.suanpan.client.api.Internal;
 import io.suanpan.client.wire.Answer;
 import io.suanpan.client.wire.Layout;
 import io.suanpan.client.wire.Message;
 import io.suanpan.client.wire.Operation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +22,18 @@ import java.util.stream.Stream;
 public final class OrderRecord {
     private final ByteBuffer frame;
     private final List<ByteBuffer> rows;
+    private final String scope;
+    private final String number;
 
     OrderRecord(final ByteBuffer frame, final List<ByteBuffer> rows) {
+        this(frame, rows, null, null);
+    }
+
+    OrderRecord(final ByteBuffer frame, final List<ByteBuffer> rows, final String scope, final String number) {
         this.frame = frame;
         this.rows = rows;
+        this.scope = scope;
+        this.number = number;
     }
 
     /** Reads an order without a scope. The answer is null if there is none; it may still arrive. */
@@ -33,7 +43,38 @@ public final class OrderRecord {
 
     /** Reads an order of a scope, as {@link #read(String)} does. */
     public static Request<OrderRecord> read(final String scope, final String number) {
-        return new Lookup(new OrderCommand(Operation.LOOKUP_ORDER, number).scope(scope));
+        return new Lookup(scope, number, false);
+    }
+
+    /** As {@link #read(String, String)}, but the answer is also null if the number belongs to commands with ids. */
+    @Internal
+    public static Request<OrderRecord> readIfShown(final String scope, final String number) {
+        return new Lookup(scope, number, true);
+    }
+
+    /** Number of an order that was read or listed; otherwise null. */
+    public String number() {
+        return number;
+    }
+
+    /** Scope of such an order; null = none. */
+    public String scope() {
+        return scope;
+    }
+
+    /** Returns false if the number was cancelled, but no order has ever had it. Check the scope, if you expected one. */
+    public boolean hasArrived() {
+        return attempt() > 0;
+    }
+
+    /** Attempt of the payment or step that is judged anew, after a decline, a failure or an expiry; 0 = none. */
+    public int nextAttempt() {
+        return frame.getChar(Layout.ORDER_NEXT_ATTEMPT);
+    }
+
+    /** Amount that the payees keep, after fees, refunds and disputes. It can be negative. Only a read has it. */
+    public long kept() {
+        return rows(Layout.OF_ORDER_TERMS_ROW).findFirst().map(row -> row.getLong(Layout.TERMS_KEPT)).orElse(0L);
     }
 
     /** Present state. */
@@ -138,10 +179,14 @@ public final class OrderRecord {
 
     /** Texts that the caller has stored with the order. */
     public Map<String, String> metadata() {
+        return metadata(rows(Layout.OF_ORDER_TERMS_ROW), Layout.TERMS_TEXT);
+    }
+
+    /** Joins the texts that rows have at an offset. */
+    static Map<String, String> metadata(final Stream<ByteBuffer> rows, final int offset) {
         final byte[] bytes = new byte[Layout.METADATA_BYTES];
         final ByteBuffer parts = ByteBuffer.wrap(bytes);
-        rows(Layout.OF_ORDER_TERMS_ROW)
-            .forEach(row -> parts.put(row.array(), row.arrayOffset() + Layout.TERMS_TEXT, Layout.REFERENCE_BYTES));
+        rows.forEach(row -> parts.put(row.array(), row.arrayOffset() + offset, Layout.REFERENCE_BYTES));
         final String[] items = new String(bytes, StandardCharsets.UTF_8).split(OrderCommand.END_OF_ITEM, -1);
         final Map<String, String> metadata = new LinkedHashMap<>();
         for (int i = 0; i + 2 < items.length; i += 2) {
@@ -152,7 +197,17 @@ public final class OrderRecord {
 
     /** Events, the oldest first. */
     public List<OrderEvent> timeline() {
-        return rows(Layout.OF_ORDER_EVENT_ROW).map(OrderEvent::new).collect(Collectors.toList());
+        final List<OrderEvent> events = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            int end = i + 1;
+            while (end < rows.size() && rows.get(end).getChar(Layout.TEMPLATE) == Layout.OF_ORDER_STEP_ROW) {
+                end++;
+            }
+            if (rows.get(i).getChar(Layout.TEMPLATE) == Layout.OF_ORDER_EVENT_ROW) {
+                events.add(new OrderEvent(rows.get(i), rows.subList(i + 1, end)));
+            }
+        }
+        return events;
     }
 
     /** Number of older events that the timeline leaves out. */
@@ -171,9 +226,15 @@ public final class OrderRecord {
 
     private static final class Lookup extends Request<OrderRecord> {
         private final OrderCommand command;
+        private final boolean isLenient;
+        private final String scope;
+        private final String number;
 
-        Lookup(final OrderCommand command) {
-            this.command = command;
+        Lookup(final String scope, final String number, final boolean isLenient) {
+            this.isLenient = isLenient;
+            this.command = new OrderCommand(Operation.LOOKUP_ORDER, number).scope(scope);
+            this.scope = scope;
+            this.number = number;
         }
 
         @Override
@@ -198,11 +259,14 @@ public final class OrderRecord {
 
         @Override
         OrderRecord read(final Answer answer, final int first, final boolean wasLost) {
+            if (isLenient && Reason.ofNumber(answer.code(first)) == Reason.ORDER_NEEDS_IDS) {
+                return null;
+            }
             if (answer.omitsLegs(first)) {
                 throw new UnansweredException("the node has no room for the timeline in its answer");
             }
             final List<ByteBuffer> page = Read.page(answer, (row, reference) -> row);
-            return page == null ? null : new OrderRecord(answer.frame(first), page);
+            return page == null ? null : new OrderRecord(answer.frame(first), page, scope, number);
         }
     }
 }

@@ -91,16 +91,48 @@ public final class Outcome {
             code = Reason.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         final int leg = frame.get(Layout.RESULT_LEG) != 0 ? frame.get(Layout.RESULT_LEG) & 0xFF : legs == 1 ? 0 : broken;
-        return refused(code, leg, result, wasLost && !code.isFinal());
+        return refused(code, leg, result, wasLost && !code.isFinal()).withCure(false);
     }
 
     /** Reads the result of a call on an order. The ledger remembers a decline only if the call has attempts. */
-    static Outcome ofOrder(final Answer answer, final int index, final boolean wasLost, final boolean hasAttempts) {
+    static Outcome ofOrder(final Answer answer, final int index, final boolean wasLost, final boolean hasAttempts, final boolean charges) {
         final Reason code = Reason.ofNumber(answer.code(index));
         final byte[] result = answer.frameBytes(index);
-        if (code == Reason.OK || code == Reason.EXISTS) {
+        if (code == Reason.OK && charges) {
             return new Outcome(Status.SUCCEEDED, code, code.text(), 0, result, Legs.NONE);
         }
+        if (code == Reason.OK || code == Reason.EXISTS) {
+            return ofDone(code, result, charges);
+        }
+        final Outcome refusal = ofRefusedCall(code, result, wasLost, hasAttempts);
+        return refusal.withCure(code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED || (result[Layout.RESULT_MARKS] & Layout.REPLAYED) != 0);
+    }
+
+    /** The repeat of a payment, a capture or a raise has not succeeded if its order has ended without the money. */
+    private static Outcome ofDone(final Reason code, final byte[] result, final boolean charges) {
+        final OrderRecord order = new OrderRecord(Layout.wrap(result), Collections.emptyList());
+        final Reason ended = !charges ? null : order.state() == OrderState.EXPIRED ? Reason.HOLD_EXPIRED
+            : order.state() == OrderState.CANCELLED ? Reason.ORDER_CANCELLED
+            : order.state() == OrderState.DECLINED ? Reason.AUTHORIZATION_FAILED : null;
+        if (ended != null) {
+            return new Outcome(Status.DECLINED, ended, ended.text() + ": it was done, but holds no longer", 0, result, Legs.NONE)
+                .withCure(true);
+        }
+        final boolean isMissed = order.state() == OrderState.CANCELLED && !order.hasArrived();
+        return new Outcome(Status.SUCCEEDED, code, isMissed ? code.text() + ": no order was there; check its scope" : code.text(), 0,
+            result, Legs.NONE);
+    }
+
+    /** Adds to the text the bound that was passed, and if wanted the next attempt. */
+    private Outcome withCure(final boolean namesAttempt) {
+        final int bound = reason != Reason.OUT_OF_BOUNDS ? 0 : result[hasOrder() ? Layout.ORDER_BOUND : Layout.RESULT_BOUND];
+        final int next = namesAttempt && hasOrder() ? order().nextAttempt() : 0;
+        final String cure = bound > 0 && bound <= Layout.BOUNDS.size() ? "; the key has the bound " + Layout.BOUNDS.get(bound - 1)
+            : next > 0 ? "; the next attempt is " + next : "";
+        return cure.isEmpty() ? this : new Outcome(status, reason, text + cure, leg, result, legs);
+    }
+
+    private static Outcome ofRefusedCall(final Reason code, final byte[] result, final boolean wasLost, final boolean hasAttempts) {
         if (code.text().startsWith("exists_") || code == Reason.ORDER_NEEDS_IDS
             || code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED) {
             return new Outcome(Status.UNKNOWN, code, code.text() + ": another call with this number may have moved money; read the order",

@@ -7,6 +7,7 @@ import io.suanpan.client.wire.Operation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -108,7 +109,8 @@ public final class Statement extends Request<Statement.Page> {
 
     @Override
     Page read(final Answer answer, final int first, final boolean wasLost) {
-        return page(answer.frame(0), Read.page(answer, StatementRow::new));
+        final Iterator<String> scopes = answer.scopesOfRows().iterator();
+        return page(answer.frame(0), Read.page(answer, (row, reference) -> new StatementRow(row, reference, scopes.next())));
     }
 
     private static Page page(final ByteBuffer page, final List<StatementRow> rows) {

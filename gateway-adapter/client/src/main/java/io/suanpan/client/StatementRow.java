@@ -8,7 +8,11 @@ public final class StatementRow extends Transfer {
     private final Balances after;
 
     StatementRow(final ByteBuffer row, final String reference) {
-        super(row, reference, Legs.NONE);
+        this(row, reference, null);
+    }
+
+    StatementRow(final ByteBuffer row, final String reference, final String scope) {
+        super(row, reference, scope, Legs.NONE);
         after = new Balances(row, Layout.RESULT_BYTES);
     }
 

@@ -24,7 +24,7 @@ public class Transfer {
         this(frame, reference, null, legs);
     }
 
-    private Transfer(final ByteBuffer frame, final String reference, final String scope, final Legs legs) {
+    Transfer(final ByteBuffer frame, final String reference, final String scope, final Legs legs) {
         this.frame = frame;
         this.scope = scope;
         this.reference = reference;
@@ -38,7 +38,16 @@ public class Transfer {
 
     /** Reads the records of several ids at the same moment. */
     public static Request<List<Transfer>> readAll(final List<UUID> ids) {
-        return new Read<>(0, Transfer::all,
+        return readAll(ids, 0);
+    }
+
+    /** As {@link #readAll}, with their references and scopes. The node needs a history for those. */
+    public static Request<List<Transfer>> readAllNamed(final List<UUID> ids) {
+        return readAll(ids, Message.REFERENCES);
+    }
+
+    private static Request<List<Transfer>> readAll(final List<UUID> ids, final int options) {
+        return new Read<>(options, Transfer::all,
             ids.stream().map(id -> Layout.putId(Operation.LOOKUP_TRANSFER.frame(), Layout.ID_LO, id)).toArray(ByteBuffer[]::new));
     }
 
@@ -106,7 +115,7 @@ public class Transfer {
         return number == 0 ? null : Layout.numbered(OrderEvent.Kind.values(), number);
     }
 
-    /** Scope of a payment or authorization that a {@link #search} has found; otherwise null. */
+    /** Scope of a payment or authorization that has its {@link #reference}; otherwise null. */
     public String scope() {
         return scope;
     }

@@ -50,6 +50,10 @@ class CompletenessTest {
         return command.reference("ORDER-1").attempt(17).userData128(ID).userData64(3).userData32(4);
     }
 
+    private static OrderCommand step(final OrderCommand step) {
+        return step.attempt(2).amount(3).payer(4).payee(5).metadata(Map.of("k", "v"));
+    }
+
     private static Command posting(final Command command) {
         return order(command).debitAccountId(5).creditAccountId(6).amount(7).ledger(8).code(9);
     }
@@ -77,9 +81,11 @@ class CompletenessTest {
             Command.dayCut(DATE), Account.read(1), Transfer.read(ID), Statement.of(1).fromNs(2).toNs(3).limit(4).newestFirst(),
             Balances.at(1, DATE), TrialBalance.at(DATE)));
         Stream.of(OrderCommand.pay("1", 1, 2, 3).attempt(2).rule("r").code(4).authorize(5).metadata(Map.of("k", "v")),
-            OrderCommand.pay("1", 3).payer(1, 3).payee(2, 3), OrderCommand.capture("1", "2").attempt(2).amount(3).notFinal(),
-            OrderCommand.refund("1", "2").attempt(2).amount(3).keepFees(), OrderCommand.cancel("1"),
-            OrderCommand.dispute("1", "2").attempt(2).amount(3).fee(4, 5), OrderCommand.winDispute("1", "2"))
+            OrderCommand.pay("1", 3).payer(1, 3).payee(2, 3), step(OrderCommand.capture("1", "2")).notFinal(),
+            step(OrderCommand.refund("1", "2")).keepFees(), OrderCommand.cancel("1"), step(OrderCommand.raise("1", "2", 3)).timeout(4),
+            step(OrderCommand.dispute("1", "2")).fee(4, 5).despiteRefunds(), OrderCommand.fail("1").attempt(2).metadata(Map.of("k", "v")),
+            OrderCommand.failRefund("1", "2").attempt(2).metadata(Map.of("k", "v")),
+            OrderCommand.winDispute("1", "2").amount(3).returnFee().round(2).metadata(Map.of("k", "v")))
             .forEach(call -> requests.add(call.scope("s").dryRun()));
         requests.add(OrderRecord.read("s", "1"));
         return requests;

@@ -29,6 +29,7 @@ final class Lists {
     private final Node node;
     private final KeyCheck keys;
     private final SequenceWait sequences;
+    private final OrderListPath orders;
     /** Has no threads while there is nothing to do, and no queue. */
     private final Executor threads = new ThreadPoolExecutor(0, AT_ONCE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
         final Thread thread = new Thread(task, "suanpan-lists");
@@ -40,6 +41,11 @@ final class Lists {
         this.keys = keys;
         this.node = node;
         this.sequences = sequences;
+        this.orders = new OrderListPath(node, keys, sequences);
+    }
+
+    void readOrders(final Exchange exchange) {
+        orders.read(exchange);
     }
 
     /** Answers a request for a page. */

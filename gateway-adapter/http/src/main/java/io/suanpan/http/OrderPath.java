@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.text.TextFault;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,13 +15,15 @@ import java.util.regex.Pattern;
  *
  * @param operation operation of the call
  * @param order     number of the order, percent-encoded; null = the body has it
- * @param dispute   number of the dispute that is closed, percent-encoded; otherwise null
+ * @param step      number of the dispute that is closed, or of the refund that has failed, percent-encoded; otherwise null
  */
-record OrderPath(Operation operation, String order, String dispute) {
+record OrderPath(Operation operation, String order, String step) {
     private static final String ORDERS = "/v1/orders";
-    private static final Pattern BELOW = Pattern.compile(ORDERS + "/([^/]+)(?:/([a-z]+)|/disputes/([^/]+)/close)?");
+    private static final Pattern BELOW = Pattern.compile(ORDERS + "/([^/]+)(?:/([a-z]+)(?:/([^/]+)(/[a-z]+))?)?");
     private static final Map<String, Operation> CALLS = Map.of("captures", Operation.CAPTURE_ORDER, "refunds", Operation.REFUND_ORDER,
-        "cancel", Operation.CANCEL_ORDER, "disputes", Operation.DISPUTE_ORDER);
+        "cancel", Operation.CANCEL_ORDER, "disputes", Operation.DISPUTE_ORDER, "raises", Operation.RAISE_ORDER, "fail",
+        Operation.FAIL_ORDER,
+        "disputes/close", Operation.CLOSE_DISPUTE, "refunds/fail", Operation.FAIL_REFUND);
     private static final OrderPath PAYMENT = new OrderPath(Operation.PAY_ORDER, null, null);
 
     /** Finds the call of a path; null = the path has none. */
@@ -32,8 +35,8 @@ record OrderPath(Operation operation, String order, String dispute) {
         if (!parts.matches()) {
             return null;
         }
-        final Operation operation = parts.group(3) != null ? Operation.CLOSE_DISPUTE
-            : parts.group(2) == null ? Operation.LOOKUP_ORDER : CALLS.get(parts.group(2));
+        final Operation operation = parts.group(2) == null ? Operation.LOOKUP_ORDER
+            : CALLS.get(parts.group(2) + Objects.requireNonNullElse(parts.group(4), ""));
         return operation == null ? null : new OrderPath(operation, parts.group(1), parts.group(3));
     }
 
@@ -55,8 +58,8 @@ record OrderPath(Operation operation, String order, String dispute) {
             final Field member = Fields.of(operation).has(Field.ORDER_NUMBER) ? Field.ORDER_NUMBER : Field.NUMBER;
             members.put(member, Query.segment(member.text(), order));
         }
-        if (dispute != null) {
-            members.put(Field.NUMBER, Query.segment(Field.NUMBER.text(), dispute));
+        if (step != null) {
+            members.put(Field.NUMBER, Query.segment(Field.NUMBER.text(), step));
         }
         return members;
     }

@@ -128,7 +128,7 @@ final class PendingReply implements Entrance.Caller {
         BooksHeader.answer(node, exchange, results);
         final boolean isRead = kind == Kind.READ;
         if (isRead && results.resultCode(0) == ResultCode.OUT_OF_BOUNDS.number()) {
-            exchange.problem(Problem.outOfBounds(exchange.key()));
+            exchange.problem(Problem.outOfBounds(exchange.key(), results.passedBound(0)));
             return;
         }
         if (isRead && results.resultCode(0) == ResultCode.NOT_FOUND.number()) {

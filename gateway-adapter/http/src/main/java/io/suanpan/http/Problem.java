@@ -5,6 +5,7 @@ import io.suanpan.access.Refusal;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.host.BooksVerdict;
 import io.suanpan.engine.host.Resend;
+import io.suanpan.engine.keys.Bound;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
 
@@ -211,7 +212,13 @@ record Problem(
 
     /** Of a read outside the bounds of its key. */
     static Problem outOfBounds(final AccessKey key) {
-        return locked(Refusal.OUT_OF_BOUNDS, key.explain(Refusal.OUT_OF_BOUNDS, 0));
+        return outOfBounds(key, null);
+    }
+
+    /** The same with the bound that was passed; null = it is not known. */
+    static Problem outOfBounds(final AccessKey key, final Bound passed) {
+        return locked(Refusal.OUT_OF_BOUNDS,
+            key.explain(Refusal.OUT_OF_BOUNDS, 0) + (passed == null ? "" : "; it passes " + passed.text()));
     }
 
     /** Of a fault while a request was handled: how far that had come is not known. */

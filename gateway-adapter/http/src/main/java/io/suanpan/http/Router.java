@@ -150,12 +150,13 @@ final class Router implements Listener.Handler {
         final boolean isRead = order.operation().isRead();
         if (exchange.target().indexOf('#') >= 0) { // the decoder would drop the rest of the query, and the scope with it
             exchange.problem(Problem.badInput(new TextFault(-1, "", "the URL has a #; write it as %23")));
-        } else if (isRead && (method.equals("GET") || method.equals("HEAD"))) {
-            exchange.onWorker(() -> commands.read(exchange, order));
+        } else if ((isRead || order.order() == null) && (method.equals("GET") || method.equals("HEAD"))) {
+            exchange.onWorker(isRead ? () -> commands.read(exchange, order) : () -> lists.readOrders(exchange));
         } else if (!isRead && method.equals("POST")) {
             commands.post(exchange, order);
         } else {
-            exchange.problem(Problem.methodNotAllowed(method, isRead ? READ_METHODS : "POST"));
+            exchange.problem(
+                Problem.methodNotAllowed(method, isRead ? READ_METHODS : order.order() == null ? READ_METHODS + ", POST" : "POST"));
         }
     }
 

@@ -78,7 +78,7 @@ class HttpOrdersTest {
             + "'refunded':0,'fee_refunded':0,'disputed':0,'charged_back':0,'rule_version':1,ID}", stable(post("", order)));
         assertEquals("{'op':'refund_order','scope':'a','number':'R','order_number':'1001'," + refunded + "'step_amount':5000,ID}",
             stable(post("/1001/refunds?scope=a", "{'number':'R','amount':5000}")));
-        assertEquals("{'op':'lookup_order','scope':'a','number':'1001'," + refunded + "ID,'rule':'standard',"
+        assertEquals("{'op':'lookup_order','scope':'a','number':'1001'," + refunded + "ID,'kept':4970,'rule':'standard',"
             + "'payers':[{'account':1,'amount':10000}],'payees':[{'account':2,'amount':10000}],'metadata':{'till':'7'},'timeline':["
             + "{'kind':'payment','result':'ok','attempt':1,'amount':10000,ID,'book_date':null},"
             + "{'kind':'refund','result':'ok','number':'R','attempt':1,'amount':5000,ID,'book_date':null}]}",

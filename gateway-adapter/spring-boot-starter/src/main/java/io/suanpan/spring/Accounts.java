@@ -112,7 +112,7 @@ final class Accounts {
 
     /** Order of a number, as every sender sees it; null = there is none. */
     OrderRecord order(final String number) {
-        return hasOrders() ? read(OrderRecord.read(number)) : null;
+        return hasOrders() ? read(OrderRecord.readIfShown(null, number)) : null;
     }
 
     WalletBalance balance(final Wallet wallet) {

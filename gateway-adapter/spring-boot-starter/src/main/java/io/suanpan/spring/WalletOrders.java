@@ -63,6 +63,9 @@ final class WalletOrders {
             throw new IllegalStateException("pay " + number + " has holds of another program, so the ledger has no state for it; "
                 + "use resolvePayment and refundAll");
         }
+        if (isHold(first) && order.state() == OrderState.DECLINED) { // the channel has refused another program's authorization
+            return Optional.empty();
+        }
         if (order != null && order.state() != OrderState.DECLINED) {
             return Optional.of(new WalletOrder(attempt.id, order.state(), order.captured(), order.refunded()));
         }
@@ -163,7 +166,10 @@ final class WalletOrders {
     }
 
     private static Optional<OrderEvent> refundStep(final OrderRecord order, final String number) {
-        return done(order).filter(step -> step.kind() == OrderEvent.Kind.REFUND && number.equals(step.number())).findFirst();
+        return done(order).filter(step -> number.equals(step.number()))
+            .filter(step -> step.kind() == OrderEvent.Kind.REFUND || step.kind() == OrderEvent.Kind.REFUND_FAILED)
+            .reduce((earlier, later) -> later)
+            .filter(step -> step.kind() == OrderEvent.Kind.REFUND);
     }
 
     private static Stream<OrderEvent> done(final OrderRecord order) {

@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.suanpan.access.OrderList;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Admission;
 import io.suanpan.access.Entrance;
@@ -34,8 +35,11 @@ final class LocalRequests {
     }
 
     /** Says what is wrong with a request; null = nothing. */
-    String fault(final CommandBatch frames, final boolean isSearch) {
-        if (!isSearch) {
+    String fault(final CommandBatch frames, final int options) {
+        if ((options & Wire.ORDERS) != 0) {
+            return OrderPages.list(frames) == null ? OrderPages.RULE : OrderList.obstacle(node);
+        }
+        if ((options & Wire.SEARCH) == 0) {
             return LocalReads.areReads(frames) ? null : Faults.text(frames, "options: a local request must have only reads, none linked"
                 + (frames.hasOrders() ? ", and the number of each order behind them" : ""));
         }
@@ -59,28 +63,28 @@ final class LocalRequests {
             : null;
     }
 
-    /**
-     * Answers a request without a fault, as soon as the node has applied a sequence.
-     *
-     * @param searcher key of a search; null = the frames are reads
-     */
-    void answer(final CommandBatch frames, final AccessKey searcher, final long minSequence, final Reply reply) {
+    /** Answers a request without a fault, as soon as the node has applied a sequence. */
+    void answer(final CommandBatch frames, final int options, final AccessKey key, final long minSequence, final Reply reply) {
         if (sequences.hasReached(minSequence)) {
-            answer(frames, searcher, reply);
+            answer(frames, options, key, reply);
             return;
         }
         final CommandBatch copy = frames.copy();
         sequences.await(minSequence, reached -> {
             if (reached >= minSequence) {
-                answer(copy, searcher, reply);
+                answer(copy, options, key, reply);
             } else {
                 reply.refuse(Wire.NOT_LEADER, "min_sequence: this node has applied only sequence " + reached + "; ask another, or later");
             }
         });
     }
 
-    private void answer(final CommandBatch frames, final AccessKey searcher, final Reply reply) {
-        if (searcher == null) {
+    private void answer(final CommandBatch frames, final int options, final AccessKey searcher, final Reply reply) {
+        if ((options & Wire.ORDERS) != 0) {
+            OrderPages.answer(OrderPages.list(frames).read(node, searcher), searcher, admission, reply);
+            return;
+        }
+        if ((options & Wire.SEARCH) == 0) {
             reads.send(frames, reply);
             return;
         }

@@ -195,22 +195,34 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
         return texts.toByteArray();
     }
 
-    /** If a result has a scope: an empty reference for each row that is in no page, and then the scopes of all results. */
+    /** If a result has a scope: an empty reference for each row that is in no page, the scopes of all results, and those of the pages' rows. */
     private static void addScopes(final ResultBatch results, final ByteArrayOutputStream texts) {
         final ByteArrayOutputStream scopes = new ByteArrayOutputStream();
         int otherRows = results.rowCount();
+        boolean hasScopes = false;
         for (int i = 0; i < results.count(); i++) {
-            final boolean hasScope = results.templateId(i) == TransferResultDecoder.TEMPLATE_ID
-                && OrderFrames.hasScope(OrderFrames.step(results.transfer(i)));
-            final byte[] scope = hasScope ? OrderFrames.scope(results.transfer(i)).getBytes(StandardCharsets.UTF_8) : NO_TEXTS;
-            scopes.write(scope.length);
-            scopes.writeBytes(scope);
+            hasScopes |= addScope(results.templateId(i) == TransferResultDecoder.TEMPLATE_ID ? results.transfer(i) : null, scopes);
             otherRows -= results.isPage(i) ? results.page(i).rowCount() : 0;
         }
-        if (scopes.size() > results.count()) {
+        for (int i = 0; i < results.count(); i++) {
+            final boolean isStatement = results.isPage(i) && results.page(i).operation() == Operation.ACCOUNT_TRANSFERS.number();
+            for (int row = 0; results.isPage(i) && row < results.page(i).rowCount(); row++) {
+                hasScopes |= addScope(isStatement ? results.rows(i).transfer(row) : null, scopes);
+            }
+        }
+        if (hasScopes) {
             texts.writeBytes(new byte[otherRows]);
             texts.writeBytes(scopes.toByteArray());
         }
+    }
+
+    /** Returns true if the record has a scope. */
+    private static boolean addScope(final TransferResultDecoder record, final ByteArrayOutputStream scopes) {
+        final boolean mayHaveOne = record != null && OrderFrames.hasScope(OrderFrames.step(record));
+        final byte[] scope = mayHaveOne ? OrderFrames.scope(record).getBytes(StandardCharsets.UTF_8) : NO_TEXTS;
+        scopes.write(scope.length);
+        scopes.writeBytes(scope);
+        return scope.length > 0;
     }
 
     private void add(final TransferResultDecoder transfer, final ByteArrayOutputStream texts) {
@@ -250,6 +262,13 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     /** Answers without results. */
     void refuse(final int status, final String text) {
         Wire.writeRefusal(allocate(Wire.HEADER_BYTES + text.length()), status, number, text);
+        connection.answer(this);
+    }
+
+    /** Answers with a number of results, given as all bytes behind the header. */
+    void answer(final int count, final byte[] body) {
+        allocate(Wire.HEADER_BYTES + body.length).writeIntLE(Wire.HEADER_BYTES + body.length).writeShortLE(Wire.RESULTS).writeShortLE(count)
+            .writeLongLE(number).writeBytes(body);
         connection.answer(this);
     }
 

@@ -80,7 +80,7 @@ final class Requests {
         if (reply == null) {
             admission.giveBack(taken);
         } else if (has(Wire.LOCAL)) {
-            service.local.answer(batch, has(Wire.SEARCH) ? key : null, minSequence, reply);
+            service.local.answer(batch, options, key, minSequence, reply);
         } else {
             entrance.send(batch, open.reserve(reply, batch.count() - batch.references(), received.readableBytes()));
         }
@@ -117,7 +117,7 @@ final class Requests {
             return refuse(Wire.NOT_LEADER, "this member does not take commands; ask the leader");
         }
         final int operations = has(Wire.SEARCH) ? SEARCHES : batch.operations();
-        final String fault = has(Wire.LOCAL) ? service.local.fault(batch, has(Wire.SEARCH))
+        final String fault = has(Wire.LOCAL) ? service.local.fault(batch, options)
             : (operations & Faults.FOREIGN) == 0 ? null : Faults.text(batch);
         if (fault != null) {
             return refuse(Wire.BAD_INPUT, fault);
@@ -126,20 +126,13 @@ final class Requests {
             return refuse(Wire.BAD_INPUT, "header: must have schema 8711 and version 1; only the node writes keys and their bounds");
         }
         key.onRequest();
-        final Refusal refusal = service.keys.check(key, operations, has(Wire.SEARCH) ? searchAsCommand(key) : batch,
+        final Refusal refusal = service.keys.check(key, operations, has(Wire.SEARCH) ? key.searchAsCommand() : batch,
             service.node.host().rules());
         if (refusal == Refusal.BOUNDS_NEED_UPGRADE && service.node.mayHaveOldRules()) {
             return refuse(Wire.NOT_LEADER, Node.REPLAYING);
         }
         return refusal == null || refuse(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED
             : refusal == Refusal.NO_ROOM_FOR_BOUNDS ? Wire.BAD_INPUT : Wire.NOT_ALLOWED, key.explain(refusal, operations));
-    }
-
-    /** A search counts as one lookup against the rate of its key. */
-    private static CommandBatch searchAsCommand(final AccessKey key) {
-        final CommandBatch lookup = CommandBatch.onHeap(1 + key.bounds().frames());
-        lookup.lookup(Operation.LOOKUP_TRANSFER);
-        return lookup;
     }
 
     /** Counts a request against the limits, and begins its answer; null = it was refused. */

@@ -53,6 +53,8 @@ final class Wire {
     static final int BOOKS = 8;
     static final int ROOM = 16;
     static final int HEALTH = 32;
+    /** Beside {@link #LOCAL} and {@link #SEARCH}: the search is for the orders of an account. */
+    static final int ORDERS = 64;
     /** Most bytes of a reference in an answer, with its length. */
     static final int REFERENCE_BYTES = 1 + ReferenceFrames.MAX_BYTES;
     /** Statuses of answers. */
@@ -110,7 +112,7 @@ final class Wire {
 
     /** Whether options exist and fit together. */
     static boolean areKnown(final int options) {
-        return options == BOOKS || options == ROOM || options == HEALTH
+        return options == BOOKS || options == ROOM || options == HEALTH || options == (LOCAL | SEARCH | ORDERS)
             || (options <= (LOCAL | SEARCH | REFERENCES) && (options & (LOCAL | SEARCH)) != SEARCH);
     }
 

@@ -8,6 +8,7 @@ import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.RuleNames;
+import io.suanpan.engine.wire.Scopes;
 
 /** Encodes the members of a command into a frame. Stateless. */
 final class CommandEncoding {
@@ -34,7 +35,7 @@ final class CommandEncoding {
             switch (field.type()) {
                 case NAME -> NameFrames.put(field, members.text(field), batch.buffer(), offset);
                 case RULE -> RuleNames.write(batch.buffer(), offset, members.text(field));
-                case SCOPE -> batch.buffer().putStringWithoutLengthUtf8(offset + field.offset(), members.text(field));
+                case SCOPE -> batch.buffer().putBytes(offset + field.offset(), Scopes.bytes(members.text(field)));
                 default -> field.put(batch.buffer(), offset, members.hi(field), value(members, field));
             }
         }

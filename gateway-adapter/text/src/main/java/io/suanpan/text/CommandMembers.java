@@ -33,6 +33,8 @@ final class CommandMembers {
     /** Value of {@code fees} with which it does not. */
     static final String NO_FEES = "none";
 
+    static final String SMALLEST_UNIT = "must be an integer in the smallest unit of the currency: 10.00 yuan is 1000";
+
     private static final int SLOTS = Field.values().length;
     private static final Flag[] ALL_FLAGS = Flag.values();
     private static final Map<String, Flag> FLAGS = new HashMap<>();
@@ -316,7 +318,7 @@ final class CommandMembers {
         throws IOException, TextFault {
         final FieldType kind = member.type();
         if (token == JsonToken.VALUE_NUMBER_FLOAT) {
-            throw fault("must be an integer without fraction and exponent");
+            throw fault(isMoney(member) ? SMALLEST_UNIT : "must be an integer without fraction and exponent");
         }
         if (token != JsonToken.VALUE_NUMBER_INT && token != JsonToken.VALUE_STRING) {
             throw fault(kind.rule());
@@ -327,12 +329,21 @@ final class CommandMembers {
         final boolean read = number.decimal(text, offset, length)
             || (kind.isId() && token == JsonToken.VALUE_STRING && number.uuid(text, offset, length));
         if (!read || (!kind.isId() && (number.hi() != 0 || Long.compareUnsigned(number.lo(), kind.most()) > 0))) {
-            throw fault(kind.rule());
+            throw fault(isMoney(member) && hasFraction(json.getText()) ? SMALLEST_UNIT : kind.rule());
         }
         set(member, number.hi(), number.lo());
         if (member == Field.ID || member == Field.ACCOUNT_ID) {
             sentId.keep(text, offset, length, token == JsonToken.VALUE_STRING);
         }
+    }
+
+    private static boolean isMoney(final Field member) {
+        return member == Field.AMOUNT || member == Field.FEE || member == Field.CREDIT_LIMIT || member == Field.MAX_DEBIT_AMOUNT;
+    }
+
+    /** Returns true if the text of a value looks like an amount in the large unit. */
+    static boolean hasFraction(final String text) {
+        return text.indexOf('.') >= 0 || text.indexOf(',') >= 0;
     }
 
     /** A fault of the member that is being read. */

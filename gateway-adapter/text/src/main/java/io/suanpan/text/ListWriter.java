@@ -2,6 +2,9 @@ package io.suanpan.text;
 
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Names.Subject;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderTerms;
+import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ring.OperatorLists.MovedAccount;
 import java.util.List;
@@ -50,5 +53,12 @@ public final class ListWriter {
             out.endObject();
         }
         out.endArray();
+    }
+
+    /** Writes an order of a list as an object, as {@code lookup_order} answers it. */
+    public static void writeOrder(final OrderTerms key, final Result lookup, final JsonBytes out) {
+        out.startObject().name("op").text(Operation.LOOKUP_ORDER.text()).literal(OrderWriter.key(key));
+        OrderWriter.writeResult(lookup, out);
+        out.endObject();
     }
 }

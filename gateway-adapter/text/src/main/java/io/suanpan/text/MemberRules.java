@@ -17,6 +17,9 @@ final class MemberRules {
         .needs(Field.LEGS);
     private static final Map<String, Operation> OPERATIONS = new HashMap<>();
     private static final Map<String, Field> FIELDS = new HashMap<>();
+    private static final Map<String, String> FOR_ORDERS = Map.of("pay", "pay_order", "entry", "pay_order", "transfer", "pay_order", "hold",
+        "pay_order", "capture", "capture_order", "increment", "raise_order", "refund", "refund_order", "reverse", "cancel_order",
+        "release", "cancel_order");
 
     static {
         Fields known = OF_CLOCK.and(OF_ENTRY).and(Field.FLAGS);
@@ -131,6 +134,10 @@ final class MemberRules {
     private static void require(final CommandMembers members, final Fields fields, final long alsoAllowed, final String operation)
         throws TextFault {
         final long foreign = members.own() & ~(fields.allowed() | alsoAllowed);
+        if (foreign != 0 && (members.has(Field.NUMBER) || members.has(Field.ORDER_NUMBER)) && FOR_ORDERS.containsKey(operation)) {
+            throw members.judged(members.has(Field.NUMBER) ? Field.NUMBER : Field.ORDER_NUMBER,
+                "is not a member of " + operation + "; for an order, use " + FOR_ORDERS.get(operation));
+        }
         if (foreign != 0) {
             throw members.judged(Field.ofSlot(Long.numberOfTrailingZeros(foreign)), "is not a member of " + operation);
         }

@@ -67,20 +67,30 @@ final class OrderMembers {
     /** Checks the members of a call together, and collects its terms. If one side is a list, the other becomes a list too. */
     OrderTerms conclude(final Operation operation) throws TextFault {
         requireRange(Field.ATTEMPT, OrderFrames.MOST_ATTEMPTS);
+        requireRange(Field.ROUND, OrderFrames.MOST_ATTEMPTS);
         requireRange(Field.CODE, FieldType.U16.most());
+        requireRange(Field.PAYER, Long.MAX_VALUE);
+        requireRange(Field.PAYEE, Long.MAX_VALUE);
         if (operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER) {
             require(!isZero(Field.AMOUNT), Field.AMOUNT, "must be at least 1; leave it out for all that is left");
         }
-        require(members.lo(Field.TIMEOUT_S) == 0 || isZero(Field.CAPTURE), Field.TIMEOUT_S,
+        if (operation == Operation.CLOSE_DISPUTE && members.has(Field.AMOUNT)) {
+            require(members.lo(Field.OUTCOME) == OrderFrames.WON && !isZero(Field.AMOUNT), Field.AMOUNT,
+                "is the part that is won, so it must be at least 1, beside \"outcome\":\"won\"; leave it out for all or nothing");
+        }
+        final boolean isRaise = operation == Operation.RAISE_ORDER;
+        require(!isRaise || (members.lo(Field.AMOUNT) | members.lo(Field.TIMEOUT_S)) != 0, Field.AMOUNT,
+            "must be at least 1, unless the raise has a timeout_s");
+        require(members.lo(Field.TIMEOUT_S) == 0 || isZero(Field.CAPTURE) || isRaise, Field.TIMEOUT_S,
             "only an authorization can expire; add \"capture\":false, or leave it out");
         final boolean isPayment = operation == Operation.PAY_ORDER;
         final String number = members.text(Field.NUMBER);
         final String ofOrder = members.text(Field.ORDER_NUMBER);
         return new OrderTerms(Objects.requireNonNullElse(members.text(Field.SCOPE), ""), ofOrder == null ? number : ofOrder,
-            ofOrder == null ? "" : number, (int) members.lo(Field.ATTEMPT),
+            ofOrder == null ? "" : number, (int) (members.lo(Field.ATTEMPT) | members.lo(Field.ROUND)),
             isPayment ? concludeSide(Field.PAYER, Field.PAYERS, payers) : List.of(),
             isPayment ? concludeSide(Field.PAYEE, Field.PAYEES, payees) : List.of(),
-            members.lo(Field.FEE), members.has(Field.METADATA) ? metadata : Map.of());
+            members.lo(Field.FEE), members.has(Field.METADATA) ? metadata : Map.of(), isPayment ? 0 : members.lo(Field.PAYEE));
     }
 
     private Party readParty(final JsonParser json, final Field side, final String place) throws IOException, TextFault {
@@ -94,7 +104,8 @@ final class OrderMembers {
             }
             if (!number.decimal(json.getTextCharacters(), json.getTextOffset(), json.getTextLength()) || number.hi() != 0
                 || number.lo() < 1) {
-                throw members.judged(side, place + name + ": " + fromOneTo(Long.MAX_VALUE));
+                final boolean isLargeUnit = name.equals(AMOUNT) && CommandMembers.hasFraction(json.getText());
+                throw members.judged(side, place + name + ": " + (isLargeUnit ? CommandMembers.SMALLEST_UNIT : fromOneTo(Long.MAX_VALUE)));
             }
             if (values.put(name, number.lo()) != null) {
                 throw members.judged(side, place + name + ": appears twice");
@@ -111,7 +122,7 @@ final class OrderMembers {
             throw members.judged(single, members.has(single) ? "cannot stand beside " + several.text() + "; leave one of them out"
                 : "is missing; pay_order needs it, or " + several.text());
         }
-        requireRange(single, Long.MAX_VALUE);
+
         final long amount = members.lo(Field.AMOUNT);
         if (members.has(several)) {
             final BigInteger sum = parties.stream().map(party -> BigInteger.valueOf(party.amount()))

@@ -49,6 +49,10 @@ final class OrderWriter {
         if (result.reason() != null) {
             out.name("reason").text(result.reason().text());
         }
+        if (!order.hasArrived()) {
+            out.name("arrived").bool(false);
+        }
+        FeeMembers.unlessZero("next_attempt", order.nextAttempt(), out);
         writeFigures(order, out);
         final boolean isLookup = result.operation() == Operation.LOOKUP_ORDER;
         if (!isLookup && result.operation() != Operation.PAY_ORDER && result.amount() != CommandFrame.ALL) {
@@ -82,22 +86,35 @@ final class OrderWriter {
     }
 
     private static void writeLookup(final OrderRecord order, final JsonBytes out) {
+        out.name("kept").plain(order.kept());
         unlessEmpty(Field.RULE, order.rule(), out);
         writeParties(Field.PAYERS, order.payers(), out);
         writeParties(Field.PAYEES, order.payees(), out);
         writeMetadata(order.metadata(), out);
         FeeMembers.unlessZero("events_omitted", order.eventsOmitted(), out);
         out.name("timeline").startArray();
-        for (final OrderEvent event : order.timeline()) {
-            out.startObject().name("kind").text(event.kind().text()).name("result").text(event.result().text());
-            unlessEmpty(Field.NUMBER, event.number(), out);
-            out.name("attempt").plain(event.attempt()).name("amount").plain(event.amount());
-            FeeMembers.unlessZero("fee", event.fee(), out);
-            writeId(event.id(), out);
-            RecordFormatter.writeBookDate(event.bookDate(), out.name("timestamp").plain(event.timestamp()).name("book_date"));
-            out.endObject();
-        }
+        order.timeline().forEach(event -> writeEvent(event, out));
         out.endArray();
+    }
+
+    private static void writeEvent(final OrderEvent event, final JsonBytes out) {
+        out.startObject().name("kind").text(event.kind().text()).name("result").text(event.result().text());
+        unlessEmpty(Field.NUMBER, event.number(), out);
+        out.name("attempt").plain(event.attempt()).name("amount").plain(event.amount());
+        FeeMembers.unlessZero("fee", event.fee(), out);
+        FeeMembers.unlessZero("payer", event.payer(), out);
+        FeeMembers.unlessZero("payee", event.payee(), out);
+        FeeMembers.unlessZero("round", event.round(), out);
+        FeeMembers.unlessZero("timeout_s", Integer.toUnsignedLong(event.timeoutS()), out);
+        if (event.feeReturned()) {
+            out.name("fee_returned").bool(true);
+        }
+        if (!event.metadata().isEmpty()) {
+            writeMetadata(event.metadata(), out);
+        }
+        writeId(event.id(), out);
+        RecordFormatter.writeBookDate(event.bookDate(), out.name("timestamp").plain(event.timestamp()).name("book_date"));
+        out.endObject();
     }
 
     private static void writeNumbers(final OrderTerms terms, final JsonBytes out) {

@@ -95,6 +95,7 @@ public final class ResultFormatter {
             out.name("leg").plain(ofLedger == 0 ? brokenLeg : ofLedger);
             writeReason(results.posting(first + brokenLeg - 1).reason(), out);
             writeFigures(results, first + brokenLeg - 1, out);
+            writeBound(results, first + brokenLeg - 1, out);
         }
         if (code == ResultCode.EXISTS) {
             out.name("replayed").bool(true);
@@ -124,6 +125,7 @@ public final class ResultFormatter {
             default -> writePosting(results.posting(index), operation, out);
         }
         writeFigures(results, index, out);
+        writeBound(results, index, out);
         if (ResultFrame.leg(buffer, offset) != 0) {
             out.name("leg").plain(ResultFrame.leg(buffer, offset));
         }
@@ -133,6 +135,12 @@ public final class ResultFormatter {
         writeMark(results, index, ResultFrame.LEGS_OMITTED, "legs_omitted", out);
         writeMark(results, index, ResultFrame.DRY_RUN, Field.DRY_RUN.text(), out);
         out.endObject();
+    }
+
+    private static void writeBound(final ResultBatch results, final int index, final JsonBytes out) {
+        if (results.passedBound(index) != null) {
+            out.name("bound").text(results.passedBound(index).text());
+        }
     }
 
     private static void writeMark(final ResultBatch results, final int index, final int mark, final String name, final JsonBytes out) {

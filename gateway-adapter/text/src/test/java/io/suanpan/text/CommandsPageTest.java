@@ -22,7 +22,8 @@ class CommandsPageTest {
     private static final Path PAGE = Path.of("../../docs/reference/commands.md");
 
     private static List<String[]> table(final String heading) throws IOException {
-        return Files.readAllLines(PAGE).stream().dropWhile(line -> !line.equals(heading)).skip(2).takeWhile(line -> !line.isEmpty())
+        return Stream.concat(Files.readAllLines(PAGE).stream(), Files.readAllLines(PAGE.resolveSibling("orders.md")).stream())
+            .dropWhile(line -> !line.equals(heading)).skip(2).takeWhile(line -> !line.isEmpty())
             .map(line -> line.split("\\|", -1)).toList();
     }
 
@@ -48,6 +49,11 @@ class CommandsPageTest {
             for (final String operation : names(row[1])) {
                 documented.put(operation, List.of(names(row[2]), names(optional)));
             }
+        }
+        for (final String[] row : table("| call | required | optional |")) {
+            final String[] choices = row[2].split("(, and|, `payer` or)", 2);
+            final String others = (choices.length == 1 ? "" : row[2].substring(choices[0].length())) + row[3] + " `scope`";
+            names(row[1]).forEach(call -> documented.put(call, List.of(names(choices[0]), names(others))));
         }
         for (final Operation operation : Stream.of(Operation.values()).filter(one -> !one.isOfNodes()).toList()) {
             final Fields fields = Fields.of(operation);

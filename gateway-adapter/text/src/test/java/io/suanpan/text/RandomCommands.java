@@ -1,5 +1,6 @@
 package io.suanpan.text;
 
+import java.util.UUID;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -67,6 +68,9 @@ final class RandomCommands {
             case DISPUTE_ORDER -> OrderCall.dispute(text(), text());
             case CLOSE_DISPUTE -> random.nextBoolean() ? OrderCall.winDispute(text(), text()) : OrderCall.loseDispute(text(), text());
             case CANCEL_ORDER -> OrderCall.cancel(text());
+            case FAIL_ORDER -> OrderCall.fail(text());
+            case FAIL_REFUND -> OrderCall.failRefund(text(), text());
+            case RAISE_ORDER -> OrderCall.raise(text(), text(), amount() | 1);
             default -> OrderCall.read(text());
         };
         Fields.of(operation).list().stream().filter(field -> !Fields.of(operation).requires(field) && random.nextBoolean())
@@ -88,9 +92,15 @@ final class RandomCommands {
 
     private void set(final Field field, final OrderCall call) {
         switch (field) {
-            case SCOPE -> call.scope(text());
+            case SCOPE -> call.scope(random.nextBoolean() ? text() : new UUID(number(), number()).toString());
             case AMOUNT -> call.amount(amount() | 1);
-            case ORDER_ATTEMPT -> call.attempt(1 + random.nextInt(OrderFrames.MOST_ATTEMPTS));
+            case STEP_PAYER -> call.payer(amount() | 1);
+            case STEP_PAYEE -> call.payee(amount() | 1);
+            case DESPITE_REFUNDS -> call.despiteRefunds();
+            case RETURN_FEE -> call.returnFee();
+            case ROUND -> call.round(1 + random.nextInt(OrderFrames.MOST_ATTEMPTS));
+            case NEW_TIMEOUT_S -> call.timeout((int) number());
+            case ORDER_ATTEMPT, FAILED_ATTEMPT -> call.attempt(1 + random.nextInt(OrderFrames.MOST_ATTEMPTS));
             case CODE -> call.code(1 + random.nextInt(0xFFFF));
             case CAPTURE -> call.authorize((int) number());
             case METADATA -> call.metadata(Map.of(text(), "货".repeat(random.nextInt(80)), "", ""));

@@ -128,6 +128,11 @@ public final class Answer {
         return count == 0 ? null : copy(row(first), count * Layout.ROW_BYTES);
     }
 
+    /** Number in the last eight bytes. */
+    public long lastLong() {
+        return bytes.getLong(start + length - Long.BYTES);
+    }
+
     public boolean omitsLegs(final int index) {
         return (bytes.get(result(index) + Layout.RESULT_MARKS) & Layout.LEGS_OMITTED) != 0;
     }
@@ -140,9 +145,19 @@ public final class Answer {
 
     /** Reference of each result, then of each row, and then the scope of each result; null = none. */
     public List<String> references() {
+        return texts(0);
+    }
+
+    /** Scopes of the rows of the only result; null = none. */
+    public List<String> scopesOfRows() {
+        final List<String> texts = texts(rows(0));
+        return texts.subList(texts.size() - rows(0), texts.size());
+    }
+
+    private List<String> texts(final int more) {
         final int rows = IntStream.range(0, results()).map(this::rows).sum();
         final List<String> texts = new ArrayList<>();
-        for (int at = row(rows); texts.size() < 2 * results() + rows;) {
+        for (int at = row(rows); texts.size() < 2 * results() + rows + more;) {
             final int size = at < start + length ? bytes.get(at) : 0;
             texts.add(size == 0 ? null : text(at + 1, size));
             at += 1 + size;

@@ -4,6 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 
 /** Offsets in the frames of commands, results and rows, as in {@code docs/reference/protocol.md}. */
@@ -17,6 +20,7 @@ public final class Layout {
     public static final int TEMPLATE = 2;
 
     // Marks of results
+    public static final int REPLAYED = 1;
     public static final int HAS_BALANCES = 2;
     static final int LEGS_OMITTED = 4;
     public static final int WAS_DRY = 8;
@@ -56,6 +60,7 @@ public final class Layout {
     public static final int OF_ORDER = 21;
     public static final int CALL_CODE = 12; // in OrderCommand
     public static final int CALL_ATTEMPT = 14; // in OrderCommand
+    public static final int CALL_STEP_PAYEE = 16; // in OrderCommand
     public static final int CALL_PAYER = 32; // in OrderCommand
     public static final int CALL_PAYEE = 40; // in OrderCommand
     public static final int CALL_AMOUNT = 48; // in OrderCommand
@@ -90,6 +95,7 @@ public final class Layout {
     public static final int RESULT_TIMESTAMP = 24; // in PostingResult
     public static final int RESULT_ID_LO = 32; // in PostingResult
     public static final int RESULT_AMOUNT = 48; // in PostingResult
+    public static final int RESULT_BOUND = 153; // in PostingResult
     public static final int OF_TRANSFER_RESULT = 103;
     public static final int OF_PAGE_RESULT = 104;
     public static final int ROW_COUNT = 12; // in PageResult
@@ -119,21 +125,31 @@ public final class Layout {
     public static final int ORDER_STATE = 152; // in OrderResult
     public static final int ORDER_EVENTS = 154; // in OrderResult
     public static final int ORDER_RULE_VERSION = 160; // in OrderResult
+    public static final int ORDER_NEXT_ATTEMPT = 164; // in OrderResult
+    public static final int ORDER_BOUND = 166; // in OrderResult
     public static final int ORDER_FEE_REFUNDED = 168; // in OrderResult
     public static final int OF_ORDER_EVENT_ROW = 122;
     public static final int EVENT_KIND = 8; // in OrderEventRow
+    public static final int EVENT_ROUND = 9; // in OrderEventRow
     public static final int EVENT_RESULT_CODE = 10; // in OrderEventRow
     public static final int EVENT_ATTEMPT = 12; // in OrderEventRow
+    public static final int EVENT_FEE_RETURNED = 14; // in OrderEventRow
     public static final int EVENT_TIMESTAMP = 16; // in OrderEventRow
     public static final int EVENT_AMOUNT = 24; // in OrderEventRow
     public static final int EVENT_FEE = 32; // in OrderEventRow
     public static final int EVENT_ID_LO = 40; // in OrderEventRow
     public static final int EVENT_BOOK_DATE = 56; // in OrderEventRow
     public static final int EVENT_TEXT = 60; // in OrderEventRow
+    public static final int EVENT_PAYER = 160; // in OrderEventRow
+    public static final int EVENT_PAYEE = 168; // in OrderEventRow
+    public static final int OF_ORDER_STEP_ROW = 125;
+    public static final int STEP_TIMEOUT_S = 8; // in OrderStepRow
+    public static final int STEP_TEXT = 40; // in OrderStepRow
     public static final int OF_ORDER_PARTY_ROW = 123;
     public static final int OF_ORDER_TERMS_ROW = 124;
     public static final int TERMS_RULE = 8; // in OrderTermsRow
     public static final int TERMS_TEXT = 40; // in OrderTermsRow
+    public static final int TERMS_KEPT = 144; // in OrderTermsRow
     public static final int LINKED = 1; // of TransferFlags
     public static final int NOT_FINAL = 32; // of TransferFlags
     public static final int WHOLE = 128; // of TransferFlags
@@ -144,6 +160,8 @@ public final class Layout {
     public static final int KEEP_FEES = 8; // of OrderFrames
     public static final int LOST = 16; // of OrderFrames
     public static final int WON = 128; // of OrderFrames
+    public static final int DESPITE_REFUNDS = 256; // of OrderFrames
+    public static final int RETURN_FEE = 256; // of OrderFrames
     public static final int PAYER = 0; // of OrderFrames
     public static final int PAYEE = 1; // of OrderFrames
     public static final int SCOPE_BYTES = 32; // of OrderFrames
@@ -151,6 +169,9 @@ public final class Layout {
     public static final int END_OF_ITEM = 31; // of OrderFrames
     public static final int MOST_PARTIES = 10; // of OrderFrames
     public static final int MOST_ATTEMPTS = 32; // of OrderFrames
+    public static final List<String> BOUNDS = Collections.unmodifiableList(Arrays.asList(
+        "ledgers", "accounts", "account-codes", "codes", "max-amount", "rules", "guarded-only", "scopes",
+        "needs-scope", "needs-rule", "no-disputes", "channel-facts"));
     // End of the generated part
 
     public static final int RULE_KEY_LO = TIMEOUT_S;

@@ -18,6 +18,9 @@ public final class Message {
     public static final int ROOM = 16;
     /** Option: the answer says whether the node is ready, and its role. */
     public static final int HEALTH = 32;
+    /** Option: the search is for the orders of an account. */
+    public static final int ORDERS = 64;
+
     private static final int OPTIONS = 6;
     private static final int NUMBER = 8;
     private static final int HAS_REFERENCE = 1 << 6;

@@ -34,12 +34,16 @@ public enum Operation {
     SET_NAME(29, Layout.OF_NAME),
     LOOKUP_NAME(31, Layout.OF_NAME),
     PAY_ORDER(32, Layout.OF_ORDER, "number scope attempt payer payee payers payees amount rule code capture timeout_s metadata dry_run"),
-    CAPTURE_ORDER(33, Layout.OF_ORDER, "order_number scope number attempt amount final dry_run"),
-    REFUND_ORDER(34, Layout.OF_ORDER, "order_number scope number attempt amount fees dry_run"),
+    CAPTURE_ORDER(33, Layout.OF_ORDER, "order_number scope number attempt amount final payer payee metadata dry_run"),
+    REFUND_ORDER(34, Layout.OF_ORDER, "order_number scope number attempt amount fees payer payee metadata dry_run"),
     CANCEL_ORDER(35, Layout.OF_ORDER, "number scope dry_run"),
-    DISPUTE_ORDER(36, Layout.OF_ORDER, "order_number scope number attempt amount fee fee_account dry_run"),
-    CLOSE_DISPUTE(37, Layout.OF_ORDER, "order_number scope number outcome dry_run"),
+    DISPUTE_ORDER(36, Layout.OF_ORDER,
+        "order_number scope number attempt amount fee fee_account despite_refunds payer payee metadata dry_run"),
+    CLOSE_DISPUTE(37, Layout.OF_ORDER, "order_number scope number outcome amount return_fee round metadata dry_run"),
     LOOKUP_ORDER(38, Layout.OF_ORDER, "number scope dry_run"),
+    FAIL_ORDER(39, Layout.OF_ORDER, "number scope attempt metadata dry_run"),
+    FAIL_REFUND(40, Layout.OF_ORDER, "order_number scope number attempt metadata dry_run"),
+    RAISE_ORDER(41, Layout.OF_ORDER, "order_number scope number attempt amount timeout_s payer payee metadata dry_run"),
     REFERENCE(18, Layout.OF_REFERENCE);
     // End of the generated part
 

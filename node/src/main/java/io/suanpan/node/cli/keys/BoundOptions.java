@@ -34,6 +34,19 @@ final class BoundOptions {
         description = "Open and debit only accounts with debits_must_not_exceed_credits. Set no credit limit, and close no account.")
     private boolean isGuardedOnly;
 
+    @Option(names = "--needs-scope", description = "Refuse each call on an order that names no scope.")
+    private boolean needsScope;
+
+    @Option(names = "--needs-rule", description = "Refuse each order that names no fee rule.")
+    private boolean needsRule;
+
+    @Option(names = "--no-disputes", description = "Open and decide no dispute.")
+    private boolean hasNoDisputes;
+
+    @Option(names = "--channel-facts",
+        description = "With other bounds: fail refunds, dispute refunded money, decide the operator's disputes, and change outcomes.")
+    private boolean hasChannelFacts;
+
     /**
      * Reads the bounds.
      *
@@ -58,8 +71,16 @@ final class BoundOptions {
             case RULES -> split(rules);
             case SCOPES -> split(scopes);
             case MAX_AMOUNT -> maxAmount == null ? List.of() : List.of(maxAmount);
-            case GUARDED_ONLY -> isGuardedOnly ? List.of("") : List.of();
+            case GUARDED_ONLY -> flag(isGuardedOnly);
+            case NEEDS_SCOPE -> flag(needsScope);
+            case NEEDS_RULE -> flag(needsRule);
+            case NO_DISPUTES -> flag(hasNoDisputes);
+            case CHANNEL_FACTS -> flag(hasChannelFacts);
         };
+    }
+
+    private static List<String> flag(final boolean isOn) {
+        return isOn ? List.of("") : List.of();
     }
 
     /** Keeps empty values, so that an unset variable of a shell is an error, not a key without bounds. */

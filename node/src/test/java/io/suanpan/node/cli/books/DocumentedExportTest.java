@@ -48,12 +48,12 @@ class DocumentedExportTest {
     @Test
     void shouldShowTheExportOfABookDate() throws IOException {
         final int date = (int) LocalDate.parse("2026-11-24").toEpochDay();
-        assertShown(export(Selection.ofBookDate(date), Set.of(), LineFormat.CSV));
+        assertShown(export(Selection.ofBookDate(date), Set.of(40_010_001L), LineFormat.CSV));
     }
 
     @Test
     void shouldShowAStatement() throws IOException {
-        assertShown(export(Selection.ofTime(1_795_536_000_000_000_000L, Long.MAX_VALUE), Set.of(20_010_001L), LineFormat.NDJSON));
+        assertShown(export(Selection.ofTime(1_795_536_000_000_000_000L, Long.MAX_VALUE), Set.of(40_010_001L), LineFormat.NDJSON));
     }
 
     private String export(final Selection selection, final Set<Long> accounts, final LineFormat format) throws IOException {

@@ -1,0 +1,201 @@
+package io.suanpan.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.access.KeyFile;
+import io.suanpan.access.Keys;
+import io.suanpan.access.Role;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderList;
+import io.suanpan.client.OrderRecord;
+import io.suanpan.client.OrderState;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.keys.Bounds;
+import io.suanpan.engine.log.Durability;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.standalone.compose.EngineOpening;
+import io.suanpan.standalone.compose.StandaloneNode;
+import io.suanpan.standalone.watch.WatchedNode;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Lists of orders and facts of the channel, at both ports of a node with a history. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OrderListTest {
+    private static final LocalDate FIRST_DAY = LocalDate.of(2026, 11, 10);
+    private static final String SHOP = "3f2b8c1e-9d4a-4e7b-a1c6-5d0e7f8a9b21";
+    /** More than one page reads of a statement. */
+    private static final int MANY = 2_100;
+    private static final Pattern NUMBER = Pattern.compile("\"number\":\"(\\w+)\",\"(?:result|state)");
+    private static final Pattern NEXT = Pattern.compile("\"next\":\"([^\"]+)\"");
+
+    private final Map<String, String> keys = new HashMap<>();
+    private WatchedNode node;
+    private KeyedPorts ports;
+    private SuanpanClient client;
+
+    @BeforeAll
+    void trade(@TempDir final Path home) throws IOException {
+        final KeyFile file = new KeyFile(home.resolve("keys"));
+        keys.put("all", file.createWithin("all", Role.OPERATE, 0, null, Bounds.NONE));
+        keys.put("shop", file.createWithin("shop", Role.READ, 0, null, Bounds.parse("scopes=" + SHOP)));
+        keys.put("other", file.createWithin("other", Role.READ, 0, null, Bounds.parse("accounts=4")));
+        final NodeSettings settings = NodeSettings.parse(ConfinedKeyChecks.SETTINGS.replace("1000", "20000"));
+        final Path data = home.resolve("data");
+        node = new StandaloneNode(new EngineOpening(settings).keptIn(data, Durability.PROCESS).open(), settings, data);
+        ports = new KeyedPorts(node, new Keys(file));
+        client = ports.client(keys.get("all"));
+        IntStream.rangeClosed(1, 6).forEach(id -> send("open_account id=" + id));
+        send("day_cut book_date=" + FIRST_DAY);
+        succeed(OrderCommand.pay("A", 1, 2, 100).scope(SHOP), OrderCommand.pay("B", 1, 2, 100), OrderCommand.refund("B", "R").amount(1),
+            OrderCommand.pay("C", 1, 2, 100).authorize(0), OrderCommand.fail("C"));
+        send("day_cut book_date=" + FIRST_DAY.plusDays(1));
+        succeed(OrderCommand.pay("C", 3, 2, 100).attempt(2), OrderCommand.pay("D", 100).payer(1, 60).payer(3, 40).payee(2, 100),
+            OrderCommand.dispute("A", "X").scope(SHOP), OrderCommand.pay("OLD", 1, 4, 1));
+        send("transfer reference=E from=1 to=2 amount=5");
+        send("transfer id=77 from=1 to=2 amount=5");
+        send("day_cut book_date=" + FIRST_DAY.plusDays(2));
+        IntStream.range(0, MANY).mapToObj(i -> client.submit(OrderCommand.pay("N" + i, 1, 4, 1))).toList().forEach(CompletableFuture::join);
+    }
+
+    @AfterAll
+    void stop() {
+        CloseHelper.closeAll(client, ports, node);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # key | account | state | days after the first | orders
+        all   | 2 |                 |   |   | E D C B A
+        all   | 3 |                 |   |   | D C
+        all   | 2 | PAID            |   |   | E D C
+        all   | 2 | PARTLY_REFUNDED |   |   | B
+        all   | 2 | DISPUTED        | 0 | 0 | A
+        all   | 2 |                 | 0 | 0 | B A
+        all   | 2 |                 | 1 |   | E D C
+        all   | 2 |                 | 2 |   | ''
+        all   | 4 |                 |   | 1 | OLD
+        shop  | 2 |                 |   |   | A
+        shop  | 4 |                 |   |   | ''
+        """)
+    void shouldListTheSameAtBothPorts(final String key, final long account, final OrderState state, final Integer from, final Integer to,
+        final String numbers) {
+        final OrderList list = OrderList.of(account).limit(2);
+        final StringBuilder query = new StringBuilder("limit=2&account_id=" + account);
+        if (state != null) {
+            list.state(state);
+            query.append("&state=").append(state.name().toLowerCase(Locale.ROOT));
+        }
+        if (from != null) {
+            list.fromDate(FIRST_DAY.plusDays(from));
+            query.append("&from_date=").append(FIRST_DAY.plusDays(from));
+        }
+        if (to != null) {
+            list.toDate(FIRST_DAY.plusDays(to));
+            query.append("&to_date=").append(FIRST_DAY.plusDays(to));
+        }
+        assertEquals(numbers, String.join(" ", overHttp(key, query.toString())));
+        assertEquals(numbers, String.join(" ", overTcp(key, list).stream().map(OrderRecord::number).toList()));
+    }
+
+    @Test
+    void shouldHaveEachOrderOfALongListOnce() {
+        final List<String> all = Stream.concat(IntStream.range(0, MANY).mapToObj(i -> "N" + (MANY - 1 - i)), Stream.of("OLD")).toList();
+        assertEquals(all, overHttp("all", "account_id=4"));
+        assertEquals(all, overTcp("all", OrderList.of(4)).stream().map(OrderRecord::number).toList());
+    }
+
+    @Test
+    void shouldShowWholeOrdersAsDescribed() {
+        final OrderRecord order = overTcp("shop", OrderList.of(2)).get(0);
+        assertEquals(List.of(SHOP, 100L, 0L, 2), List.of(order.scope(), order.disputed(), order.kept(), order.timeline().size()));
+        new ApiDescription(ports.http("", "/openapi.json", null).body())
+            .requireDescribed("/v1/orders", "get", ports.http(keys.get("all"), "/v1/orders?account_id=2&limit=4", null));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        all   | state=paid                       | 400 | account_id
+        all   | account_id=99                    | 404 | no account
+        all   | account_id=2&state=open          | 400 | partly_refunded
+        all   | account_id=2&from_date=2026-2-30 | 400 | YYYY-MM-DD
+        all   | account_id=2&limit=101           | 400 | 100
+        all   | account_id=2&next=abc            | 400 | unchanged
+        other | account_id=2                     | 403 | out_of_bounds
+        """)
+    void shouldRefuse(final String key, final String query, final int status, final String text) {
+        final HttpResponse<String> answer = ports.http(keys.get(key), "/v1/orders?" + query, null);
+        assertEquals(status, answer.statusCode(), answer::body);
+        assertTrue(answer.body().contains(text), answer::body);
+    }
+
+    @Test
+    void shouldSucceedOnlyWithWhatHoldsNow() {
+        final OrderCommand stay = OrderCommand.pay("H", 5, 6, 100).authorize(0);
+        succeed(stay, OrderCommand.raise("H", "TIP", 20).metadata(Map.of("arn", "7")), OrderCommand.fail("H"));
+        assertEquals(Reason.AUTHORIZATION_FAILED, client.execute(stay).reason());
+        final OrderCommand refund = OrderCommand.refund("H", "R").amount(30);
+        succeed(OrderCommand.pay("H", 5, 6, 120).attempt(2), refund, OrderCommand.failRefund("H", "R"));
+        final Outcome failed = client.execute(refund);
+        assertEquals(List.of(Outcome.Status.DECLINED, 2, 0L),
+            List.of(failed.status(), failed.order().nextAttempt(), failed.order().refunded()));
+        succeed(refund.attempt(2), OrderCommand.dispute("H", "X").despiteRefunds().amount(120), OrderCommand.loseDispute("H", "X"),
+            OrderCommand.winDispute("H", "X").round(2).amount(50));
+        assertEquals(20, client.execute(OrderRecord.read("H")).kept());
+        assertFalse(client.execute(OrderCommand.cancel("H").scope("forgotten")).order().hasArrived());
+    }
+
+    private void send(final String command) {
+        assertEquals("ok", ports.overHttp(keys.get("all"), ShortCommands.json(command)));
+    }
+
+    private void succeed(final OrderCommand... calls) {
+        Stream.of(calls).forEach(call -> assertEquals(Reason.OK, client.execute(call).reason()));
+    }
+
+    private List<String> overHttp(final String key, final String query) {
+        final List<String> numbers = new ArrayList<>();
+        for (String next = ""; next != null;) {
+            final HttpResponse<String> page = ports.http(keys.get(key), "/v1/orders?" + query + next, null);
+            assertEquals(200, page.statusCode(), page::body);
+            NUMBER.matcher(page.body()).results().forEach(found -> numbers.add(found.group(1)));
+            next = NEXT.matcher(page.body()).results().map(found -> "&next=" + found.group(1)).findFirst().orElse(null);
+        }
+        return numbers;
+    }
+
+    private List<OrderRecord> overTcp(final String key, final OrderList first) {
+        final List<OrderRecord> orders = new ArrayList<>();
+        try (SuanpanClient reader = ports.client(keys.get(key))) {
+            for (OrderList list = first; list != null;) {
+                final OrderList.Page page = reader.execute(list);
+                orders.addAll(page.orders());
+                list = page.next();
+            }
+        }
+        return orders;
+    }
+}
