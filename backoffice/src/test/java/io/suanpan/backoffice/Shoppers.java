@@ -31,11 +31,18 @@ public final class Shoppers {
     private final List<Id128> ids = new ArrayList<>(List.of(Id128.of(1)));
     private int numbers = 3;
     private long ownIds;
+    private boolean hasFacts = true;
 
     /** Creates shoppers whose authorizations last up to some seconds; 0 = for ever. */
     public Shoppers(final long seed, final int mostTimeoutS) {
         random = new SplittableRandom(seed);
         this.mostTimeoutS = mostTimeoutS;
+    }
+
+    /** Leaves out the calls that came with version 5 of the rules. */
+    public Shoppers withoutFacts() {
+        hasFacts = false;
+        return this;
     }
 
     /** Sets their fee rule, which has every kind of fee. */
@@ -75,7 +82,7 @@ public final class Shoppers {
     }
 
     private OrderCall call(final String number, final String step) {
-        return switch (random.nextInt(18)) {
+        return switch (random.nextInt(hasFacts ? 26 : 18)) {
             case 0 -> OrderCall.capture(number, step).amount(part());
             case 1, 2 -> OrderCall.capture(number, step).amount(part()).notFinal();
             case 3 -> OrderCall.refund(number, step).attempt(attempt());
@@ -86,6 +93,13 @@ public final class Shoppers {
             case 10 -> OrderCall.loseDispute(number, "D");
             case 11 -> oneIn(2) ? OrderCall.cancel(number) : payment(number).metadata(Map.of("k", "茶".repeat(50)));
             case 12, 13, 14 -> payment(number).authorize(random.nextInt(mostTimeoutS + 1));
+            case 18 -> OrderCall.fail(number);
+            case 19, 20 -> OrderCall.failRefund(number, step);
+            case 21 -> OrderCall.raise(number, step, part()).timeout(random.nextInt(mostTimeoutS + 1));
+            case 22 -> OrderCall.dispute(number, "D").despiteRefunds().fee(15, 6);
+            case 23 -> OrderCall.winDispute(number, "D").amount(part()).returnFee().round(attempt());
+            case 24 -> OrderCall.loseDispute(number, "D").round(3);
+            case 25 -> OrderCall.refund(number, step).amount(part()).payee(4).metadata(Map.of("channel", "7"));
             default -> payment(number);
         };
     }

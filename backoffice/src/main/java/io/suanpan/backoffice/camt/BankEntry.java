@@ -18,6 +18,7 @@ import java.time.LocalDate;
  * @param bankReference the bank's number
  * @param batchId       the payer's number of the batch ({@code PmtInfId})
  * @param line          line in which it begins
+ * @param isCharge      whether the bank says that it is a charge of its own
  */
 public record BankEntry(String account, String currency, long amount, boolean hasAmount, boolean booked, boolean reversal, LocalDate date,
-    String endToEndId, String reference, String bankReference, String batchId, long line) {}
+    String endToEndId, String reference, String bankReference, String batchId, long line, boolean isCharge) {}

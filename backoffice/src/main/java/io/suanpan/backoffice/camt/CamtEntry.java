@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Reader of one entry ({@code Ntry}) of a statement. A batch can have any number of transactions, so they are passed on one by
@@ -17,7 +18,11 @@ import java.util.function.Function;
 final class CamtEntry {
     private static final String NOT_PROVIDED = "NOTPROVIDED";
     private static final List<String> AMOUNTS = List.of("Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/CntrValAmt/Amt", "AmtDtls/InstdAmt/Amt");
-    private static final Set<String> FIELDS = Set.of("Amt", "CdtDbtInd", "RvslInd", "Sts", "BookgDt", "AcctSvcrRef", "NtryRef", "Chrgs");
+    private static final Set<String> FIELDS = Set.of("Amt", "CdtDbtInd", "RvslInd", "Sts", "BookgDt", "AcctSvcrRef", "NtryRef", "Chrgs",
+        "BkTxCd");
+    /** Families and subfamilies of ISO 20022 for charges, commissions and fees, and SWIFT's type among a bank's own codes. */
+    private static final Pattern CHARGE = Pattern.compile("CHRG|COMM|FEES|[NF]?CHG(\\W.*)?");
+    private static final List<String> CODES = List.of("Domn/Fmly/SubFmlyCd", "Domn/Fmly/Cd", "Prtry/Cd");
 
     private final XmlFile xml;
     /** Finds the account from the amount of the entry. */
@@ -48,7 +53,7 @@ final class CamtEntry {
                 readDetails();
             } else if (!FIELDS.contains(name)) {
                 xml.skip();
-            } else if (fields.put(name, xml.element()) != null && !name.equals("Chrgs")) {
+            } else if (fields.put(name, xml.element()) != null && !name.equals("Chrgs") && !name.equals("BkTxCd")) {
                 throw xml.bad("Ntry: has " + name + " twice");
             }
         }
@@ -70,7 +75,7 @@ final class CamtEntry {
         while (xml.nextChild()) {
             if (xml.name().equals("Btch")) {
                 batch = xml.element();
-                batchId = batch.text("PmtInfId");
+                batchId = batch(batch.text("PmtInfId"), batch.text("MsgId"));
             } else if (xml.name().equals("TxDtls")) {
                 onTransaction(xml.element());
             } else {
@@ -129,7 +134,20 @@ final class CamtEntry {
             date == null ? null : CamtAccount.date(date), endToEndId.equalsIgnoreCase(NOT_PROVIDED) ? "" : endToEndId,
             either(text(transaction, "RmtInf/Strd/CdtrRefInf/Ref"), text(transaction, "RmtInf/Ustrd")),
             either(text(transaction, "Refs/AcctSvcrRef"), either(text("AcctSvcrRef"), text("NtryRef"))),
-            either(text(transaction, "Refs/PmtInfId"), batch), transaction == null ? line : transaction.line()));
+            batch(batch(text(transaction, "Refs/PmtInfId"), text(transaction, "Refs/MsgId")), batch),
+            transaction == null ? line : transaction.line(),
+            isCharge(transaction)));
+    }
+
+    /** A bank can give a batch an id of its own, beside the one of our file. */
+    private static String batch(final String first, final String second) {
+        return first.isEmpty() || (second.contains("-C") && !first.contains("-C")) ? second : first;
+    }
+
+    private boolean isCharge(final XmlElement transaction) {
+        final XmlElement own = transaction == null ? null : transaction.child("BkTxCd");
+        final XmlElement code = own == null ? fields.get("BkTxCd") : own;
+        return code != null && CODES.stream().map(code::text).anyMatch(CHARGE.asMatchPredicate());
     }
 
     long amount() {

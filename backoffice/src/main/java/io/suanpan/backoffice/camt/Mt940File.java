@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reader of SWIFT's MT940, with or without its envelope. Verifies that the opening balance and the lines give the closing balance, and
@@ -29,14 +30,24 @@ final class Mt940File {
     private static final Pattern BALANCE = Pattern.compile("([CD])(\\d{6})([A-Z]{3})(\\d+,?\\d*)");
     /** Value date, booking day, side, letter of the currency, amount, type, the owner's reference and the bank's. */
     private static final Pattern LINE = Pattern
-        .compile("(\\d{6})(\\d{4}| {4})?(R?[CD])[A-Z]?\\n?(\\d+,?\\d*)[A-Z].{3}(.*?)(?://(.*))?(?:\\n(?s:.*))?");
+        .compile("(\\d{6})(\\d{4}| {4})?(R?[CD])[A-Z]?\\n?(\\d+,?\\d*)[A-Z](?<type>.{3})(?<own>.*?)(?://(?<bank>.*))?(?:\\n(?s:.*))?");
     /** Marks of the German banks' subfields: those of the text, and the others. */
     private static final Pattern TEXT_MARK = Pattern.compile("\\?(?:2\\d|6[0-3])");
     private static final Pattern END_TO_END = keyword("EREF");
     private static final Pattern BATCH = keyword("[KP]REF");
     private static final Pattern REMITTANCE = keyword("(?:SVWZ|REMI(?:/USTD/)?)");
+    /** Details in the German banks' subfields, and those that begin with a keyword between slashes. */
+    private static final Pattern STRUCTURED = Pattern.compile("(?s)\\d{3}(\\?\\d\\d.*)?|/[A-Z]{4}/.*");
+    private static final Pattern OWN_TEXT = Pattern.compile("\\?(?:2\\d|6[0-3])([^?]*)");
+    /** In place of the owner's reference, banks write a word for none, a type, or the other party's account, perhaps with its name. */
+    private static final Pattern NO_REFERENCE = Pattern
+        .compile("(?i)NO ?N? ?REF|NOTPROVIDED|[EKPM]REF\\+?|MARF|[NF](TRF|MSC|CHG|DDT|STO|INT|COM|RTI)"
+            + "|[A-Z]{2}\\d\\d[A-Z]{4}\\d{8,}( .*)?|P\\d{9}( .*)?|\\d{7,10} {2,}\\D.*");
+    /** Other party's account in the details. */
+    private static final Pattern OTHER_ACCOUNT = Pattern.compile("(?:\\?31|/CNTP/|/IBAN/)(\\w+)");
     private static final int CENTURY = 2000;
     private static final int HALF_YEAR = 6;
+    private static final int LONGEST_REFERENCE = 16;
 
     private final InputFile text;
     private final Consumer<BankEntry> listener;
@@ -164,7 +175,8 @@ final class Mt940File {
         final String side = entry.group(3);
         final long amount = amount(entry.group(4), opening.currency()) * (side.equals("C") || side.equals("RD") ? 1 : -1);
         final String all = TEXT_MARK.matcher(details).replaceAll("").strip();
-        final String own = entry.group(5).strip().replaceFirst("^(NONREF|[EKP]REF\\+?|MARF)$", "");
+        final String text = !STRUCTURED.matcher(details.toString().strip()).matches() ? all
+            : OWN_TEXT.matcher(details).results().map(field -> field.group(1)).collect(Collectors.joining()).strip();
         try {
             balance = Math.addExact(balance, amount);
         } catch (final ArithmeticException e) {
@@ -172,10 +184,22 @@ final class Mt940File {
         }
         entries++;
         listener.accept(
-            new BankEntry(account, opening.currency(), amount, true, true, side.length() > 1, bookingDay(), find(END_TO_END, all, own),
-                find(REMITTANCE, all, all), Objects.toString(entry.group(6), "").strip(), find(BATCH, all, ""), line));
+            new BankEntry(account, opening.currency(), amount, true, true, side.length() > 1, bookingDay(),
+                find(END_TO_END, all, ownReference()),
+                find(REMITTANCE, all, text), Objects.toString(entry.group("bank"), "").strip(), find(BATCH, all, ""), line,
+                entry.group("type").matches("CHG|COM")));
         entry = null;
         line = next;
+    }
+
+    /** Empty = the line has none. An account can be cut, or filled up with zeros. */
+    private String ownReference() {
+        final String own = entry.group("own").strip();
+        final String digits = own.replaceFirst("^0+", "");
+        final boolean isAccount = !digits.isEmpty()
+            && OTHER_ACCOUNT.matcher(details).results().map(found -> found.group(1).replaceFirst("^0+", ""))
+                .anyMatch(other -> other.equals(digits) || (own.length() == LONGEST_REFERENCE && other.startsWith(digits)));
+        return isAccount || NO_REFERENCE.matcher(own).matches() ? "" : own;
     }
 
     /** The booking day has no year, and is near the value date. Null = the line has none. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class Cells {
     private static final int MOST_NUMBER = 64;
+    private static final String DASHES = "-–—－−";
     private static final Pattern IGNORED_IN_NAMES = Pattern.compile("[\\s_]");
     private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d\\d|\\d{16,}\\.0");
     /** No-break spaces, the space of zero width, a byte order mark, and the end mark of DOS. */
@@ -92,6 +93,11 @@ public final class Cells {
         return true;
     }
 
+    /** Returns true for the dash that banks and spreadsheets write for no amount. */
+    public static boolean isDash(final String text) {
+        return !text.isEmpty() && text.length() <= 2 && text.chars().allMatch(c -> DASHES.indexOf(c) >= 0);
+    }
+
     /** Names of a header, without the empty cells at its end. */
     public static List<String> names(final List<String> header) {
         int end = header.size();
@@ -106,7 +112,7 @@ public final class Cells {
         return IGNORED_IN_NAMES.matcher(Normalizer.normalize(clean(name), Normalizer.Form.NFKC)).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
-    /** Removes what stands around a value: white space, and the quotes of {@code ="007"} and of {@code a, "b"}. */
+    /** Removes what stands around a value: white space, and the quotes of {@code ="007"}, of {@code '007} and of {@code a, "b"}. */
     public static String clean(final String value) {
         int start = 0;
         int end = value.length();
@@ -115,6 +121,9 @@ public final class Cells {
         }
         while (end > start && isBlank(value.charAt(end - 1))) {
             end--;
+        }
+        if (end - start >= 2 && value.charAt(start) == '\'' && value.substring(start + 1, end).chars().allMatch(Character::isDigit)) {
+            return value.substring(start + 1, end);
         }
         if (end - start >= 2 && value.charAt(end - 1) == '"') {
             final int quote = value.indexOf('"');
@@ -233,7 +242,7 @@ public final class Cells {
     /** Amount in units of {@code 10^-decimals}, in a stated spelling. */
     public long signedAmount(final int column, final int decimals, final AmountForm form) {
         try {
-            return form.parse(text(column), decimals);
+            return isDash(text(column)) ? 0 : form.parse(text(column), decimals);
         } catch (final NumberFormatException e) {
             throw bad(column, e.getMessage());
         }
@@ -248,5 +257,10 @@ public final class Cells {
      */
     public BadInputException bad(final int column, final String what) {
         return new BadInputException(file, line, columns.get(column) + ": " + what + "; is " + BadInputException.quote(text(column)));
+    }
+
+    /** Creates the exception for a faulty row. */
+    public BadInputException bad(final String what) {
+        return new BadInputException(file, line, what);
     }
 }

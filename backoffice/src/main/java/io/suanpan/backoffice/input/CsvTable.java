@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.input;
 
+import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import java.io.IOException;
@@ -15,10 +16,18 @@ import java.util.stream.Collectors;
  */
 public final class CsvTable {
     private static final String SEPARATORS = ",;\t|";
+    /** Stands for all rows of a sheet without a header. It is no valid row, and no footer. */
+    private static final CsvRecord NO_HEADER = CsvReader.builder().ofSingleCsvRecord("\ufffd");
     private static final Pattern LINE_BREAKS = Pattern.compile("[\\r\\n]+");
 
-    private final String file;
-    private final CsvRecords records;
+    private final InputFile text;
+    private final Dialect dialect;
+    private String file;
+    private CsvRecords records;
+    /** Names that the header of each sheet must have; empty = the sheets have no headers. */
+    private List<String> ofEachSheet = List.of();
+    /** Whether the present record stands for a sheet that has no header. */
+    private boolean lacksHeader;
     private final char separator;
     private final List<CsvRecord> titles = new ArrayList<>();
     private List<String> header;
@@ -38,9 +47,32 @@ public final class CsvTable {
     }
 
     private CsvTable(final InputFile text, final Dialect dialect, final char separator) {
-        this.file = text.name();
+        this.text = text;
+        this.dialect = dialect;
         this.separator = separator;
-        this.records = CsvRecords.open(text, separator, dialect.quote(), dialect.comments() ? CommentStrategy.READ : CommentStrategy.NONE);
+        beginRecords();
+    }
+
+    private void beginRecords() {
+        file = text.name();
+        records = CsvRecords.open(text, separator, dialect.quote(), dialect.comments() ? CommentStrategy.READ : CommentStrategy.NONE);
+    }
+
+    /** Moves to the next record, also into the next sheet. */
+    private boolean advance() throws IOException {
+        while (lacksHeader || !records.next()) {
+            final WorkbookRows workbook = text.workbook();
+            if (workbook == null || !workbook.nextSheet()) {
+                return false;
+            }
+            lacksHeader = !ofEachSheet.isEmpty() && !workbook.align(header, ofEachSheet);
+            beginRecords();
+            cells = header == null ? null : new Cells(file, header).at(1, header);
+            if (lacksHeader) {
+                return true;
+            }
+        }
+        return true;
     }
 
     /**
@@ -71,6 +103,7 @@ public final class CsvTable {
             : names.isEmpty() ? separator(start, dialect, required) : separator(start, dialect, names.size()));
         if (names.isEmpty()) {
             table.findHeader(dialect.skip(), required);
+            table.ofEachSheet = required;
             return table;
         }
         for (int skipped = 0; skipped < dialect.skip() && table.records.next();) {
@@ -123,7 +156,7 @@ public final class CsvTable {
         int skipped = 0;
         long characters = 0;
         while (most < required.size() && titles.size() <= InputLimits.TITLE_ROWS && characters <= InputLimits.LINE_CHARACTERS
-            && records.next()) {
+            && advance()) {
             final CsvRecord record = records.record();
             if (!record.isComment() && skipped < skip) {
                 skipped++;
@@ -174,6 +207,11 @@ public final class CsvTable {
         return file;
     }
 
+    /** Returns true if exactly one column has a name. */
+    public boolean hasOne(final String name) {
+        return header.stream().map(Cells::fold).filter(Cells.fold(name)::equals).count() == 1;
+    }
+
     /** Names of the columns. */
     public List<String> header() {
         return header;
@@ -218,7 +256,10 @@ public final class CsvTable {
 
     /** Instead of {@link #next()}, for files with footers: the next record of any length, or comment; null = the end. */
     public CsvRecord nextRecord() throws IOException {
-        while (records.next()) {
+        while (advance()) {
+            if (lacksHeader) {
+                return NO_HEADER;
+            }
             final List<String> values = records.record().getFields();
             if (!Cells.isEmpty(values) && !isHeader(values)) {
                 return records.record();
@@ -233,6 +274,10 @@ public final class CsvTable {
 
     /** Takes a record as a row of the table. */
     public Cells cells(final CsvRecord record) {
+        if (lacksHeader) {
+            throw new BadInputException(file + ": has no header with " + String.join(", ", ofEachSheet)
+                + ". Give each sheet its header, hide this one, or name the right sheet in the map or plan");
+        }
         cells.at(record.getStartingLineNumber(), record.getFields());
         for (int column = 0; column < header.size(); column++) {
             final String value = record.getField(column);

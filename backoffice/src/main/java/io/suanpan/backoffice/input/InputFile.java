@@ -79,6 +79,11 @@ public final class InputFile implements Closeable {
         return TableForm.of(charset, AmountForm.PLAIN).open(file);
     }
 
+    /** As {@link #open(Path, Charset)}, for one sheet of a workbook; empty = all visible ones. */
+    public static InputFile open(final Path file, final Charset charset, final String sheet) throws IOException {
+        return new TableForm(charset, CsvTable.Dialect.USUAL, AmountForm.PLAIN, List.of(), List.of(), 0, sheet).open(file);
+    }
+
     static InputFile open(final Part part, final TableForm form) throws IOException {
         if (part.entry() == null && ZipEntries.names(part.file()).contains(WorkbookRows.BOOK)) {
             return new InputFile(part.file().toString(), null, new WorkbookRows(part.file(), form));
@@ -191,7 +196,12 @@ public final class InputFile implements Closeable {
 
     /** Name of the file in messages: its path; for a ZIP archive, also the path within it. */
     public String name() {
-        return name;
+        return source instanceof WorkbookRows workbook ? workbook.name() : name;
+    }
+
+    /** Workbook whose first sheet is the text; null = it is none. */
+    WorkbookRows workbook() {
+        return source instanceof WorkbookRows workbook ? workbook : null;
     }
 
     /** Whether the text comes from an archive or a workbook, which cannot lose its end unnoticed. */

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.input;
 
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigRenderOptions;
@@ -70,6 +71,15 @@ public final class MapSettings {
         }
         return config.getValue(setting).valueType() == ConfigValueType.LIST ? config.getStringList(setting)
             : List.of(config.getString(setting));
+    }
+
+    /** The texts in a section, by their names; empty = not set. */
+    public Map<String, String> section(final String name) {
+        final Map<String, String> texts = new HashMap<>();
+        if (has(name)) {
+            config.getObject(name).keySet().forEach(key -> texts.put(key, config.getConfig(name).getString(ConfigUtil.joinPath(key))));
+        }
+        return texts;
     }
 
     /** A list of whole numbers; empty = not set. */

@@ -78,7 +78,7 @@ final class Unpacked extends InputStream {
                 .filter(each -> each.getName().equals(named)).findFirst().orElseThrow(() -> new ZipException(named + " is missing"));
             name = file + "!" + ZipEntries.name(entry);
             totalBytes = entry.getSize();
-            requireSize(totalBytes, Math.min(entry.getCompressedSize(), Files.size(file)));
+            requireSize(name, totalBytes, Math.min(entry.getCompressedSize(), Files.size(file)));
             in = zip.getInputStream(entry);
         }
     }
@@ -120,7 +120,7 @@ final class Unpacked extends InputStream {
             final int read = in.read(target, offset, length);
             unpackedBytes += Math.max(0, read);
             if (in instanceof Gzip gzip) {
-                requireSize(unpackedBytes, packed.bytes);
+                requireSize(name, unpackedBytes, packed.bytes);
                 if (read < 0) {
                     gzip.requireEnd(file);
                 }
@@ -136,7 +136,7 @@ final class Unpacked extends InputStream {
         }
     }
 
-    private void requireSize(final long size, final long packedBytes) {
+    static void requireSize(final String name, final long size, final long packedBytes) {
         if (size > Math.min(InputLimits.UNPACKED_BYTES, InputLimits.UNPACKED_ALWAYS_BYTES + InputLimits.UNPACKED_RATIO * packedBytes)) {
             throw new BadInputException(name + ": unpacks to more than the limit: " + (InputLimits.UNPACKED_ALWAYS_BYTES >> 20)
                 + " MiB plus " + InputLimits.UNPACKED_RATIO + " times its packed size, at most " + (InputLimits.UNPACKED_BYTES >> 30)

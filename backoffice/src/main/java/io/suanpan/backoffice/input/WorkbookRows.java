@@ -9,6 +9,7 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Rows of a workbook in xlsx. The libraries for this keep all its texts in memory, so it is read with {@link XmlFile}. A number has the 15
@@ -42,11 +44,17 @@ final class WorkbookRows extends RowText {
     private final Path file;
     private final TableForm form;
     private final SharedTexts texts = new SharedTexts();
-    private final Deque<String> sheets = new ArrayDeque<>();
+    /** Names and parts of the sheets that are not begun. */
+    private final Deque<Map.Entry<String, String>> sheets = new ArrayDeque<>();
     /** For each style: {@link #DATE}, the zeros to which it fills a number, or nothing. */
     private final List<String> styles = new ArrayList<>();
     private LocalDateTime dayZero = LocalDate.of(1899, 12, 30).atStartOfDay();
     private InputFile sheet;
+    /** Name of the sheet that is being read; empty = it is the only one. */
+    private String sheetName = "";
+    /** For each column of the table, its place in this sheet or -1; null = the same. */
+    private int[] places;
+    private long skippedLines;
     private XmlFile rows;
     private XmlElement waiting;
     private long line;
@@ -62,6 +70,7 @@ final class WorkbookRows extends RowText {
         this.form = form;
         try {
             readBook();
+            sheetName = sheets.size() > 1 ? sheets.element().getKey() : "";
         } catch (final IOException | RuntimeException e) {
             texts.close();
             throw e;
@@ -75,10 +84,75 @@ final class WorkbookRows extends RowText {
 
     @Override
     List<String> nextRow() throws IOException {
+        if (skippedLines > 0) {
+            skippedLines--;
+            return List.of();
+        }
+        final List<String> row = sheetRow();
+        return row == null || places == null ? row
+            : IntStream.of(places).mapToObj(place -> place >= 0 && place < row.size() ? row.get(place) : "").toList();
+    }
+
+    /** Name of the file in messages, with the sheet if several are read. */
+    String name() {
+        return sheetName.isEmpty() ? file.toString() : file + ", sheet " + sheetName;
+    }
+
+    /** Begins the next sheet, whose lines count from 1 again. Returns false if there is none. */
+    boolean nextSheet() throws IOException {
+        if (sheets.isEmpty()) {
+            return false;
+        }
+        sheetName = sheets.element().getKey();
+        places = null;
+        line = 0;
+        width = 0;
+        openSheet();
+        return true;
+    }
+
+    /**
+     * Reads the present sheet up to its own header, and from then on puts its cells into the order of a table's columns.
+     *
+     * @return false = the sheet has values, but no header with the required names
+     */
+    boolean align(final List<String> header, final List<String> required) throws IOException {
+        final List<List<String>> passed = new ArrayList<>();
+        for (List<String> row = sheetRow(); row != null; row = passed.size() > InputLimits.TITLE_ROWS ? null : sheetRow()) {
+            final List<String> names = row.stream().map(Cells::fold).toList();
+            if (required.stream().map(Cells::fold).allMatch(names::contains)) {
+                places = IntStream.range(0, header.size()).map(column -> place(header, column, names)).toArray();
+                skippedLines = line;
+                return true;
+            }
+            if (!Cells.isEmpty(row)) {
+                passed.add(row);
+            }
+        }
+        return passed.isEmpty();
+    }
+
+    /** Columns with the same name keep their order. */
+    private int place(final List<String> header, final int column, final List<String> names) {
+        final String name = Cells.fold(header.get(column));
+        final int[] ofHeader = IntStream.range(0, header.size()).filter(i -> Cells.fold(header.get(i)).equals(name)).toArray();
+        final int[] ofSheet = IntStream.range(0, names.size()).filter(i -> names.get(i).equals(name)).toArray();
+        if (!name.isEmpty() && ofSheet.length > ofHeader.length) {
+            throw new BadInputException(name(), line, "has the column " + header.get(column) + " more than once; rename or delete one");
+        }
+        final int rank = Arrays.binarySearch(ofHeader, column);
+        return rank < ofSheet.length ? ofSheet[rank] : -1;
+    }
+
+    /** Next row of the present sheet; null = its end. */
+    private List<String> sheetRow() throws IOException {
+        if (sheet == null) {
+            openSheet();
+        }
         while (waiting == null) {
             if (rows != null && rows.nextChild()) {
                 waiting = rows.element();
-            } else if (!nextSheet()) {
+            } else if (!nextList()) {
                 return null;
             }
         }
@@ -117,13 +191,13 @@ final class WorkbookRows extends RowText {
                 names.add(each.attribute("name"));
                 if (form.sheet().isEmpty() ? each.attribute("state").matches("|visible")
                     : form.sheet().equalsIgnoreCase(each.attribute("name"))) {
-                    sheets.add(targets.getOrDefault(each.attribute("id"), each.attribute("name")));
+                    sheets.add(Map.entry(each.attribute("name"), targets.getOrDefault(each.attribute("id"), each.attribute("name"))));
                 }
             }
             requireFew(xml, names.size());
         });
         if (sheets.isEmpty()) {
-            throw new BadInputException(file + ": has no sheet " + form.sheet() + "; name one of " + names + " as sheet in the map");
+            throw new BadInputException(file + ": has no sheet " + form.sheet() + "; name one of " + names + " in the map or plan");
         }
         read(targets.get("/sharedStrings"), xml -> texts.add(text(xml.element())));
         final Map<String, String> codes = new HashMap<>();
@@ -162,22 +236,25 @@ final class WorkbookRows extends RowText {
         }
     }
 
-    /** Moves into the next list of rows. Each sheet is read to its end, for its checksum. */
-    private boolean nextSheet() throws IOException {
-        while (rows != null || !sheets.isEmpty()) {
-            if (rows == null) {
-                sheet = InputFile.openXml(new InputFile.Part(file, sheets.remove()));
-                rows = XmlFile.openRoot(sheet);
-            }
-            while (rows.nextChild()) {
-                if (rows.name().equals("sheetData")) {
-                    return true;
-                }
-                rows.skip();
-            }
+    private void openSheet() throws IOException {
+        if (sheet != null) {
             sheet.close();
-            rows = null;
         }
+        waiting = null;
+        sheet = InputFile.openXml(new InputFile.Part(file, sheets.remove().getValue()));
+        rows = XmlFile.openRoot(sheet);
+        nextList();
+    }
+
+    /** Moves into the next list of rows. A sheet is read to its end, for its checksum. */
+    private boolean nextList() {
+        while (rows != null && rows.nextChild()) {
+            if (rows.name().equals("sheetData")) {
+                return true;
+            }
+            rows.skip();
+        }
+        rows = null;
         return false;
     }
 
@@ -251,6 +328,6 @@ final class WorkbookRows extends RowText {
     }
 
     private BadInputException bad(final String what) {
-        return new BadInputException(file.toString(), line, what + "; open the workbook in a spreadsheet, and save it again");
+        return new BadInputException(name(), line, what + "; open the workbook in a spreadsheet, and save it again");
     }
 }

@@ -56,6 +56,9 @@ final class ZipEntries {
     /** Files of an archive in the order of their names, without those that were added. */
     static List<? extends ZipEntry> files(final Path file, final ZipFile zip) {
         try {
+            Unpacked.requireSize(file.toString(),
+                zip.stream().mapToLong(entry -> Math.min(entry.getSize(), InputLimits.UNPACKED_BYTES + 1)).sum(),
+                file.toFile().length());
             return zip.stream().filter(entry -> !ADDED.matcher(name(entry)).matches()).sorted(Comparator.comparing(ZipEntry::getName))
                 .toList();
         } catch (final IllegalArgumentException e) {

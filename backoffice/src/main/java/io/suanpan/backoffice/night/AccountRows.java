@@ -1,10 +1,12 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.Books;
 import io.suanpan.backoffice.settle.OrderSteps;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** Statement of one account by book dates, from a running node. Its cost depends on these dates, not on the age of the books. */
 final class AccountRows {
@@ -38,16 +41,19 @@ final class AccountRows {
 
     /** Passes on the rows of the dates from {@code first} to {@code last}, oldest first. */
     void read(final LocalDate first, final LocalDate last, final Listener listener) throws IOException {
-        read(beginNs(first), first, last, listener);
+        read(beginNs(first), first, last, rows -> {
+        }, listener);
     }
 
-    private void read(final long beginNs, final LocalDate first, final LocalDate last, final Listener listener) throws IOException {
+    private void read(final long beginNs, final LocalDate first, final LocalDate last, final Consumer<List<StatementRow>> beforePage,
+        final Listener listener) throws IOException {
         for (Statement next = Statement.of(account).fromNs(beginNs); next != null;) {
             final Statement.Page page = page(next);
             if (page.truncatedAtNs() != 0) {
                 throw new IOException("the node has forgotten postings of account " + account + " that can be of " + first
                     + ". It needs a history that reaches back to this date");
             }
+            beforePage.accept(page.rows().stream().takeWhile(row -> !row.bookDate().isAfter(last)).toList());
             for (final StatementRow row : page.rows()) {
                 if (row.bookDate().isAfter(last)) {
                     return;
@@ -65,7 +71,11 @@ final class AccountRows {
         final double wholeNs = Math.max(1, beginNs(date.plusDays(1)) - beginNs);
         final long[] rows = new long[1];
         final Map<UUID, String> holds = new HashMap<>();
-        read(beginNs, date, date, row -> {
+        final Map<UUID, OrderName> orders = new HashMap<>();
+        read(beginNs, date, date, page -> {
+            orders.clear();
+            orders.putAll(OrderSteps.orders(books, page));
+        }, row -> {
             final long bytes = ++rows[0] * ROW_BYTES; // the whole is estimated from the times of the rows
             progress.onProgress("reading our postings", rows[0], bytes, (long) (bytes * wholeNs / (row.timestampNs() - beginNs + 1)));
             if (row.userData128().equals(BillRules.MARK)) {
@@ -82,10 +92,12 @@ final class AccountRows {
             }
             repeats.onRow(row, reference);
             final boolean hasFailed = row.status().equals("expired") || row.status().equals("released");
-            final String kind = hasFailed ? "expiry" : OrderSteps.isDispute(row) ? Movement.DISPUTE : row.kind();
+            final String kind = hasFailed ? "expiry" : OrderSteps.isDispute(row) ? Movement.DISPUTE
+                : row.step() == OrderEvent.Kind.REFUND_FAILED ? Movement.FAILED_REFUND : row.kind();
             listener.onMovement(new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
-                Id128.of(row.userData128()), row.userData64(), reference, OrderSteps.disputeNumber(books, row), row.timestampNs(),
-                row.sequence()));
+                Id128.of(row.userData128()), row.userData64(), reference, OrderSteps.disputeNumber(books, row, orders.get(row.id())),
+                row.timestampNs(),
+                row.sequence(), orders.get(row.id())));
         });
     }
 

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 final class BankProof {
     /** Older dates without a proof are not tried again. */
     static final int MOST_DAYS = 31;
+    /** A weekend and a late statement raise no alarm. */
+    private static final int LEAST_PATIENCE_DAYS = 4;
 
     private final Bank bank;
     private final Books books;
@@ -42,6 +44,8 @@ final class BankProof {
     /** Newest date whose figures were right in this run. */
     private LocalDate passed = LocalDate.EPOCH;
     private LocalDate firstOpen;
+    /** Whether equal balances are not enough, because they would free money. */
+    private boolean readsAllLines;
     private LocalDate agreed = LocalDate.EPOCH;
 
     /**
@@ -55,7 +59,8 @@ final class BankProof {
         this.books = books;
         this.accounts = accounts;
         this.plans = plans;
-        this.mirrors = plans.stream().map(Plan::bankAccount).distinct().toList();
+        this.mirrors = Stream.concat(plans.stream().map(Plan::bankAccount), Stream.ofNullable(bank.charges()).map(Charges::mirror))
+            .distinct().toList();
         this.directory = directory;
         this.report = report;
     }
@@ -64,9 +69,11 @@ final class BankProof {
      * Tries each date behind the newest proof, and notes the state of all. A failure counts only if no later date passes.
      *
      * @param open first date for which the bills do not confirm what the channels owe
+     * @param hasUnusualPayouts whether a rejection can be waiting for the bank's balance
      */
-    void run(final LocalDate last, final LocalDate open) throws IOException {
+    void run(final LocalDate last, final LocalDate open, final boolean hasUnusualPayouts) throws IOException {
         firstOpen = open;
+        readsAllLines = hasUnusualPayouts;
         final LocalDate before = newest();
         final List<Finding> findings = new ArrayList<>();
         for (final LocalDate date : report.dates()) {
@@ -93,6 +100,12 @@ final class BankProof {
         for (final LocalDate date : report.dates()) {
             final State state = date.isAfter(proved) ? State.WAITING : Files.exists(file(date)) ? State.DONE : State.COVERED;
             report.note(date, Step.PROVED, state, state == State.WAITING ? 1 : 0);
+        }
+        final LocalDate oldest = report.dates().stream().filter(proved::isBefore).findFirst().orElse(last);
+        if (oldest.plusDays(Math.max(LEAST_PATIENCE_DAYS, bank.transitDays())).isBefore(last)) {
+            report.stop(Step.PROVED, oldest);
+            report.add(Outcome.DONE, oldest + " bank of ledger " + bank.money().ledger()
+                + ": NEEDS A PERSON: no date has been proved since this one. Mend what the newest one lacks");
         }
     }
 
@@ -132,8 +145,8 @@ final class BankProof {
             throw new BadInputException(
                 "no account had one of the customer-codes " + bank.customerCodes() + ". Name the codes of your customers");
         }
-        final Transit transit = closing.equals(mirror) ? null : new Transit(bank, books, mirrors, date);
-        final BigInteger payouts = transit == null ? BigInteger.ZERO : transit.payouts();
+        final Transit transit = closing.equals(mirror) && !readsAllLines ? null : new Transit(bank, books, mirrors, date, directory);
+        final BigInteger payouts = closing.equals(mirror) ? BigInteger.ZERO : transit.payouts();
         final BigInteger rest = closing.add(payouts).subtract(mirror);
         final BigInteger later = rest.signum() != 0 && transit.isBookedLater(rest) ? rest : BigInteger.ZERO;
         final BigInteger unexplained = rest.subtract(later);
@@ -143,10 +156,14 @@ final class BankProof {
             + line("= bank in the books", mirror)
             + line("channels owe", receivable) + line("customers own", customers.negate()) + line("= left over", own)
             + (overdrawn.signum() == 0 ? "" : line("customers owe, not counted", overdrawn));
-        agreed = unexplained.signum() == 0 ? date : agreed;
+        final String suspect = transit == null ? null : transit.suspect();
+        agreed = unexplained.signum() == 0 && suspect == null ? date : agreed;
         if (own.signum() < 0) {
             return new Finding(date, Outcome.STOPPED,
                 "the customers own " + bank.money().text(own.negate()) + " more than there is" + figures, false);
+        }
+        if (unexplained.signum() == 0 && suspect != null) {
+            return new Finding(date, Outcome.STOPPED, "NOT proved: " + suspect + figures, false);
         }
         if (unexplained.signum() == 0) {
             passed = date;
@@ -160,7 +177,8 @@ final class BankProof {
         final String text = "NOT proved: the bank has " + bank.money().text(unexplained.abs())
             + (unexplained.signum() < 0 ? " less" : " more")
             + " than the books say, "
-            + (transit.gap() != null ? "and " + transit.gap() : "so compare its entries with the mirror's statement");
+            + (transit.gap() != null ? "and " + transit.gap()
+                : "so compare the lines in " + transit.openLines() + " with the mirror's statement");
         return new Finding(date, unexplained.signum() < 0 && transit.gap() == null ? Outcome.STOPPED : Outcome.DONE, text + figures, false);
     }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.LongFunction;
 
 /**
  * Rules by which a night books the fees and remittances of a channel's bills. Each kind is one transfer. If a bill is replaced,
@@ -23,10 +24,16 @@ import java.util.UUID;
  * @param accounts account on the other side of the channel's, for each kind that is booked
  * @param disputes whether chargebacks and their reversals become {@link Disputes}
  * @param kinds    transfer codes of chargebacks, fees and remittances, whoever books them
+ * @param failures whether failed refunds are booked on their orders
  */
-record BillRules(LocalDate from, Map<Kind, Long> accounts, boolean disputes, SortedMap<Integer, Kind> kinds) {
+record BillRules(LocalDate from, Map<Kind, Long> accounts, boolean disputes, SortedMap<Integer, Kind> kinds, boolean failures) {
     /** {@code user_data_128} of these transfers. They belong to an earlier bill, so they are not compared. */
     static final UUID MARK = id("suanpan bill");
+
+    /** The settings that decide which rows match, in the words that the results of earlier releases have hashed. */
+    String essence() {
+        return "BillRules[from=" + from + ", accounts=" + accounts + ", disputes=" + disputes + ", kinds=" + kinds + ']';
+    }
 
     Set<Kind> booked(final LocalDate date) {
         return date.isBefore(from) ? Set.of() : accounts.keySet();
@@ -35,18 +42,24 @@ record BillRules(LocalDate from, Map<Kind, Long> accounts, boolean disputes, Sor
     /** Books what the ledger lacks of a bill. */
     void book(final Books books, final Channel channel, final LocalDate date, final BillSums sums) {
         for (final Kind kind : booked(date)) {
-            long rest = sums.amount(kind);
-            for (int attempt = 0;; attempt++) {
-                final UUID id = id("suanpan bill " + date + ' ' + channel.account() + ' ' + kind.letter() + ' ' + attempt);
-                final Transfer earlier = books.records(List.of(id)).get(0);
-                if (earlier.result() == Reason.NOT_FOUND) {
-                    books.require("the " + kind.text() + " of " + date,
-                        rest == 0 ? List.of() : List.of(transfer(channel, kind, rest).id(id)));
-                    break;
-                }
-                if (earlier.result() == Reason.OK) {
-                    rest -= earlier.creditAccountId() == channel.account() ? earlier.amount() : -earlier.amount();
-                }
+            bookRest(books, "suanpan bill " + date + ' ' + channel.account() + ' ' + kind.letter(), "the " + kind.text() + " of " + date,
+                channel.account(), sums.amount(kind), rest -> transfer(channel, kind, rest));
+        }
+    }
+
+    /** Lets the transfers of a series credit an account with an amount in all. */
+    static void bookRest(final Books books, final String series, final String what, final long account, final long amount,
+        final LongFunction<Command> transfer) {
+        long rest = amount;
+        for (int attempt = 0;; attempt++) {
+            final UUID id = id(series + ' ' + attempt);
+            final Transfer earlier = books.records(List.of(id)).get(0);
+            if (earlier.result() == Reason.NOT_FOUND) {
+                books.require(what, rest == 0 ? List.of() : List.of(transfer.apply(rest).id(id)));
+                return;
+            }
+            if (earlier.result() == Reason.OK) {
+                rest -= earlier.creditAccountId() == account ? earlier.amount() : -earlier.amount();
             }
         }
     }
@@ -59,7 +72,7 @@ record BillRules(LocalDate from, Map<Kind, Long> accounts, boolean disputes, Sor
             .amount(Math.abs(amount)).ledger(channel.money().ledger()).code(code).userData128(MARK);
     }
 
-    private static UUID id(final String text) {
+    static UUID id(final String text) {
         final Id128 hash = OrderNumber.hash(text);
         return new UUID(hash.hi(), hash.lo());
     }

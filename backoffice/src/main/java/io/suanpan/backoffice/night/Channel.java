@@ -29,6 +29,6 @@ record Channel(String name, LocalDate firstDate, long account, Money money, Date
     /** The settings that decide which rows match. */
     String essence() {
         return account + " " + money.ledger() + ' ' + format.format() + ' ' + format.amount() + ' ' + codes + ' ' + correctionCode + ' '
-            + keys.field() + ' ' + keys.form() + ' ' + keys.byChannelNo() + ' ' + keys.addLegs() + ' ' + rules;
+            + keys.field() + ' ' + keys.form() + ' ' + keys.byChannelNo() + ' ' + keys.addLegs() + ' ' + rules.essence();
     }
 }

@@ -1,10 +1,8 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.export.Sha256;
-import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.CarryOver;
-import io.suanpan.backoffice.reconcile.MatchOutcome;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
@@ -14,21 +12,16 @@ import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.Books;
-import io.suanpan.backoffice.sheet.Sheet;
-import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.client.Account;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.LocalDate;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -132,11 +125,13 @@ final class ChannelNights {
         if (!books.since(0).isClosed(channel.account(), date)) { // asks the node that answers the statement
             throw new IOException("book date " + date + " is not closed on this node, or is before the first day-cut");
         }
+        final BillOrders orders = new BillOrders(books, channel);
         final ItemFile.Origin origin = new ItemFile.Origin(bill == null ? NO_BILL : stamp(bill), hash(bill), settings());
         try (WorkDirectory work = new WorkDirectory(directory.work()); Backlog earlier = backlog();
             ItemFile.Output open = new ItemFile.Output(file(date), origin)) {
             final ReconcileSettings settings = channel.settings(date, work.path());
-            final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), earlier, open::add);
+            final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), earlier, open::add)
+                .knowing((parts, number, amount) -> orders.hasRefund(parts, number, amount, date));
             final Bill format = channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
             final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
@@ -149,7 +144,7 @@ final class ChannelNights {
                     + "Download it again. If it is whole, add a line break at its end");
             }
             channel.rules().book(books, channel, date, summary.sums());
-            writeSums(date, summary);
+            new BillSheet(channel, directory, date).write(summary);
             new Doubts(channel, books, directory).write(date, format, repeats);
             open.complete();
             report.add(NightReport.Outcome.DONE,
@@ -171,27 +166,6 @@ final class ChannelNights {
         try (InputStream in = Files.newInputStream(bill)) {
             in.skipNBytes(Files.size(bill) - 1);
             return in.read() == '\n';
-        }
-    }
-
-    /** Says where each row of the bill has gone. Amounts have the sign of their effect on what the channel owes. */
-    private void writeSums(final LocalDate date, final Summary summary) throws IOException {
-        try (WholeFile file = new WholeFile(directory.file(date, "bill-" + channel.name() + ".csv"))) {
-            final Sheet sheet = SheetFormat.CSV.open(file.stream(), "bill",
-                List.of("kind", "rows", "in_the_bill", "matched", "booked", "not_matched"));
-            for (final Kind kind : Kind.values()) {
-                final BigInteger all = summary.sums().theirs(kind);
-                final BigInteger booked = channel.rules().booked(date).contains(kind) ? all : BigInteger.ZERO;
-                final BigInteger matched = kind.isSummed() ? BigInteger.valueOf(summary.sums().matched(kind))
-                    : summary.tally(MatchOutcome.EQUAL, kind).theirs();
-                sheet.text(kind.text()).number(summary.sums().rows(kind));
-                Stream.of(all, matched, booked, all.subtract(matched).subtract(booked))
-                    .forEach(sum -> sheet.number(new BigDecimal(kind.sign() < 0 ? sum.negate() : sum, channel.money().decimals())));
-                sheet.endRow();
-            }
-            sheet.text("left_out").number(summary.sums().leftOut(summary.bill())).text(null).text(null).text(null).text(null).endRow();
-            sheet.finish();
-            file.complete();
         }
     }
 

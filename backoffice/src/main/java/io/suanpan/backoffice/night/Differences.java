@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,14 +53,16 @@ final class Differences {
         final Path proposals = directory.file("corrections-" + channel.name() + ".ndjson");
         final LocalDate accepted = directory.accepted();
         final int decimals = channel.money().decimals();
-        final Disputes disputes = new Disputes(books, nights, report);
+        final Facts facts = new Facts(books, nights, report);
+        final Map<LocalDate, Map<Kind, Long>> booked = new TreeMap<>();
         final long[] counts = new long[2];
         try (Backlog backlog = nights.backlog(); WholeFile list = new WholeFile(found.list);
             WholeFile commands = new WholeFile(proposals)) {
             final Sheet sheet = SheetFormat.CSV.open(list.stream(), channel.name(), OpenItem.COLUMNS);
             final CorrectionFile corrections = new CorrectionFile(channel.settings(null, null), channel.suspense(), commands.stream());
             for (OpenItem item = backlog.next(); item != null; item = backlog.next()) {
-                if (nights.isChecked() && disputes.book(item)) {
+                if (nights.isChecked() && facts.book(item)) {
+                    booked.computeIfAbsent(item.changed(), date -> new EnumMap<>(Kind.class)).merge(item.kind(), item.owed(), Long::sum);
                     item.write(sheet, "booked", ChronoUnit.DAYS.between(item.since(), report.today()), decimals);
                     continue;
                 }
@@ -67,12 +70,12 @@ final class Differences {
                 item.write(sheet, isCarried ? "carried" : "difference", ChronoUnit.DAYS.between(item.since(), report.today()), decimals);
                 report.note(item.since(), isCarried ? Step.CARRIED : Step.DIFFERENCES, State.WAITING, 1);
                 counts[isCarried ? 1 : 0]++;
+                found.oldest = Collections.min(List.of(found.oldest, item.since()));
                 if (!isCarried) {
                     corrections.add(item);
-                    found.oldest = Collections.min(List.of(found.oldest, item.since()));
                 }
                 if (item.kind() == Kind.CHARGEBACK && item.owed() < 0) {
-                    found.withhold(disputes.merchants(item), item, item.changed().isAfter(accepted));
+                    found.withhold(facts.merchants(item), item, item.changed().isAfter(accepted));
                 }
                 if (item.changed().isAfter(accepted) && item.kind().isOfOrder()) {
                     (isCarried ? found.carried : found.differing).merge(item.since(), BigInteger.valueOf(item.owed()).abs(),
@@ -88,6 +91,9 @@ final class Differences {
             } else {
                 commands.complete();
             }
+        }
+        for (final Map.Entry<LocalDate, Map<Kind, Long>> date : booked.entrySet()) {
+            new BillSheet(channel, directory, date.getKey()).noteBooked(date.getValue());
         }
         if (counts[0] + counts[1] > 0) {
             report.add(NightReport.Outcome.DONE,
@@ -109,7 +115,7 @@ final class Differences {
         return withheld;
     }
 
-    /** Date of the oldest difference; the last of all dates if there is none. */
+    /** Date of the oldest item that is open, also if it is carried over; the last of all dates if there is none. */
     LocalDate oldest() {
         return oldest;
     }

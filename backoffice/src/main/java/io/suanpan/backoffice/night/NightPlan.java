@@ -146,7 +146,7 @@ public final class NightPlan {
     }
 
     private static BillRules rules(final Section given, final long account) {
-        final Section book = given.section("book", "from", "fees", "remittances", "disputes");
+        final Section book = given.section("book", "from", "fees", "remittances", "disputes", "failed-refunds");
         final Map<Kind, Long> accounts = new EnumMap<>(Kind.class);
         final SortedMap<Integer, Kind> kinds = new TreeMap<>();
         for (final Kind kind : List.of(Kind.CHARGEBACK, Kind.FEE, Kind.REMITTANCE)) {
@@ -162,7 +162,8 @@ public final class NightPlan {
             }
         }
         return new BillRules(given.has("book") ? book.value("from", null, NightPlan::date, DATE) : LocalDate.MAX, accounts,
-            book.value("disputes", "false", Map.of("true", true, "false", false)::get, "must be true or false"), kinds);
+            book.value("disputes", "false", Map.of("true", true, "false", false)::get, "must be true or false"), kinds,
+            book.value("failed-refunds", "false", Map.of("true", true, "false", false)::get, "must be true or false"));
     }
 
     private static ReconcileSettings.Keys keys(final Section given) {
@@ -178,20 +179,32 @@ public final class NightPlan {
     private Bank bank(final Section all, final String ledger) {
         all.require(Money.parse(ledger) != null, ledger, Money.RULE);
         final Section given = all.section(ledger, "statements", "map", "accounts", "code", "customer-codes", "receivable-codes",
-            "transit-days");
+            "transit-days", "book");
         final Bank bank = new Bank(Money.parse(ledger),
             given.list("statements", List.of(), text -> DatedPath.parse(file, text), DatedPath.RULE),
             StatementFormat.of(given.has("map") ? given.value("map", null, this::path, PATH) : null),
             given.list("accounts", List.of(), text -> text.replace(" ", ""), "must be the bank's numbers of accounts"),
             (int) given.number("code", "1002", 1, MOST_CODE),
             given.list("customer-codes", List.of(2001, 2002, 2003, 2004, 2005), NightPlan::code, CODES),
-            given.list("receivable-codes", List.of(1001), NightPlan::code, CODES), (int) given.number("transit-days", "7", 0, MOST_DAYS));
+            given.list("receivable-codes", List.of(1001), NightPlan::code, CODES), (int) given.number("transit-days", "7", 0, MOST_DAYS),
+            given.has("book") ? charges(given.section("book", "from", "charges", "mirror", "code"), ledger) : null);
         given.require(!bank.statements().isEmpty(), "statements", "needs at least one file, such as [\"bank/camt-{date}.xml\"]");
         given.require(!bank.customerCodes().isEmpty() && !bank.customerCodes().contains(bank.code()), "customer-codes",
             "needs at least one code, and not that of the bank's mirror");
         given.require(Collections.disjoint(bank.receivableCodes(), bank.customerCodes()) && !bank.receivableCodes().contains(bank.code()),
             "receivable-codes", "has a code of the customers or of the bank's mirror");
         return bank;
+    }
+
+    private Charges charges(final Section book, final String ledger) {
+        final List<Long> mirrors = plans.stream().filter(each -> each.ledger() == Money.parse(ledger).ledger()).map(Plan::bankAccount)
+            .distinct().toList();
+        final Charges charges = new Charges(book.value("from", null, NightPlan::date, DATE),
+            book.number("charges", null, 1, Long.MAX_VALUE),
+            book.number("mirror", mirrors.size() == 1 ? mirrors.get(0).toString() : null, 1, Long.MAX_VALUE),
+            (int) book.number("code", "21", 1, MOST_CODE));
+        book.require(charges.account() != charges.mirror(), "charges", "must be another account than the bank's mirror");
+        return charges;
     }
 
     private static <T extends Enum<T>> T choice(final Section given, final String name, final String otherwise, final T[] choices) {

@@ -22,16 +22,17 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
      */
     public record Excerpt(String title, List<String> columns, List<List<String>> rows, long count) {}
 
-    /** The bills of the date, what is still open of it and of earlier dates, and its changed bank accounts. */
+    /** The changed bank accounts of the date, what is still open of it and of earlier dates, and then its bills. */
     public List<Excerpt> lists(final int mostRows) throws IOException {
         final List<Excerpt> lists = new ArrayList<>();
+        final List<Excerpt> bills = new ArrayList<>();
         for (final Channel channel : plan.channels()) {
             if (channel.money().ledger() == ledger) {
-                lists.add(read("Bill of " + channel.name(), ofDate("bill-" + channel.name() + ".csv"), mostRows,
+                bills.add(read("Bill of " + channel.name(), ofDate("bill-" + channel.name() + ".csv"), mostRows,
                     "kind", "rows", "in_the_bill", "matched", "booked", "not_matched"));
                 lists.add(read("Differences and carried rows of " + channel.name() + " that are still open",
                     plan.directory().resolve("open-" + channel.name() + ".csv"), mostRows,
-                    "since", "state", "kind", "number", "outcome", "our_amount", "their_amount"));
+                    "since", "state", "kind", "scope", "order_number", "number", "outcome", "our_amount", "their_amount"));
             }
         }
         for (final Plan settlement : plan.plans()) {
@@ -43,6 +44,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
                 }
             }
         }
+        lists.addAll(bills);
         return lists;
     }
 
@@ -65,9 +67,11 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
         }
         long count = 0;
         try (InputFile text = InputFile.open(file, StandardCharsets.UTF_8)) {
-            for (CsvTable table = CsvTable.open(text, List.of(columns)); table.next();) {
-                final List<String> row = Stream.of(columns).map(column -> table.cells().text(table.column(column))).toList();
-                final boolean counts = columns[0].equals("since") ? row.get(0).compareTo(date.toString()) <= 0
+            for (CsvTable table = CsvTable.open(text, List.of(columns[0])); table.next();) { // an earlier release has written fewer columns
+                final List<String> row = Stream.of(columns).map(table::column).map(column -> column < 0 ? "" : table.cells().text(column))
+                    .toList();
+                final boolean counts = columns[0].equals("since")
+                    ? row.get(0).compareTo(date.toString()) <= 0 && !row.get(1).equals("booked")
                     : !row.stream().skip(1).allMatch(cell -> cell.matches("[0.]*"));
                 if (counts && count++ < mostRows) {
                     rows.add(row);

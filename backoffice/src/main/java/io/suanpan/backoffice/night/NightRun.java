@@ -233,11 +233,18 @@ public final class NightRun {
                 }
             }
         }
+        for (final LocalDate date : report.dates()) {
+            if (bank.charges() != null && date.isAfter(proved.minusDays(1)) && date.isAfter(last.minusDays(BankProof.MOST_DAYS))
+                && !date.isAfter(last)) {
+                attempt("charges", Step.PROVED, () -> date, () -> bank.charges().book(books, bank, date));
+            }
+        }
         final LocalDate open = Stream
             .concat(channels.stream().filter(each -> each.channel().money().ledger() == ledger).map(ChannelNights::next),
                 differences.stream().filter(each -> each.channel().money().ledger() == ledger).map(Differences::oldest))
             .min(LocalDate::compareTo).orElse(LocalDate.MAX);
-        attempt("proof", Step.PROVED, report::newest, () -> proof.run(last, isChecked ? open : plan.firstDate()));
+        attempt("proof", Step.PROVED, report::newest, () -> proof.run(last, isChecked ? open : plan.firstDate(),
+            payouts.stream().anyMatch(each -> each.plan().ledger() == ledger && each.hasUnusualPayouts())));
         return isBooked ? Collections.min(List.of(proof.agreed(), last)) : LocalDate.EPOCH;
     }
 

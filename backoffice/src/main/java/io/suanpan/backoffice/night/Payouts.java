@@ -120,6 +120,11 @@ final class Payouts {
         }
     }
 
+    /** Returns true if a rejection can be waiting for the bank's balance. */
+    boolean hasUnusualPayouts() {
+        return runs().hasUnusualPayouts();
+    }
+
     /** Notes the state of each date. Merchants that a run has left out matter only until the next one, which tries them again. */
     void note() {
         final Runs runs = runs();
@@ -134,6 +139,12 @@ final class Payouts {
             final State done = isOwn ? State.DONE : State.COVERED;
             report.note(date, Step.SETTLED, done, isOwn ? run.payouts() : 0);
             report.note(date, Step.PAID_OUT, run.state() == Run.State.PAID_OUT ? done : State.WAITING, isOwn ? run.payouts() : 0);
+            if (isOwn && runs.isUnheard(plan, run, report.today())) {
+                report.stop(Step.PAID_OUT, date);
+                report.add(Outcome.DONE,
+                    date + ": NEEDS A PERSON: the bank has said nothing about its file. If it is still in " + plan.output()
+                        + ", send it. Otherwise ask the bank whether it has come, and do not send it again before that");
+            }
             if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null) {
                 report.stop(Step.SETTLED, date);
                 report.add(Outcome.STOPPED,

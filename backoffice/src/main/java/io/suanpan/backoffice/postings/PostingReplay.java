@@ -78,6 +78,7 @@ public final class PostingReplay {
         final int command = frames.offset((int) (posting.sequence() - firstSequence));
         listener.accept(new Movement(posting, references.of(posting), balances.pending(), balances.posted(),
             isHold && posting.order() == null ? CommandFrame.flags(frames.buffer(), command) : 0,
-            isHold ? CommandFrame.timeoutS(frames.buffer(), command) : 0, references.orderOf(posting)));
+            posting.order() != null ? posting.order().timeoutS() : isHold ? CommandFrame.timeoutS(frames.buffer(), command) : 0,
+            references.orderOf(posting)));
     }
 }

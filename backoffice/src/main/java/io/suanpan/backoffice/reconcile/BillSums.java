@@ -65,7 +65,9 @@ public final class BillSums {
     void onRow(final BillRow row) {
         rows[row.kind().ordinal()]++;
         theirs[row.kind().ordinal()] = theirs(row.kind()).add(BigInteger.valueOf(row.amount()));
-        if (row.status() == Status.SUCCESS && row.kind() != Kind.FEE) {
+        if (row.status() == Status.UNDONE) {
+            net = net.add(BigInteger.valueOf(row.amount()));
+        } else if (row.status() == Status.SUCCESS && row.kind() != Kind.FEE) {
             net = net.add(BigInteger.valueOf(row.kind().sign() * row.amount()));
         }
     }

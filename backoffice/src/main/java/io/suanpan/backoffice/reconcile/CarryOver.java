@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.Set;
  */
 public final class CarryOver implements Match.Listener {
     /** Most items of one key that are compared with each other. Any others stay open. */
-    private static final int MOST_OF_A_KEY = 1_000;
+    private static final int MOST_OF_A_KEY = 10_000;
 
     private final ReconcileSettings context;
     private final Source earlier;
@@ -24,6 +25,7 @@ public final class CarryOver implements Match.Listener {
     private final Set<Kind> booked;
     /** Items of the kinds whose sums are compared, oldest first: at most one for each date and kind. */
     private final List<OpenItem> summed = new ArrayList<>();
+    private Refunds refunds = (parts, number, amount) -> false;
     private BillSums sums;
     private OpenItem next;
     private long arrived;
@@ -33,6 +35,14 @@ public final class CarryOver implements Match.Listener {
     public interface Source {
         /** Null = there are no more. */
         OpenItem next() throws IOException;
+    }
+
+    /** Refunds in the books. */
+    @FunctionalInterface
+    public interface Refunds {
+
+        /** Returns true if an earlier book date has made a refund, and it has not failed up to this one. */
+        boolean stands(KeyParts parts, String number, long amount);
     }
 
     /** Receiver of open items. */
@@ -52,6 +62,12 @@ public final class CarryOver implements Match.Listener {
         next = advance();
     }
 
+    /** Lets the failure of a refund count, although an earlier bill has confirmed that refund. */
+    public CarryOver knowing(final Refunds earlierRefunds) {
+        refunds = earlierRefunds;
+        return this;
+    }
+
     /** Number of earlier items that this date has ended. */
     public long arrived() {
         return arrived;
@@ -59,7 +75,7 @@ public final class CarryOver implements Match.Listener {
 
     @Override
     public void onMatch(final Match match) throws IOException {
-        if (!match.isDifference()) {
+        if (!match.isDifference() && !Match.has(match.ours(), Status.UNDONE)) {
             return;
         }
         if (!matches.isEmpty() && (matches.size() == MOST_OF_A_KEY || !matches.get(0).either().key().equals(match.either().key()))) {
@@ -143,13 +159,13 @@ public final class CarryOver implements Match.Listener {
                 open.onItem(next);
             }
         }
-        if (matches.stream().anyMatch(match -> match.outcome() != MatchOutcome.EQUAL)) {
-            matches.removeIf(match -> match.outcome() == MatchOutcome.EQUAL); // the others of the key show the duplicate
-        }
+        matches.removeIf(match -> (Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours())) || !match.isDifference());
+        final List<KeyParts> differing = matches.stream().filter(match -> match.outcome() != MatchOutcome.EQUAL).map(Match::parts).toList();
+        // The others of its order show the duplicate.
+        matches.removeIf(match -> match.outcome() == MatchOutcome.EQUAL && differing.stream().anyMatch(match.parts()::fits));
+        matches.replaceAll(this::asFailure);
         matches.removeIf(this::endsAnItem);
-        if (items.size() == 1 && matches.size() == 1 && fits(items.get(0), matches.get(0))) {
-            items.set(0, items.get(0).with(matches.remove(0), context.bookDate()));
-        }
+        matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
         matches.forEach(match -> items.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match)));
         for (final OpenItem item : items) {
             if (item.match().hasMoved()) {
@@ -160,15 +176,53 @@ public final class CarryOver implements Match.Listener {
         matches.clear();
     }
 
-    private boolean endsAnItem(final Match match) {
-        for (int i = 0; i < items.size(); i++) {
-            if (fits(items.get(i), match) && items.get(i).with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL) {
-                items.remove(i);
-                arrived++;
-                return true;
-            }
+    private boolean endsItsRefund(final Row failure) {
+        return end(items.stream().filter(item -> item.isUndoneBy(failure)).toList());
+    }
+
+    /** A failed refund that only the bill has moves money back, if the books have that refund or its failure from an earlier date. */
+    private Match asFailure(final Match match) {
+        final Row row = match.theirs();
+        if (match.ours() != null || match.kind() != Kind.REFUND || row.status() != Status.FAILED || !awaiting(match).isEmpty()) {
+            return match;
         }
-        return false;
+        final Match undone = new Match(match.outcome(), null, row.withStatus(Status.UNDONE), match.duplicate(), match.place());
+        return !awaiting(undone).isEmpty() || refunds.stands(row.parts(), row.number(), row.amount()) ? undone : match;
+    }
+
+    private boolean endsAnItem(final Match match) {
+        final List<OpenItem> awaiting = awaiting(match);
+        return areOfOneOrder(awaiting)
+            && end(awaiting.stream().filter(item -> item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL).toList());
+    }
+
+    private boolean end(final List<OpenItem> candidates) {
+        final boolean isEnded = !candidates.isEmpty() && areOfOneOrder(candidates) && items.remove(candidates.get(0));
+        arrived += isEnded ? 1 : 0;
+        return isEnded;
+    }
+
+    /** The only row of an order takes its place in the only item. */
+    private boolean changesItsItem(final Match match) {
+        final List<OpenItem> own = items.stream().filter(item -> item.parts().fits(match.parts())).toList();
+        if (own.size() != 1 || !fits(own.get(0), match)
+            || matches.stream().filter(other -> other.parts().fits(own.get(0).parts())).count() != 1) {
+            return false;
+        }
+        items.set(items.indexOf(own.get(0)), own.get(0).with(match, context.bookDate()));
+        return true;
+    }
+
+    /** Items that a row can complete. Those with exactly its scope come before all others. */
+    private List<OpenItem> awaiting(final Match match) {
+        final List<OpenItem> all = items.stream().filter(item -> fits(item, match)).toList();
+        final String scope = match.parts().scope();
+        final List<OpenItem> ofScope = all.stream().filter(item -> !scope.isEmpty() && item.parts().scope().equals(scope)).toList();
+        return ofScope.isEmpty() ? all : ofScope;
+    }
+
+    private static boolean areOfOneOrder(final List<OpenItem> some) {
+        return some.stream().map(OpenItem::parts).distinct().count() <= 1;
     }
 
     private static boolean fits(final OpenItem item, final Match match) {

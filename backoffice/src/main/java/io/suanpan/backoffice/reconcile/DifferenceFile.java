@@ -13,7 +13,8 @@ import java.util.function.ToLongFunction;
 /** Writes every match that a person should check, as one row each. */
 final class DifferenceFile implements Match.Listener {
     private static final List<String> COLUMNS = List.of("outcome", "kind", "duplicate", "key", "number", "channel_no", "our_amount",
-        "their_amount", "difference", "our_status", "their_status", "transfer_id", "sequence", "our_timestamp", "their_time", "bill_line");
+        "their_amount", "difference", "our_status", "their_status", "transfer_id", "sequence", "our_timestamp", "their_time", "bill_line",
+        "scope", "order_number");
 
     private final Sheet sheet;
 
@@ -43,7 +44,7 @@ final class DifferenceFile implements Match.Listener {
         text(ours, Row::time);
         text(theirs, Row::time);
         number(theirs, Row::place);
-        sheet.endRow();
+        sheet.text(match.parts().scope()).text(match.parts().order()).endRow();
     }
 
     private void text(final Row row, final Function<Row, String> cell) {

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
@@ -16,6 +17,14 @@ import java.io.IOException;
 record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int place) {
     Row either() {
         return ours == null ? theirs : ours;
+    }
+
+    /** Parts of the key, each from the side that knows it best. */
+    KeyParts parts() {
+        final KeyParts own = ours == null ? KeyParts.NONE : ours.parts();
+        final KeyParts other = theirs == null ? KeyParts.NONE : theirs.parts();
+        final KeyParts shop = own.scope().isEmpty() ? other : own;
+        return new KeyParts(own.order().isEmpty() ? other.order() : own.order(), shop.scope(), shop.isGuess());
     }
 
     Kind kind() {
@@ -42,7 +51,7 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
 
     /** Whether money has moved on a side. */
     boolean hasMoved() {
-        return has(ours, Status.SUCCESS) || has(theirs, Status.SUCCESS);
+        return has(ours, Status.SUCCESS) || has(theirs, Status.SUCCESS) || has(ours, Status.UNDONE) || has(theirs, Status.UNDONE);
     }
 
     /** Amount by which the channel owes us more than our side says. The difference of two rows of one kind fits into a long. */
@@ -51,10 +60,10 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
     }
 
     private static long moved(final Row row) {
-        return !has(row, Status.SUCCESS) ? 0 : row.kind().sign() * row.amount();
+        return row == null ? 0 : row.moved();
     }
 
-    private static boolean has(final Row row, final Status status) {
+    static boolean has(final Row row, final Status status) {
         return row != null && row.status() == status;
     }
 

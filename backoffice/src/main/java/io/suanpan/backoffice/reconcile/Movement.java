@@ -1,6 +1,8 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.bill.Bill;
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
@@ -14,12 +16,16 @@ import java.io.IOException;
  * @param amount    minor units
  * @param reference order number, or that of its hold; empty = none
  * @param step      number of an order's dispute; empty = none
+ * @param order       order of the call that has made it; null = none has, or it is not known
  */
 public record Movement(Id128 id, String kind, boolean isDebit, int code, long amount, Id128 userData128, long userData64, String reference,
     String step,
-    long timestampNs, long sequence) {
+    long timestampNs, long sequence, OrderName order) {
     /** Kind of a posting that an order's dispute has made, or its end. */
     public static final String DISPUTE = "dispute";
+
+    /** Kind of a posting that undoes a refund. */
+    public static final String FAILED_REFUND = "failed_refund";
 
     /** All movements of a closed book date. */
     @FunctionalInterface
@@ -38,6 +44,14 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
     /** Number by which a bill knows a posting. */
     static String number(final String kind, final String reference, final String step, final Bill bill) {
         return kind.equals(DISPUTE) && bill.numbersDisputes() ? step : reference;
+    }
+
+    /** Parts of the key of a posting, which has a number to compare. */
+    static KeyParts parts(final ReconcileSettings.Keys keys, final Kind kind, final String number, final OrderName order) {
+        if (order == null || !keys.comparesReferences()) {
+            return KeyParts.NONE;
+        }
+        return new KeyParts(kind == Kind.REFUND && !order.number().equals(number) ? order.number() : "", order.scope(), false);
     }
 
     /** Value by which it matches; zero = none. */
@@ -60,6 +74,7 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
         return new Row(
             compared.letter() + (carried.equals(Id128.ZERO) ? Row.noKey(sequence) : OrderNumber.hex(carried)),
             compared.isDispute() ? Status.SUCCESS : OurExport.status(kind, isDebit), amount,
-            context.keys().comparesReferences() ? number : "", id.toString(), Long.toString(timestampNs), sequence);
+            context.keys().comparesReferences() ? number : "", id.toString(), Long.toString(timestampNs), sequence,
+            parts(context.keys(), compared, number, order), order != null);
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sheet.Sheet;
@@ -14,11 +15,14 @@ import java.util.Locale;
 public final class OpenItem {
     /** Header for {@link #write}. */
     public static final List<String> COLUMNS = List.of("id", "state", "since", "age_days", "outcome", "kind", "duplicate", "number",
-        "channel_no", "our_amount", "their_amount", "our_status", "their_status", "transfer_id", "their_time");
+        "channel_no", "our_amount", "their_amount", "our_status", "their_status", "transfer_id", "their_time", "scope", "order_number");
 
     private static final String TAB = "\t";
     private static final int OWN_FIELDS = 4;
     private static final int ROW_FIELDS = 6;
+    /** The parts of both rows follow them. The files of earlier releases lack those. */
+    private static final int PARTS = OWN_FIELDS + 2 * ROW_FIELDS;
+    private static final int PART_FIELDS = 3;
 
     private final Id128 id;
     private final LocalDate since;
@@ -36,13 +40,14 @@ public final class OpenItem {
     public static OpenItem ofLine(final String line) {
         final String[] fields = line.split(TAB, -1);
         return new OpenItem(OrderNumber.ofHex(fields[0]), LocalDate.parse(fields[1]), LocalDate.parse(fields[2]),
-            match(row(fields, OWN_FIELDS), row(fields, OWN_FIELDS + ROW_FIELDS), Boolean.parseBoolean(fields[3])));
+            match(row(fields, OWN_FIELDS, PARTS), row(fields, OWN_FIELDS + ROW_FIELDS, PARTS + PART_FIELDS),
+                Boolean.parseBoolean(fields[3])));
     }
 
     /** The item as one line of text. */
     public String line() {
         return String.join(TAB, OrderNumber.hex(id), since.toString(), changed.toString(), Boolean.toString(match.duplicate()),
-            line(match.ours()), line(match.theirs()));
+            line(match.ours()), line(match.theirs()), parts(match.ours()), parts(match.theirs()));
     }
 
     /** Permanent id of the item, and of its correction. */
@@ -74,6 +79,18 @@ public final class OpenItem {
         return match.theirs() == null ? "" : match.theirs().number();
     }
 
+    /** Scope of the item, and the order of a refund, as far as a side knows them. */
+    public KeyParts parts() {
+        return match.parts();
+    }
+
+    /** Amount of a refund that the bill has failed, and that stands in the books; 0 = the item is no such. */
+    public long failedRefund() {
+        final boolean hasFailed = kind() == Kind.REFUND
+            && (Match.has(match.theirs(), Status.FAILED) || Match.has(match.theirs(), Status.UNDONE));
+        return hasFailed && owed() == match.theirAmount() ? owed() : 0;
+    }
+
     /** The channel's number of a row that has moved money, and that the books lack; null = the item is no such row. */
     public String lackingNo() {
         return match.ours() == null && match.hasMoved() ? match.theirs().reference() : null;
@@ -99,7 +116,8 @@ public final class OpenItem {
             }
         }
         sheet.text(ours == null ? null : ours.status().text()).text(theirs == null ? null : theirs.status().text())
-            .text(ours == null ? null : ours.reference()).text(theirs == null ? null : theirs.time()).endRow();
+            .text(ours == null ? null : ours.reference()).text(theirs == null ? null : theirs.time())
+            .text(parts().scope()).text(parts().order()).endRow();
     }
 
     Match match() {
@@ -109,7 +127,18 @@ public final class OpenItem {
     /** Whether a row of a later date can take the place of its side, on which no money has moved so far. */
     boolean awaits(final Match lone) {
         final Row own = lone.ours() == null ? match.theirs() : match.ours();
-        return own == null || own.status() != Status.SUCCESS;
+        final boolean isSameWay = match.hasMoved() && isUndoing(match) == isUndoing(lone);
+        return (own == null || own.moved() == 0) && (isSameWay || !match.hasMoved()) && match.parts().fits(lone.parts());
+    }
+
+    /** Returns true if our failure of a refund takes back the item's own refund, which no bill has confirmed. */
+    boolean isUndoneBy(final Row failure) {
+        return Match.has(match.ours(), Status.SUCCESS) && match.ourAmount() == failure.amount() && match.parts().fits(failure.parts())
+            && (match.theirs() == null || match.theirs().moved() == 0);
+    }
+
+    private static boolean isUndoing(final Match match) {
+        return Match.has(match.ours(), Status.UNDONE) || Match.has(match.theirs(), Status.UNDONE);
     }
 
     /** The item with such a row. */
@@ -119,16 +148,24 @@ public final class OpenItem {
     }
 
     private static Match match(final Row ours, final Row theirs, final boolean duplicate) {
-        final MatchOutcome outcome = ours == null ? MatchOutcome.ONLY_THEIRS
-            : theirs == null ? MatchOutcome.ONLY_OURS : Matcher.outcome(ours, theirs);
-        return new Match(outcome, ours, theirs, duplicate, 0);
+        return new Match(Matcher.outcome(ours, theirs), ours, theirs, duplicate, 0);
     }
 
     private static String line(final Row row) {
-        return row == null ? TAB.repeat(ROW_FIELDS - 1) : row.line();
+        return row == null ? TAB.repeat(ROW_FIELDS - 1)
+            : String.join(TAB, row.key(), row.state(), row.number(), row.reference(), row.time(), Long.toString(row.place()));
     }
 
-    private static Row row(final String[] fields, final int first) {
-        return fields[first].isEmpty() ? null : Row.ofLine(String.join(TAB, Arrays.copyOfRange(fields, first, first + ROW_FIELDS)));
+    private static String parts(final Row row) {
+        final KeyParts parts = row == null ? KeyParts.NONE : row.parts();
+        return String.join(TAB, parts.order(), parts.scope(), parts.isGuess() ? Row.GUESS : "");
+    }
+
+    private static Row row(final String[] fields, final int first, final int parts) {
+        return fields[first].isEmpty() ? null
+            : new Row(fields[first], Status.ofDigit(fields[first + 1].charAt(0)), Long.parseLong(fields[first + 1].substring(1)),
+                fields[first + 2],
+                fields[first + 3], fields[first + 4], Long.parseLong(fields[first + 5]),
+                fields.length <= parts ? KeyParts.NONE : Row.parts(fields[parts], fields[parts + 1], fields[parts + 2]), false);
     }
 }

@@ -7,10 +7,12 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvRecords;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.OrderEvent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,6 +38,8 @@ final class OurExport {
     private static final int AMOUNT = column("amount");
     private static final int VERSION = column("version");
     private static final int REFERENCE = column("reference");
+    private static final int SCOPE = column("scope");
+    private static final int ORDER_NUMBER = column("order_number");
     private static final String DEBIT = "debit";
 
     private final ReconcileSettings context;
@@ -47,6 +51,8 @@ final class OurExport {
     /** -1 = the export is of a release without orders. */
     private final int stepNumber;
     private final int orderCall;
+    /** -1 = it is of a release without the facts of channels. */
+    private final int orderStep;
     private long notCompared;
 
     /** Receiver of rows, each with the id of its transfer. */
@@ -65,6 +71,7 @@ final class OurExport {
         this.usesReferences = context.keys().comparesReferences() && REFERENCE < header.size();
         this.stepNumber = header.indexOf("step_number");
         this.orderCall = header.indexOf("order_call");
+        this.orderStep = header.indexOf("order_step");
         cells.requireHeader(1, header);
     }
 
@@ -109,12 +116,15 @@ final class OurExport {
             notCompared++;
             return;
         }
-        final Status status = kind.isDispute() ? Status.SUCCESS : status(cells.text(KIND), debit);
+        final Status status = kind.isDispute() ? Status.SUCCESS : status(kind(), debit);
         final Id128 carried = carried();
         final String key = carried.equals(Id128.ZERO) ? Row.noKey(cells.amount(VERSION, 0)) : OrderNumber.hex(carried);
         final String transferId = cells.text(TRANSFER_ID);
+        final OrderName order = orderCall < 0 || cells.text(ORDER_NUMBER).isEmpty() ? null
+            : new OrderName(cells.text(SCOPE), cells.text(ORDER_NUMBER));
         listener.onRow(carried, new Row(kind.letter() + key, status, cells.amount(AMOUNT, 0), reference(),
-            transferId.isEmpty() ? cells.text(REFERENCE_ID) : transferId, cells.text(TIMESTAMP), cells.amount(SEQUENCE, 0)));
+            transferId.isEmpty() ? cells.text(REFERENCE_ID) : transferId, cells.text(TIMESTAMP), cells.amount(SEQUENCE, 0),
+            Movement.parts(context.keys(), kind, reference(), order), order != null));
     }
 
     /** Status of a movement of this kind and side; null = no bill contains such movements. */
@@ -125,6 +135,7 @@ final class OurExport {
             case "release", "expiry" -> debit ? Status.FAILED : null;
             case "reverse" -> debit ? Status.FAILED : Status.SUCCESS;
             case "refund" -> debit ? null : Status.SUCCESS;
+            case Movement.FAILED_REFUND -> debit ? Status.UNDONE : null;
             default -> null;
         };
     }
@@ -143,7 +154,12 @@ final class OurExport {
     }
 
     private String kind() {
-        final boolean isOfDispute = orderCall >= 0 && cells.text(orderCall).contains(Movement.DISPUTE);
+        final String step = orderStep < 0 ? "" : cells.text(orderStep);
+        if (step.equals(OrderEvent.Kind.REFUND_FAILED.text())) {
+            return Movement.FAILED_REFUND;
+        }
+        final boolean isOfDispute = orderCall >= 0 && cells.text(orderCall).contains(Movement.DISPUTE)
+            && !step.equals(OrderEvent.Kind.DISPUTE_FEE.text());
         return isOfDispute && cells.text(KIND).equals("refund") ? Movement.DISPUTE : cells.text(KIND);
     }
 

@@ -80,7 +80,8 @@ public record ReconcileSettings(
         if (kind != null && kind.isDispute() && bill.covers(kind)) {
             return kind;
         }
-        return OurExport.status(movement, isDebit) == null || !compares(code) ? null : isDebit ? Kind.PAYMENT : Kind.REFUND;
+        return OurExport.status(movement, isDebit) == null || !compares(code) ? null
+            : isDebit && !movement.equals(Movement.FAILED_REFUND) ? Kind.PAYMENT : Kind.REFUND;
     }
 
     /** Whether a bill can contain transfers with a code. */

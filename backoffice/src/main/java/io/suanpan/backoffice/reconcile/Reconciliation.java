@@ -6,6 +6,7 @@ import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.BillRow;
 import io.suanpan.backoffice.reconcile.bill.BillTotals;
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import java.io.IOException;
@@ -161,7 +162,8 @@ public final class Reconciliation {
         sums.onRow(row);
         try {
             if (row.kind().isOfOrder()) {
-                theirs.add(Row.of(row, context.keys().keyOf(number(row, text))).line());
+                theirs.add(Row.of(row, context.keys().keyOf(number(row, text)))
+                    .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE).line());
             } else if (row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null) {
                 theirs.add(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())).line());
             }

@@ -1,12 +1,13 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.reconcile.bill.BillRow;
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
 
 /**
- * Movement of one side, and its form as a sorted line: kind and key, status and amount, and further data, separated by
+ * Movement of one side, and its form as a sorted line: kind and key, order and scope, status and amount, and further data, separated by
  * tabs. Lines with the same key are adjacent, in the order of their status.
  *
  * @param key       kind and key as in the line; two rows match only if these are equal
@@ -16,16 +17,27 @@ import io.suanpan.engine.command.Id128;
  * @param reference id of the transfer, or number of the channel
  * @param time      nanoseconds since 1970, or as the channel writes it
  * @param place     sequence in the journal, or line of the bill
+ * @param parts     rest of its order's key
+ * @param isOfCall  whether a call on an order has made it. The ledger then knows that it is no repeat
  */
-record Row(String key, Status status, long amount, String number, String reference, String time, long place) {
+record Row(String key, Status status, long amount, String number, String reference, String time, long place, KeyParts parts,
+    boolean isOfCall) {
+    static final String GUESS = "?";
     private static final char TAB = '\t';
     /** Prefix for postings without a key. No key of the other side begins with it. */
     private static final char NO_KEY = '-';
     /** Prefix for numbers that the chosen encoding cannot represent. */
     private static final char FOREIGN = '~';
 
+    /** Creates a row of which only the number is known. */
+    Row(final String key, final Status status, final long amount, final String number, final String reference, final String time,
+        final long place) {
+        this(key, status, amount, number, reference, time, place, KeyParts.NONE, false);
+    }
+
     static Row of(final BillRow row, final String key) {
-        return new Row(row.kind().letter() + key, row.status(), row.amount(), row.orderNo(), row.channelNo(), row.time(), row.line());
+        return new Row(row.kind().letter() + key, row.status(), row.amount(), row.orderNo(), row.channelNo(), row.time(), row.line(),
+            row.key(), false);
     }
 
     /** Key of a posting without a number. It contains the version of the account, so that it matches nothing. */
@@ -38,19 +50,26 @@ record Row(String key, Status status, long amount, String number, String referen
         return FOREIGN + number;
     }
 
+    /** The postings of one call stand together. */
     String line() {
-        return key + TAB + status.digit() + amount + TAB + number + TAB + reference + TAB + time + TAB + place;
+        return key + TAB + parts.order() + TAB + parts.scope() + TAB + (parts.isGuess() ? GUESS : "") + TAB + status.digit()
+            + (isOfCall ? "@" + place : "") + TAB + amount + TAB + number + TAB + reference + TAB + time + TAB + place;
     }
 
     static Row ofLine(final String line) {
-        final int state = line.indexOf(TAB) + 1;
-        final int number = line.indexOf(TAB, state) + 1;
-        final int reference = line.indexOf(TAB, number) + 1;
-        final int time = line.indexOf(TAB, reference) + 1;
-        final int place = line.indexOf(TAB, time) + 1;
-        return new Row(line.substring(0, state - 1), Status.ofDigit(line.charAt(state)),
-            Long.parseLong(line, state + 1, number - 1, 10), line.substring(number, reference - 1),
-            line.substring(reference, time - 1), line.substring(time, place - 1), Long.parseLong(line, place, line.length(), 10));
+        final String[] cells = line.split("\t", -1);
+        return new Row(cells[0], Status.ofDigit(cells[4].charAt(0)), Long.parseLong(cells[5]), cells[6], cells[7], cells[8],
+            Long.parseLong(cells[9]), parts(cells[1], cells[2], cells[3]), cells[4].length() > 1);
+    }
+
+    /** Reads the parts as lines have them. */
+    static KeyParts parts(final String order, final String scope, final String guess) {
+        return order.isEmpty() && scope.isEmpty() ? KeyParts.NONE : new KeyParts(order, scope, guess.equals(GUESS));
+    }
+
+    /** Amount by which it raises what the channel owes. */
+    long moved() {
+        return status == Status.SUCCESS ? kind().sign() * amount : status == Status.UNDONE ? amount : 0;
     }
 
     Kind kind() {
@@ -72,10 +91,18 @@ record Row(String key, Status status, long amount, String number, String referen
     }
 
     Row withKey(final String newKey, final String newNumber) {
-        return new Row(key.charAt(0) + newKey, status, amount, newNumber, reference, time, place);
+        return new Row(key.charAt(0) + newKey, status, amount, newNumber, reference, time, place, parts, isOfCall);
     }
 
     Row withAmount(final long newAmount) {
-        return new Row(key, status, newAmount, number, reference, time, place);
+        return new Row(key, status, newAmount, number, reference, time, place, parts, isOfCall);
+    }
+
+    Row withStatus(final Status newStatus) {
+        return new Row(key, newStatus, amount, number, reference, time, place, parts, isOfCall);
+    }
+
+    Row withParts(final KeyParts newParts) {
+        return new Row(key, status, amount, number, reference, time, place, newParts, isOfCall);
     }
 }

@@ -48,12 +48,20 @@ final class Side {
         row = next;
         next = next == null ? null : read();
         rows += row == null ? 0 : 1;
-        while (ours && repeats() && (next.status() != Status.SUCCESS || addLegs || next.place() == row.place())) { // a split order
-            if (next.status() == Status.SUCCESS) {
+        while (ours && repeats() && next.parts().equals(row.parts()) && isPartOf(row, next)) {
+            if (next.moved() != 0) {
                 row = row.withAmount(sum());
             }
             next = read();
         }
+    }
+
+    /** The postings of a split order are one row. A hold says nothing beside its capture or its end. */
+    private boolean isPartOf(final Row first, final Row later) {
+        if (later.status() == Status.FAILED || later.status() == Status.PENDING) {
+            return true;
+        }
+        return later.status() == first.status() && (addLegs || later.place() == first.place());
     }
 
     /** Number of rows so far. */

@@ -34,7 +34,7 @@ final class LostDeclines {
         boolean isDeclined = true;
         for (int number = 1; number <= last && isDeclined; number++) {
             final Command attempt = call.toBuilder().order(new OrderTerms(terms.scope(), terms.number(), terms.stepNumber(), number,
-                terms.payers(), terms.payees(), terms.fee(), terms.metadata())).build();
+                terms.payers(), terms.payees(), terms.fee(), terms.metadata(), terms.stepPayee())).build();
             isDeclined = decline(attempt)
                 || (call.operation() == Operation.PAY_ORDER ? declinePayment(attempt) : declineStep(attempt));
         }
@@ -62,20 +62,23 @@ final class LostDeclines {
         return decline((terms.scope().isEmpty() ? payment : payment.scope(terms.scope())).build());
     }
 
-    /** A step names no account. So its order's payer takes no money for a moment, which stops a refund. */
+    /** The payer of a step is frozen for a moment, which stops a refund or a raise. */
     private boolean declineStep(final Command call) {
-        final Command ofAll = call.toBuilder().amount(CommandFrame.ALL).build();
+        final boolean isRaise = call.operation() == Operation.RAISE_ORDER;
+        final Command ofAll = call.toBuilder().amount(isRaise ? Math.max(1, call.amount()) : CommandFrame.ALL).build();
         final OrderRecord order = books.apply(dry(ofAll)).order();
+        final long account = call.debitAccountId() != 0 || order == null ? call.debitAccountId() : order.payer();
+        final int side = isRaise ? AccountFlags.DEBIT_FROZEN : AccountFlags.CREDIT_FROZEN;
         final AccountWalk payer = new AccountWalk(ledger);
-        if (order == null || !payer.find(order.payer()) || (payer.flags() & AccountFlags.CREDIT_FROZEN) != 0) {
+        if (order == null || !payer.find(account) || (payer.flags() & side) != 0) {
             return decline(ofAll);
         }
-        final boolean isDeclined = onCredits(Operation.FREEZE, order.payer()) && (decline(call) || decline(ofAll));
-        return onCredits(Operation.UNFREEZE, order.payer()) && isDeclined;
+        final boolean isDeclined = change(Operation.FREEZE, account, side) && (decline(call) || decline(ofAll));
+        return change(Operation.UNFREEZE, account, side) && isDeclined;
     }
 
-    private boolean onCredits(final Operation operation, final long account) {
-        return books.apply(Command.of(operation).id(account).flags(AccountFlags.CREDIT_FROZEN).build()).code() == ResultCode.OK;
+    private boolean change(final Operation operation, final long account, final int side) {
+        return books.apply(Command.of(operation).id(account).flags(side).build()).code() == ResultCode.OK;
     }
 
     private static Command dry(final Command call) {

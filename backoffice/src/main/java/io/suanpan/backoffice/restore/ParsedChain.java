@@ -57,7 +57,7 @@ final class ParsedChain {
     Command call() {
         final boolean isCall = batch.count() > 1 && Extension.ORDER_NUMBER.isAt(batch.buffer(), CommandFrame.BYTES);
         final Command call = isCall ? OrderCodec.decode(new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count()), 1) : null;
-        return isCall && Fields.of(call.operation()).has(Field.ATTEMPT) ? call : null;
+        return isCall && Fields.of(call.operation()).list().contains(Field.ORDER_ATTEMPT) ? call : null;
     }
 
     /** Corrects the times in the records of payouts. */

@@ -257,6 +257,7 @@ final class Unanswered {
 
     /** Text that all attempts and repeats of a call share. */
     private static String name(final JsonValue call) {
-        return call.at("op").text() + '\n' + order(call) + '\n' + call.at("number").text();
+        return call.at("op").text() + '\n' + order(call) + '\n' + call.at("number").text() + '\n'
+            + (call.has("round") ? call.at("round").text() : "1");
     }
 }

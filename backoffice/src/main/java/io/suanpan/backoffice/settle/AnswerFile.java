@@ -4,6 +4,7 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
+import io.suanpan.backoffice.input.Currencies;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.TotalRows;
 import io.suanpan.backoffice.input.XmlElement;
@@ -106,20 +107,23 @@ final class AnswerFile implements Closeable {
                 continue;
             }
             final boolean isForeign = currency >= 0 && !cells.text(currency).isBlank()
-                && !cells.text(currency).equalsIgnoreCase(plan.currency());
+                && !Currencies.code(cells.text(currency)).equals(plan.currency());
             Evidence fate = map.status(cells, status);
             for (final int reason : reasons) {
                 fate = fate.because(cells.text(reason));
             }
             add(map.columns().isEmpty() ? cells.requiredNumber(id) : PayoutNumber.within(cells.text(id)), fate,
-                isForeign ? Verdict.FOREIGN : amount < 0 || cells.text(amount).isBlank() ? -1 : amount(cells, amount), -1, cells.line());
+                isForeign ? Verdict.FOREIGN : amount < 0 || cells.text(amount).isBlank() || Cells.isDash(cells.text(amount)) ? -1
+                    : amount(cells, amount),
+                -1, cells.line());
         }
     }
 
     private long amount(final Cells cells, final int column) {
         try {
             final AnswerMap map = plan.bank().answers();
-            final long amount = map.table().amounts().parse(cells.text(column), map.hasMinorUnits() ? 0 : plan.decimals());
+            final long amount = Cells.isDash(cells.text(column)) ? 0
+                : map.table().amounts().parse(cells.text(column), map.hasMinorUnits() ? 0 : plan.decimals());
             if (amount < 0) {
                 throw cells.bad(column, "must not be negative");
             }

@@ -11,9 +11,10 @@ import java.util.stream.Stream;
  * @param map          form of its own table of payouts; null = none
  * @param sepa         null = the rules of SEPA do not apply
  * @param waitDays     business days after a rejection on which it can still pay another copy of the file
+ * @param hasShortIds  whether its files name a payout by the short id, which otherwise stands only in the remittance text
  */
 record Bank(Format format, Party payer, SortedSet<String> paidStatuses, AnswerMap answers, PayoutMap map, Sepa sepa, int waitDays,
-    SortedSet<CheckDigits> checkDigits) {
+    SortedSet<CheckDigits> checkDigits, boolean hasShortIds) {
     /** Format of the file with the payouts. */
     enum Format {
         CSV("csv"), PAIN_03("pain.001.001.03"), PAIN_09("pain.001.001.09");

@@ -28,9 +28,12 @@ final class BankFile implements Closeable {
 
     private final Plan plan;
     private final Run run;
+    private final boolean hasShortIds;
     private final Spool payouts = new Spool();
 
-    BankFile(final Plan plan, final Run run) throws IOException {
+    /** Begins a file. That of an earlier release has no short ids, and is written again as it was. */
+    BankFile(final Plan plan, final Run run, final boolean hasShortIds) throws IOException {
+        this.hasShortIds = hasShortIds;
         this.plan = plan;
         this.run = run;
     }
@@ -52,18 +55,19 @@ final class BankFile implements Closeable {
         final OutputStream out = new BufferedOutputStream(new DigestOutputStream(file, sha256), Spool.BUFFER_BYTES);
         final LocalDate date = run.bookDate();
         final String executionDate = run.begin().bookDate().toString();
-        final String remittance = "Settlement " + date;
+
         final Pain001 xml = plan.bank().format() == Bank.Format.CSV ? null : new Pain001(out, plan, run, totals);
         final Sheet csv = xml == null ? SheetFormat.PLAIN.open(out, "payouts", COLUMNS) : null;
         final Spool in = payouts.rewind();
         for (long i = 0; i < totals.payouts(); i++) {
-            final String number = new PayoutNumber(date, in.number(), false).toString();
+            final PayoutNumber number = new PayoutNumber(date, in.number(), false);
+            final String remittance = remittance(number);
             final long amount = in.number();
             final Party payee = Party.read(in);
             if (csv == null) {
-                xml.payout(number, amount, payee, plan.bank().sepa() == null ? Address.NONE : Address.read(in), remittance);
+                xml.payout(id(number), amount, payee, plan.bank().sepa() == null ? Address.NONE : Address.read(in), remittance);
             } else {
-                csv.text(number).text(executionDate).text(payee.name()).text(payee.account()).text(payee.bank())
+                csv.text(id(number)).text(executionDate).text(payee.name()).text(payee.account()).text(payee.bank())
                     .amount(amount, plan.decimals()).text(plan.currency()).text(remittance).endRow();
             }
         }
@@ -79,6 +83,15 @@ final class BankFile implements Closeable {
     @Override
     public void close() throws IOException {
         payouts.close();
+    }
+
+    private String id(final PayoutNumber number) {
+        return hasShortIds && plan.bank().hasShortIds() ? number.shortText() : number.toString();
+    }
+
+    /** The id comes first, because banks cut texts at their ends. */
+    private String remittance(final PayoutNumber number) {
+        return (hasShortIds ? number.shortText() + ' ' : "") + "Settlement " + run.bookDate();
     }
 
     private void writeMapped(final OutputStream file, final MessageDigest digest, final Totals totals) throws IOException {
@@ -98,9 +111,11 @@ final class BankFile implements Closeable {
             final Party payee = Party.read(in);
             fields
                 .putAll(Map.of("payout_id", number, "row", row, "name", payee.name(), "bank_account", payee.account(), "bank", payee.bank(),
-                    "amount", BigDecimal.valueOf(amount, plan.decimals()), "amount_minor", amount));
+                    "amount", BigDecimal.valueOf(amount, plan.decimals()), "amount_minor", amount, "short_id", number.shortText(),
+                    "remittance", remittance(number)));
             rows.write(map.cells());
         }
+        fields.put("remittance", "Settlement " + run.bookDate());
         rows.write(map.after());
         rows.finish();
     }

@@ -82,7 +82,7 @@ public final class Books {
     /** Order of a scope, which can be null; null = there is none, or the ledger's rules have no orders. */
     public OrderRecord order(final String scope, final String number) {
         try {
-            return read(OrderRecord.read(scope, number));
+            return read(OrderRecord.readIfShown(scope, number));
         } catch (final IllegalArgumentException | SettleException e) {
             if (!NO_ORDERS.matcher(e.getMessage()).find()) {
                 throw e;
@@ -93,8 +93,12 @@ public final class Books {
 
     /** Sends a call on an order. Returns why it was not done; null = it was. */
     public String call(final OrderCommand command) {
-        final Outcome outcome = client.execute(command);
-        return isDone(outcome) ? null : outcome.text();
+        try {
+            final Outcome outcome = client.execute(command);
+            return isDone(outcome) ? null : outcome.text();
+        } catch (final IllegalArgumentException e) { // the ledger's rules are too old for it
+            return e.getMessage();
+        }
     }
 
     /** Records with an order number; none for a text that cannot be one. */

@@ -17,11 +17,11 @@ record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, SortedSet<Int
         if (OrderSteps.isDispute(posting)) {
             return Line.CHARGEBACKS;
         }
-        if (posting.step() == OrderEvent.Kind.DISPUTE) { // its fee can have the code of the order
+        if (posting.step() == OrderEvent.Kind.DISPUTE || posting.step() == OrderEvent.Kind.DISPUTE_FEE) { // its fee can have the code of the order
             return Line.FEES;
         }
         if (payments.contains(code)) {
-            return change < 0 ? Line.REFUNDS : Line.PAYMENTS;
+            return change < 0 || posting.step() == OrderEvent.Kind.REFUND_FAILED ? Line.REFUNDS : Line.PAYMENTS;
         }
         if (fees.contains(code)) {
             return Line.FEES;

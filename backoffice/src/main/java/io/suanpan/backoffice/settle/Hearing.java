@@ -38,6 +38,8 @@ final class Hearing implements Closeable {
     /** Dates with payouts that have left their usual way in this hearing. */
     private final Set<LocalDate> noted = new HashSet<>();
     private final long[] effects = new long[Effect.values().length];
+    private final CutNumbers cut = new CutNumbers();
+    private boolean isResolving;
     private Runs runs;
     private AnswerFile answer;
     private long firstPlace;
@@ -167,13 +169,53 @@ final class Hearing implements Closeable {
             } else {
                 portion.put(verdict.number(), verdict);
             }
+            if (cut.count() >= CutNumbers.PORTION) {
+                hearCutLines();
+            }
+        }
+        hearCutLines();
+    }
+
+    /** A line is that of the only payout which continues its number and has its amount. If there are several, they wait for a person. */
+    private void hearCutLines() throws IOException {
+        flush();
+        isResolving = true;
+        for (final CutNumbers.Line line : cut.resolve(runs)) {
+            final Verdict verdict = line.verdict();
+            if (line.candidates().size() == 1) {
+                hearAgain(verdict.as(line.candidates().get(0), verdict.status()));
+            } else if (line.candidates().isEmpty()) {
+                hearAgain(verdict);
+            } else {
+                doubt(line);
+            }
         }
         flush();
+        isResolving = false;
+    }
+
+    private void hearAgain(final Verdict verdict) throws IOException {
+        if (portion.size() == PayoutBook.PORTION || portion.containsKey(verdict.number())) {
+            flush();
+        }
+        portion.put(verdict.number(), verdict);
+    }
+
+    private void doubt(final CutNumbers.Line line) throws IOException {
+        flush();
+        final Iterator<Transfer> holds = books.records(line.candidates().stream().map(PayoutNumber::holdId).toList()).iterator();
+        final List<Payout> payouts = book.complete(line.candidates().stream().map(number -> new Payout(number, holds.next())).toList());
+        final List<Payout> held = payouts.stream().filter(payout -> payout.hold.isOpen()).toList();
+        held.forEach(payout -> payout.hear(Evidence.DOUBTFUL));
+        write(held, payout -> null);
     }
 
     private void onFile(final Verdict verdict) throws IOException {
         final Run run = runs.of(verdict.number().bookDate());
-        if (verdict.number().account() != plan.controlAccount()) {
+        if (verdict.number().account() != plan.controlAccount() && verdict.status().isOfStatement() && run != null
+            && run.state() != Run.State.BEGUN) {
+            onBatch(run, verdict); // the bank has cut its number
+        } else if (verdict.number().account() != plan.controlAccount()) {
             count(Effect.OF_OTHER_PLANS);
         } else if (run == null || run.state() == Run.State.BEGUN) {
             problem(verdict, "no such bank file was written");
@@ -233,7 +275,9 @@ final class Hearing implements Closeable {
                 return;
             }
         }
-        if (runs.answers(run).open() > 0) {
+        if (verdict.number().account() != plan.controlAccount()) {
+            count(Effect.OF_OTHER_PLANS);
+        } else if (runs.answers(run).open() > 0) {
             problem(verdict, "the statement has " + plan.money(verdict.amount()) + " for the whole file, which is no debit of its payouts");
             tellAll(run, verdict, payout -> payout.hold.isOpen(), payout -> payout.hear(Evidence.DOUBTFUL));
         }
@@ -267,7 +311,14 @@ final class Hearing implements Closeable {
 
     private boolean counts(final Verdict verdict, final Transfer hold) throws IOException {
         final Run run = runs.of(verdict.number().bookDate());
-        if (!isPayout(hold) && verdict.status().isOfStatement()) { // an order number can look alike, or a restore has lost the run
+        if (verdict.status() == Evidence.CHARGE && !(isPayout(hold) && hold.amount() == verdict.amount())) {
+            return false;
+        }
+        final boolean mayBeCut = !isPayout(hold)
+            || (verdict.number().toString().length() == PayoutNumber.KEPT && !CutNumbers.fits(verdict, hold));
+        if (mayBeCut && verdict.status().isOfStatement() && !isResolving && run != null && run.state() != Run.State.BEGUN) {
+            cut.add(verdict);
+        } else if (!isPayout(hold) && verdict.status().isOfStatement()) { // an order number can look alike, or a restore has lost the run
             count(runs.last() == null || !verdict.number().bookDate().isBefore(runs.last().bookDate()) ? Effect.PENDING
                 : Effect.OF_OTHER_PLANS);
         } else if (!isPayout(hold)) {
@@ -320,7 +371,7 @@ final class Hearing implements Closeable {
 
     private void tell(final Payout payout, final Verdict verdict) {
         final Run run = runs.of(payout.number.bookDate());
-        if (verdict.status() == Evidence.DEBIT) {
+        if (verdict.status() == Evidence.DEBIT || verdict.status() == Evidence.CHARGE) { // a charge of the whole amount is the payout
             payout.hearDebit(verdict.amount(), firstPlace + verdict.count());
         } else if (verdict.status() == Evidence.CREDIT) {
             payout.hearCredit(verdict.amount(), firstPlace + verdict.count());

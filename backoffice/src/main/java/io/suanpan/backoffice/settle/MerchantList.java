@@ -50,7 +50,7 @@ final class MerchantList implements Closeable {
 
     static MerchantList read(final Plan plan, final int accountsInMemory) throws IOException {
         final MerchantList list = new MerchantList(plan);
-        try (InputFile file = InputFile.open(plan.merchants(), plan.charset())) {
+        try (InputFile file = InputFile.open(plan.merchants(), plan.charset(), plan.sheet())) {
             list.copy(CsvTable.open(file, plan.terms().size() == 1 ? List.of("account", "name", "bank_account")
                 : List.of("account", "name", "bank_account", "terms"))); // a misspelt column must not give everybody the default
             if (list.count == 0) {
@@ -168,7 +168,7 @@ final class MerchantList implements Closeable {
             }
             return party;
         } catch (final IllegalArgumentException e) {
-            throw new BadInputException(plan.merchants().toString(), cells.line(), e.getMessage());
+            throw cells.bad(e.getMessage());
         }
     }
 
@@ -178,7 +178,7 @@ final class MerchantList implements Closeable {
             plan.bank().sepa().require(party, address);
             return address;
         } catch (final IllegalArgumentException e) {
-            throw new BadInputException(plan.merchants().toString(), table.cells().line(), e.getMessage());
+            throw table.cells().bad(e.getMessage());
         }
     }
 

@@ -1,5 +1,8 @@
 package io.suanpan.backoffice.settle;
 
+import java.util.UUID;
+import io.suanpan.backoffice.postings.OrderName;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.engine.command.Id128;
@@ -9,7 +12,10 @@ import java.io.Writer;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +44,8 @@ final class Paper {
     private final Run run;
     private final Slip slip;
     private final Html html;
+    /** Orders of the refunds and disputes of the present page. */
+    private final Map<UUID, OrderName> orders = new HashMap<>();
     /** Posting of the row that is being collected, and its fee; null = it has none. */
     private StatementRow posting;
     private StatementRow feeLeg;
@@ -111,7 +119,7 @@ final class Paper {
         return switch (line) {
             case BROUGHT_FORWARD -> isCredit ? say("Balance brought forward", "上期结余") : say("Your debt brought forward", "上期欠款");
             case PAYMENTS -> say("Payments received", "收款");
-            case REFUNDS -> say("Refunds and payments made", "退款及支出");
+            case REFUNDS -> isCredit ? say("Refunds that have failed", "退款失败退回") : say("Refunds and payments made", "退款及支出");
             case FEES -> isCredit ? say("Fees given back", "手续费退回") : say("Fees", "手续费");
             case CHARGEBACKS -> isCredit ? say("Chargebacks reversed", "拒付退回") : say("Chargebacks", "拒付");
             case OTHER -> isCredit ? say("Other credits", "其他入账") : say("Other debits", "其他扣款");
@@ -142,7 +150,11 @@ final class Paper {
             .toNs(slip.takings.lastDue().timestampNs());
         while (next != null) {
             final Statement.Page page = books.read(next);
-            page.rows().stream().filter(slip.takings::counts).forEach(this::onPosting);
+            final List<StatementRow> rows = page.rows().stream().filter(slip.takings::counts).toList();
+            orders.keySet().removeIf(id -> posting == null || !id.equals(posting.id()));
+            orders.putAll(
+                OrderSteps.orders(books, rows.stream().filter(row -> line(row) == Line.REFUNDS || line(row) == Line.CHARGEBACKS).toList()));
+            rows.forEach(this::onPosting);
             out.write(html.take());
             next = page.next();
         }
@@ -183,7 +195,12 @@ final class Paper {
     }
 
     private String number(final StatementRow row) {
-        final String dispute = OrderSteps.disputeNumber(books, row);
+        final OrderName order = orders.get(row.id());
+        if (order != null && row.reference() != null
+            && (row.step() == OrderEvent.Kind.REFUND || row.step() == OrderEvent.Kind.REFUND_FAILED)) {
+            return order.number() + " / " + row.reference();
+        }
+        final String dispute = OrderSteps.disputeNumber(books, row, order);
         return row.reference() == null ? Id128.of(row.id()).toString()
             : row.reference() + (dispute.isEmpty() ? "" : " / " + dispute);
     }
@@ -192,7 +209,8 @@ final class Paper {
         final boolean isCredit = slip.takings.change(row) >= 0;
         return switch (line(row)) {
             case PAYMENTS, REFUNDS -> switch (row.kind()) {
-                case "refund" -> isCredit ? say("Refund received", "收到退款") : say("Refund", "退款");
+                case "refund" -> row.step() == OrderEvent.Kind.REFUND_FAILED ? say("Refund that has failed", "退款失败退回")
+                    : isCredit ? say("Refund received", "收到退款") : say("Refund", "退款");
                 case "reverse" -> say("Cancellation", "撤销");
                 default -> isCredit ? say("Payment", "收款") : say("Payment made", "支出");
             };

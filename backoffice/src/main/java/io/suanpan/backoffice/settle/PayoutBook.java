@@ -51,6 +51,17 @@ final class PayoutBook {
         }
     }
 
+    /** Returns true if no payout of a run has had any evidence. */
+    boolean areAllWritten(final Runs runs, final Run run) {
+        final boolean[] hasEvidence = new boolean[1];
+        try {
+            walk(runs, run, payouts -> hasEvidence[0] |= payouts.stream().anyMatch(payout -> payout.state() != PayoutState.WRITTEN));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return !hasEvidence[0];
+    }
+
     /** Reads the notes and the money of payouts that have only their holds. */
     List<Payout> complete(final List<Payout> payouts) {
         readNotes(payouts);

@@ -31,7 +31,7 @@ record PayoutMap(boolean isWorkbook, Charset charset, char delimiter, boolean ha
     private static final List<String> OF_FILE = List.of("file_id", "execution_date", "yyyymmdd", "currency", "remittance", "count", "total",
         "total_minor");
     private static final List<String> OF_PAYOUT = Stream.concat(OF_FILE.stream(),
-        Stream.of("payout_id", "row", "name", "bank_account", "bank", "amount", "amount_minor")).toList();
+        Stream.of("payout_id", "short_id", "row", "name", "bank_account", "bank", "amount", "amount_minor")).toList();
 
     static PayoutMap of(final MapSettings map) {
         map.allow("", List.of("type", "charset", "delimiter", "decimal-mark", "header", "row", "first-row", "last-row"));
@@ -39,8 +39,10 @@ record PayoutMap(boolean isWorkbook, Charset charset, char delimiter, boolean ha
             map.character("delimiter", ","),
             map.choice("decimal-mark", "point", "comma").equals("comma"), map.texts("header"), cells(map, "row", OF_PAYOUT),
             cells(map, "first-row", OF_FILE), cells(map, "last-row", OF_FILE), map.essence());
-        map.require(Stream.of("{payout_id}", "{bank_account}", "{amount").allMatch(form.cells.toString()::contains),
-            "row must have {payout_id}, {bank_account}, and {amount} or {amount_minor}");
+        map.require(
+            Stream.of("{payout_id}", "{bank_account}", "{amount")
+                .allMatch(form.cells.toString().replace("{short_id}", "{payout_id}")::contains),
+            "row must have {payout_id} or {short_id}, {bank_account}, and {amount} or {amount_minor}");
         map.require(form.titles.isEmpty() ? !form.isWorkbook : form.titles.size() == form.cells.size(),
             "header must have a name for each cell of row");
         map.require(form.charset.canEncode() && form.canWrite(form.essence), "has characters that its charset cannot write");

@@ -95,10 +95,6 @@ final class PayoutReview {
         if (payout.reach() == Payout.Reach.EXCEPTION && executed != null) {
             return executed;
         }
-        LocalDate day = plan.workingDay(payout.note.bookDate());
-        for (int i = 0; i < plan.bank().waitDays(); i++) {
-            day = plan.workingDay(day.plusDays(1));
-        }
-        return day;
+        return plan.lastChance(payout.note.bookDate());
     }
 }

@@ -40,6 +40,7 @@ public final class Plan {
     private final long controlAccount;
     private final Path merchants;
     private final Charset charset;
+    private final String sheet;
     private final Path output;
     private final LocalDate start;
     private final String statementFiles;
@@ -61,6 +62,7 @@ public final class Plan {
         plan.require(bankAccount != controlAccount, "control-account", "must be another account than bank-account");
         merchants = plan.value("merchants", null, text -> beside(file, text), "must be the name of a file");
         charset = plan.value("merchants-charset", "UTF-8", Plan::charset, CHARSET);
+        sheet = plan.text("merchants-sheet", "");
         output = plan.value("output", null, text -> beside(file, text), "must be the name of a directory");
         start = plan.value("start", "1970-01-01", Plan::date, DATE);
         statementFiles = plan.value("statement-files", "none", text -> text.matches("none|csv|xlsx|html") ? text : null,
@@ -69,7 +71,7 @@ public final class Plan {
         isChinese = plan.value("statement-language", "en", Map.of("en", false, "zh", true)::get, "must be en or zh");
         bank = bank(file, ledger, plan, plan.section("bank", "format", "name", "account", "bank", "paid-statuses", "answers-charset",
             "answers-decimal-mark",
-            "wait-days", "check-digits", "map", "answers-map", "sepa", "address"));
+            "wait-days", "check-digits", "map", "answers-map", "sepa", "address", "short-ids"));
         calendar = calendar(plan.section("calendar", "weekend", "holidays", "workdays"));
         codes = codes(plan.section("codes", "payments", "fees", "chargebacks", "payout", "reserve"));
         kinds = kinds(plan.section("account-codes", "merchants", "reserves"),
@@ -90,7 +92,8 @@ public final class Plan {
      */
     public static Plan read(final Path file) {
         return new Plan(file, new Section(file.toString(), "", InputFile.settings(file).root(), "ledger", "bank-account", "control-account",
-            "merchants", "merchants-charset", "output", "start", "statement-files", "statement-issuer", "statement-language", "bank",
+            "merchants", "merchants-charset", "merchants-sheet", "output", "start", "statement-files", "statement-issuer",
+            "statement-language", "bank",
             "calendar", "codes", "account-codes", "terms"));
     }
 
@@ -139,6 +142,11 @@ public final class Plan {
         return charset;
     }
 
+    /** Sheet of a workbook that has the merchants; empty = all visible ones. */
+    String sheet() {
+        return sheet;
+    }
+
     /** First book date that a merchant's first statement lists. */
     LocalDate start() {
         return start;
@@ -161,6 +169,15 @@ public final class Plan {
     /** First day from a date on which the bank pays. */
     LocalDate workingDay(final LocalDate date) {
         return bank.sepa() == null ? calendar.atOrAfter(date) : Sepa.workingDay(date, calendar);
+    }
+
+    /** Last day on which the bank executes a file that it has on a date. */
+    LocalDate lastChance(final LocalDate date) {
+        LocalDate day = workingDay(date);
+        for (int i = 0; i < bank.waitDays(); i++) {
+            day = workingDay(day.plusDays(1));
+        }
+        return day;
     }
 
     /** Name of the sender of statements, and further lines such as its address. */
@@ -213,7 +230,8 @@ public final class Plan {
             }
             return new Bank(format, payer, paid, answers(file, bank), bank.has("map") ? map(file, bank, "map", PayoutMap::of) : null, sepa,
                 (int) bank.number("wait-days", "2", 0, MOST_WAIT_DAYS),
-                bank.list("check-digits", List.of(), CheckDigits::parse, "must be luhn, cnaps or aba"));
+                bank.list("check-digits", List.of(), CheckDigits::parse, "must be luhn, cnaps or aba"),
+                bank.value("short-ids", "false", Map.of("true", true, "false", false)::get, "must be true or false"));
         } catch (final IllegalArgumentException e) {
             plan.require(false, "bank", e.getMessage());
             throw e;

@@ -19,5 +19,7 @@ enum Remark {
     /** For the console: the sum of the payouts that are rejected, returned or in doubt. */
     FAILED,
     /** 1 = the bank file has left the output directory; 0 = it was written again. */
-    TAKEN
+    TAKEN,
+    /** The bank file has the short forms of its payouts' numbers. */
+    SHORT_IDS
 }

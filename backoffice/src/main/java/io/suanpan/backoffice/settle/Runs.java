@@ -99,8 +99,8 @@ public final class Runs {
     /** Tries to end a run with the files of this process. */
     Runs end(final Plan plan, final Run run, final Sweep sweep, final int nonce) {
         final Totals sums = sweep.totals;
-        books.send(remark(plan, run, Remark.SUMS, sums.line(Line.FEES))
-            .userData128(new UUID(sums.line(Line.PAYMENTS), sums.line(Line.REFUNDS) + sums.line(Line.CHARGEBACKS))));
+        books.send(List.of(remark(plan, run, Remark.SHORT_IDS, 0), remark(plan, run, Remark.SUMS, sums.line(Line.FEES))
+            .userData128(new UUID(sums.line(Line.PAYMENTS), sums.line(Line.REFUNDS) + sums.line(Line.CHARGEBACKS)))));
         return mark(plan, run.bankAccount(), nextTurn(run).userData32(nonce).userData64(sweep.totals.total())
             .userData128(new UUID(sweep.bankFile, sweep.totals.payouts() << Integer.SIZE | sweep.problems.count())));
     }
@@ -129,6 +129,26 @@ public final class Runs {
         final int first = restored != null && Step.date(restored.id()).equals(day) ? Step.attempt(restored.id()) + 1 : 0;
         return mark(plan, plan.bankAccount(),
             Command.transfer().id(books.attempt(Step.RESTORED, day, control, first).id()).userData32((int) sent.toEpochDay()));
+    }
+
+    boolean hasShortIds(final Run run) {
+        return remarked(run, Remark.SHORT_IDS) >= 0;
+    }
+
+    /** Returns true if a payout has left its usual way, and no review has closed its run. */
+    public boolean hasUnusualPayouts() {
+        return runs.values().stream().anyMatch(run -> isWatched(run, Remark.CLOSED));
+    }
+
+    /** Returns true if the bank should have executed the file of a run before a day, and has said nothing about it. */
+    public boolean isUnheard(final Plan plan, final Run run, final LocalDate today) {
+        return run.state() == Run.State.SETTLED && today.isAfter(plan.lastChance(plan.executionDate(run)).plusDays(1))
+            && isUnanswered(plan, run);
+    }
+
+    /** Returns true if the bank has said nothing about the file of a run. */
+    boolean isUnanswered(final Plan plan, final Run run) {
+        return remarked(run, Remark.ACCEPTED) < 0 && new PayoutBook(books, plan).areAllWritten(this, run);
     }
 
     /** Number of a remark; -1 = the run has none. */

@@ -150,7 +150,7 @@ public final class Settlement {
         if (withBankFile && !date.isAfter(runs.sentBeforeRestore())) {
             throw new SettleException("--after-restore has said that the bank has the file of " + date + ". A second one would pay twice");
         }
-        if (withBankFile && isAnswered(runs, run)) {
+        if (withBankFile && !runs.isUnanswered(plan, run)) {
             throw new SettleException(
                 "the bank has answered payouts of " + date + ", so it has the file. A second one would pay them twice");
         }
@@ -195,13 +195,6 @@ public final class Settlement {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write to " + plan.output() + ": " + e.getMessage(), e);
         }
-    }
-
-    private boolean isAnswered(final Runs runs, final Run run) throws IOException {
-        final long[] unanswered = new long[1];
-        new PayoutBook(books, plan).walk(runs, run,
-            payouts -> unanswered[0] += payouts.stream().filter(payout -> payout.state() == PayoutState.WRITTEN).count());
-        return unanswered[0] < run.payouts() || runs.remarked(run, Remark.ACCEPTED) >= 0;
     }
 
     private Runs knownRuns() {

@@ -40,10 +40,14 @@ public final class StatementLines implements Closeable {
         if (number == null || entry.amount() == 0) {
             return;
         }
-        if (!number.isFile()) {
-            add(number, entry.amount(), entry.line());
-        } else if (number.account() == control) {
+        if (entry.isCharge()) {
+            if (!number.isFile() && entry.amount() < 0) {
+                add(number, entry.amount(), entry.line(), Evidence.CHARGE);
+            }
+        } else if (number.isFile() && number.account() == control) {
             files.merge(number, entry.amount(), Long::sum);
+        } else if (!number.isFile() || number.isStartOf(new PayoutNumber(number.bookDate(), control, true))) {
+            add(number, entry.amount(), entry.line());
         }
     }
 
@@ -59,7 +63,7 @@ public final class StatementLines implements Closeable {
     }
 
     /** Null = the line is of no daily statement. */
-    static LocalDate day(final long place) {
+    public static LocalDate day(final long place) {
         final long day = place >>> (HASH_BITS + INDEX_BITS);
         return day <= NO_DAY ? null : LocalDate.ofEpochDay(day);
     }
@@ -85,8 +89,12 @@ public final class StatementLines implements Closeable {
     }
 
     private void add(final PayoutNumber number, final long amount, final long line) {
+        add(number, amount, line, amount < 0 ? Evidence.DEBIT : Evidence.CREDIT);
+    }
+
+    private void add(final PayoutNumber number, final long amount, final long line, final Evidence kind) {
         try {
-            new Verdict(number, amount < 0 ? Evidence.DEBIT : Evidence.CREDIT, Math.abs(amount), count++, line).write(lines);
+            new Verdict(number, kind, Math.abs(amount), count++, line).write(lines);
             hash = (hash + (number + " " + amount).hashCode()) * 0x9E37_79B9;
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

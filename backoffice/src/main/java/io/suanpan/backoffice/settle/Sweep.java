@@ -61,7 +61,7 @@ final class Sweep {
         try (Problems found = new Problems(isReported ? directory.resolve(Outbox.PROBLEMS + schedule.date + ".csv") : null);
             Problems changed = new Problems(isReported ? directory.resolve(Outbox.CHANGED + schedule.date + ".csv") : null);
             StatementFiles statements = directory == null ? null : new StatementFiles(books, plan, run, directory);
-            BankFile payouts = directory == null ? null : new BankFile(plan, run)) {
+            BankFile payouts = directory == null ? null : new BankFile(plan, run, pass != Portion.Pass.REWRITE || runs.hasShortIds(run))) {
             problems = found;
             changes = changed;
             settle(merchants, statements, payouts, progress);

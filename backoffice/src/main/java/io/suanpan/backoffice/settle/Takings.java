@@ -33,6 +33,8 @@ final class Takings {
 
     private long cursorNs;
     private long notDue;
+    /** Money that holds reserve, as {@link #free} has found it. */
+    private long held;
     private boolean hasPostings;
     private StatementRow newest;
     /** Ends of the postings that are due; null = there are none. */
@@ -176,12 +178,13 @@ final class Takings {
             return 0;
         }
         final boolean isSame = now != null && now.creditsPosted() == newest.creditsPosted() && now.debitsPosted() == newest.debitsPosted();
-        return newest.creditsPosted() - newest.debitsPosted()
-            - Math.min(newest.debitsPending(), isSame ? now.debitsPending() : Long.MAX_VALUE);
+        held = Math.min(newest.debitsPending(), isSame ? now.debitsPending() : Long.MAX_VALUE);
+        return newest.creditsPosted() - newest.debitsPosted() - held;
     }
 
     /** Completes the lines, so that they add up to the payout. */
     void close(final long due, final long released, final long kept, final long payout) {
+        add(Line.HOLDS, previous == null ? -held : 0);
         add(previous == null ? Line.BROUGHT_FORWARD : Line.HOLDS, due - Arrays.stream(lines).sum());
         add(Line.RESERVE_RELEASED, released);
         add(Line.RESERVE_KEPT, -kept);

@@ -25,4 +25,9 @@ record Verdict(PayoutNumber number, Evidence status, long amount, long count, lo
             .add(count)
             .add(line);
     }
+
+    /** The same line, as other evidence about another payout. */
+    Verdict as(final PayoutNumber other, final Evidence kind) {
+        return new Verdict(other, kind, amount, count, line);
+    }
 }

@@ -18,6 +18,8 @@ import io.suanpan.client.Request;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import io.suanpan.testkit.TestLedger;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,11 +27,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Acquirer with one channel, one merchant and one bank account, on a ledger of its own. Days count from 0; order numbers are decimal. */
 final class Shop implements AutoCloseable {
@@ -40,6 +45,7 @@ final class Shop implements AutoCloseable {
     static final long COSTS = 5001;
     /** A Monday. */
     static final LocalDate FIRST = LocalDate.of(2020, 1, 6);
+    static final String CHARGE = "Bank charge";
     static final String SETTLES = "settlement { plans = [plan.conf], answers = answers }\n";
     static final String PROVES = "banks.156.statements = [\"camt-{yyyymmdd}.xml\"]\n";
 
@@ -51,6 +57,11 @@ final class Shop implements AutoCloseable {
     private int today;
     private long ids;
     private long bankBalance;
+
+    /** Format of the bank's statements. MT940 keeps 16 characters of an id. */
+    enum Form {
+        CAMT, MT940, TABLE
+    }
 
     Shop(final Path home, final String settings) throws IOException {
         this.home = home;
@@ -137,22 +148,55 @@ final class Shop implements AutoCloseable {
             + List.of(rows).stream().map(row -> row + (row.matches(".*[a-z]") ? "\n" : ",ok\n")).collect(Collectors.joining()));
     }
 
-    /** Writes the bank's statement that follows the last one. An entry is an amount, and can have an end-to-end id behind a blank. */
+    /** Writes the bank's statement that follows the last one, as camt.053. */
     Path statement(final int day, final String... entries) throws IOException {
-        final StringBuilder xml = new StringBuilder();
-        final String opening = balance("OPBD", day);
-        for (final String entry : entries) {
-            final String[] parts = entry.split(" ", -1);
-            bankBalance += Long.parseLong(parts[0]);
-            xml.append("<Ntry>").append(amount(Long.parseLong(parts[0]))).append("<Sts>BOOK</Sts><NtryDtls><TxDtls><Refs><EndToEndId>")
-                .append(parts.length > 1 ? parts[1] : "NOTPROVIDED").append("</EndToEndId></Refs></TxDtls></NtryDtls></Ntry>");
-        }
-        return write("camt-" + day(day).toString().replace("-", "") + ".xml",
-            "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'><BkToCstmrStmt><Stmt><Id>1</Id><Acct><Id><Othr><Id>42</Id></Othr></Id></Acct>"
-                + opening + balance("CLBD", day) + xml + "</Stmt></BkToCstmrStmt></Document>");
+        return statement(Form.CAMT, day, entries);
     }
 
-    private String balance(final String type, final int day) {
+    /** An entry has an amount, and can go on with an end-to-end id and a text, each behind a blank. {@link #CHARGE} is a text. */
+    Path statement(final Form form, final int day, final String... entries) throws IOException {
+        final StringBuilder lines = new StringBuilder();
+        final String opening = balance(form, "OPBD", day);
+        for (final String entry : entries) {
+            final String[] parts = Arrays.copyOf(entry.split(" ", 3), 3);
+            bankBalance += Long.parseLong(parts[0]);
+            lines.append(
+                line(form, day, Long.parseLong(parts[0]), Objects.toString(parts[1], "NOTPROVIDED"), Objects.toString(parts[2], "")));
+        }
+        final String closing = balance(form, "CLBD", day);
+        return write("camt-" + day(day).toString().replace("-", "") + ".xml", switch (form) {
+            case CAMT -> "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'><BkToCstmrStmt><Stmt><Id>1</Id><Acct><Id><Othr>"
+                + "<Id>42</Id></Othr></Id></Acct>" + opening + closing + lines + "</Stmt></BkToCstmrStmt></Document>";
+            case MT940 -> ":20:1\n:25:42\n:28C:" + (day + 1) + "\n:60F:" + opening + lines + ":62F:" + closing + "-\n";
+            case TABLE -> "日期,支出,收入,余额,币种,用途\n" + lines;
+        });
+    }
+
+    private String line(final Form form, final int day, final long amount, final String id, final String text) {
+        final String digits = AmountForm.text(Math.abs(amount), 2);
+        return switch (form) {
+            case CAMT -> "<Ntry>" + amount(amount) + "<Sts>BOOK</Sts>"
+                + (text.equals(CHARGE) ? "<BkTxCd><Domn><Cd>PMNT</Cd><Fmly><Cd>ICDT</Cd><SubFmlyCd>CHRG</SubFmlyCd></Fmly></Domn></BkTxCd>"
+                    : "")
+                + "<NtryDtls><TxDtls><Refs>" + (id.contains("-C") ? "<MsgId>" + id + "</MsgId>" : "<EndToEndId>" + id + "</EndToEndId>")
+                + "</Refs></TxDtls></NtryDtls></Ntry>";
+            case MT940 ->
+                ":61:" + shortDate(day) + (amount < 0 ? 'D' : 'C') + digits.replace('.', ',') + (text.equals(CHARGE) ? "NCHG" : "NTRF")
+                    + id.substring(0, Math.min(16, id.length())) + '\n' + (text.isEmpty() ? "" : ":86:" + text + '\n');
+            case TABLE -> day(day) + (amount < 0 ? "," + digits + ",-," : ",-," + digits + ',') + AmountForm.text(bankBalance, 2) + ",人民币,"
+                + (text.isEmpty() || text.equals(CHARGE) ? id + ' ' : "") + text + '\n';
+        };
+    }
+
+    private static String shortDate(final int day) {
+        return day(day).toString().replace("-", "").substring(2);
+    }
+
+    private String balance(final Form form, final String type, final int day) {
+        if (form == Form.MT940) {
+            return (bankBalance < 0 ? 'D' : 'C') + shortDate(day) + "CNY" + AmountForm.text(Math.abs(bankBalance), 2).replace('.', ',')
+                + '\n';
+        }
         return "<Bal><Tp><CdOrPrtry><Cd>" + type + "</Cd></CdOrPrtry></Tp>" + amount(bankBalance) + "<Dt><Dt>" + day(day)
             + "</Dt></Dt></Bal>";
     }
@@ -235,5 +279,11 @@ final class Shop implements AutoCloseable {
     @Override
     public void close() {
         ledger.close();
+    }
+
+    /** All cases in a campaign; otherwise one, by the seed. */
+    static <T> List<T> inTurn(final T[] cases) {
+        final int first = Math.floorMod(Seeds.next(Shop.class), cases.length);
+        return IntStream.range(0, Campaign.size(1, cases.length)).mapToObj(i -> cases[(first + i) % cases.length]).toList();
     }
 }

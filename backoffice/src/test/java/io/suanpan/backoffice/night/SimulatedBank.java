@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Bank with books of its own, which never reads the ledger. It pays each file once, however often it gets it. Its answers come late, twice,
- * out of order, in unknown words or never; its statements are true, but can be late.
+ * out of order, in unknown words or never; its statements are true, but can be late, cut ids and lose texts.
  */
 final class SimulatedBank {
     /** Money that has left for good on behalf of each merchant. */
@@ -28,9 +28,11 @@ final class SimulatedBank {
     /** Truth about each payout that has reached its end. */
     final Map<String, Decision> fates = new HashMap<>();
 
+    private static final long CHARGE = 3;
     private static final List<String> WORDS = List.of("File already processed", "Auftrag liegt vor", "批次已存在", "AM05", "AC04");
 
     private final Shop shop;
+    private final Shop.Form form;
     private final SplittableRandom random;
     private final NavigableMap<Integer, List<Job>> agenda = new TreeMap<>();
     private final List<String> entries = new ArrayList<>();
@@ -42,13 +44,14 @@ final class SimulatedBank {
         void run() throws IOException;
     }
 
-    private record Order(String id, long amount, boolean isRefused) {
+    private record Order(String id, long amount, boolean isRefused, String text) {
         long merchant() {
             return Long.parseLong(id.substring(id.indexOf('-') + 1));
         }
     }
 
-    SimulatedBank(final Shop shop, final SplittableRandom random) {
+    SimulatedBank(final Shop shop, final SplittableRandom random, final Shop.Form form) {
+        this.form = form;
         this.shop = shop;
         this.random = random;
     }
@@ -74,7 +77,7 @@ final class SimulatedBank {
             }
         }
         work();
-        final Path statement = shop.statement(day, entries.toArray(String[]::new));
+        final Path statement = shop.statement(form, day, entries.toArray(String[]::new));
         final String text = Files.readString(statement);
         Files.delete(statement);
         entries.clear();
@@ -93,7 +96,8 @@ final class SimulatedBank {
     private void receive(final List<String> rows) {
         final boolean refusesAll = oneIn(9);
         final List<Order> orders = rows.stream().skip(1).map(row -> row.split(",", -1))
-            .map(row -> new Order(row[0], Long.parseLong(row[5].replace(".", "")), refusesAll || oneIn(7))).toList();
+            .map(row -> new Order(row[0], Long.parseLong(row[5].replace(".", "")), refusesAll || oneIn(7), oneIn(2) ? "" : ' ' + row[7]))
+            .toList();
         final String file = orders.get(0).id().substring(0, 8) + "-C2909";
         assertTrue(files.add(file), file + " is written once");
         orders.stream().filter(Order::isRefused).forEach(order -> fates.put(order.id(), Decision.REJECTED));
@@ -123,7 +127,10 @@ final class SimulatedBank {
             paid.merge(order.merchant(), order.amount(), Long::sum);
             sum += order.amount();
             if (!isBatch) {
-                entries.add(-order.amount() + " " + order.id());
+                entries.add(-order.amount() + " " + order.id() + order.text());
+            }
+            if (oneIn(6)) {
+                entries.add(-CHARGE + " " + order.id() + ' ' + Shop.CHARGE);
             }
             if (oneIn(8)) {
                 later(delay(9), () -> sendBack(order));
@@ -139,7 +146,7 @@ final class SimulatedBank {
     private void sendBack(final Order order) {
         final long back = order.amount() - (oneIn(2) ? order.amount() / 20 : 0);
         paid.merge(order.merchant(), -back, Long::sum);
-        entries.add(back + " " + order.id());
+        entries.add(back + " " + order.id() + order.text());
         answer(table(List.of(order), each -> "returned"));
         later(6, () -> fates.put(order.id(), Decision.RETURNED)); // a person waits for the statement with the fee
     }

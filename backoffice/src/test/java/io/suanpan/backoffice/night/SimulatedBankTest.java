@@ -17,17 +17,20 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nights against a {@link SimulatedBank}, with kills, changed terms, bad rows and a bank account that is short at times. */
 @Tag(Campaign.SCALED)
 class SimulatedBankTest {
     private static final long MIRROR = 11_002;
-    private static final List<Long> MERCHANTS = List.of(12_001L, 22_001L, 32_001L, 42_001L);
+    private static final List<Long> MERCHANTS = List.of(10_012_001L, 10_022_001L, 100_032_001L, 100_042_001L);
     private static final List<String> TERMS = List.of("default", "default", "slow", "kept", "kept", "weekly", "paused", "misspelt",
         "left out");
     private static final int QUIET_DAYS = 20;
+    private static final long CAPITAL = 3001;
+    private static final long FOR_CHARGES = 2_000;
 
     private final Map<Long, Long> owed = new TreeMap<>();
     private final Map<Long, String> terms = new TreeMap<>();
@@ -37,11 +40,12 @@ class SimulatedBankTest {
     private int day;
     private long unfunded;
 
-    @Test
-    void shouldNeverPayMoreThanIsOwedAndNameTheRest(@TempDir final Path home) throws IOException {
+    @ParameterizedTest
+    @MethodSource("formats")
+    void shouldNeverPayMoreThanIsOwedAndNameTheRest(final Shop.Form form, @TempDir final Path home) throws IOException {
         try (Shop opened = new Shop(home, "")) {
-            begin(opened);
-            while (day < Campaign.size(14, 90)) {
+            begin(opened, form);
+            while (day < Campaign.size(10, 45)) {
                 trade();
                 day(random.nextInt(3) == 0);
                 if (random.nextInt(6) == 0) {
@@ -72,16 +76,21 @@ class SimulatedBankTest {
         }
     }
 
-    private void begin(final Shop opened) throws IOException {
+    private void begin(final Shop opened, final Shop.Form form) throws IOException {
         shop = opened;
-        bank = new SimulatedBank(shop, random);
+        bank = new SimulatedBank(shop, random, form);
         shop.account(MIRROR, Flag.CREDITS_MUST_NOT_EXCEED_DEBITS);
         for (final long merchant : MERCHANTS) {
             shop.account(merchant, Flag.DEBITS_MUST_NOT_EXCEED_CREDITS);
             shop.account(merchant + 2, Flag.DEBITS_MUST_NOT_EXCEED_CREDITS);
             terms.put(merchant, "default");
         }
-        shop.write("night.conf", "first-date = " + Shop.FIRST + '\n' + Shop.SETTLES + Shop.PROVES);
+        shop.account(CAPITAL);
+        shop.move(MIRROR, CAPITAL, FOR_CHARGES, 1);
+        bank.deposit(FOR_CHARGES);
+        shop.write("bank.conf", "columns { time = 日期, debit = 支出, credit = 收入, balance = 余额, currency = 币种, reference = 用途 }");
+        shop.write("night.conf", "first-date = " + Shop.FIRST + '\n' + Shop.SETTLES + Shop.PROVES + "banks.156.book { from = " + Shop.FIRST
+            + ", charges = " + Shop.COSTS + " }\n" + (form == Shop.Form.TABLE ? "banks.156.map = bank.conf" : ""));
         shop.terms("bank-account = " + MIRROR + """
             , terms { slow.cycle = "T+2", weekly.cycle = "weekly friday", paused.cycle = paused }
             terms.kept { cycle = "T+1", reserve { percent = 20, days = 3 }, refunds.from-reserve = true }
@@ -144,5 +153,9 @@ class SimulatedBankTest {
                 shop.decide(row.get(1), bank.fates.get(row.get(1)));
             }
         }
+    }
+
+    private static List<Shop.Form> formats() {
+        return Shop.inTurn(Shop.Form.values());
     }
 }

@@ -107,4 +107,19 @@ class BankFormsTest extends OnLedger {
             .replaceAll("(<[^>]*>|\\s)+", " ");
         Stream.of(parts).forEach(part -> assertTrue(text.contains(part), () -> part + " in " + text));
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldHaveAnIdThatNoFormatCuts(final boolean isShort) throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", bank.short-ids = " + isShort).merchants(1);
+        books.pay(1, 101);
+        final LocalDate date = books.cut();
+        books.settlement().run(date);
+        final PayoutNumber number = new PayoutNumber(date, books.account(1), false);
+        final String[] row = Files.readAllLines(books.home.resolve("out/payouts-" + date + ".csv")).get(1).split(",", -1);
+        assertEquals(List.of(isShort ? number.shortText() : number.toString(), number.shortText() + " Settlement " + date),
+            List.of(row[0], row[7]));
+        books.answer("payout_id,status\n" + number.shortText() + ",paid\n");
+        assertEquals(101, books.paid());
+    }
 }

@@ -27,6 +27,7 @@ public final class AlipayBill implements Bill {
     private static final int DECIMALS = AlipayLines.DECIMALS;
     private static final String CHANNEL_NO = "支付宝交易号";
     private static final String MERCHANT_NO = "商户订单号";
+    private static final String SHOP = "门店编号";
     private static final String TYPE = "业务类型";
     private static final String TIME = "完成时间";
     private static final String ORDERED = "订单金额（元）";
@@ -46,11 +47,18 @@ public final class AlipayBill implements Bill {
     private final AmountChoice choice;
     private final Map<String, Integer> at = new HashMap<>();
     private final ColumnSum fees = new ColumnSum();
+    private Shops shops = Shops.UNKNOWN;
     private AlipayLines lines;
+    private int shop;
 
     /** Creates a reader that compares one of the two amounts: 商家实收 or 订单金额. */
     public AlipayBill(final AmountChoice choice) {
         this.choice = choice;
+    }
+
+    AlipayBill in(final Shops ofMap) {
+        shops = ofMap;
+        return this;
     }
 
     @Override
@@ -75,6 +83,8 @@ public final class AlipayBill implements Bill {
     private void begin(final InputFile text, final String end, final String... columns) throws IOException {
         lines = new AlipayLines(text, List.of(columns), end);
         Stream.of(columns).forEach(name -> at.put(name, lines.column(name)));
+        shop = lines.column(SHOP);
+        shops.requireColumn(shop, text.name(), SHOP);
     }
 
     private BillTotals readBusiness(final InputFile text, final Consumer<BillRow> rows) throws IOException {
@@ -94,7 +104,7 @@ public final class AlipayBill implements Bill {
             final String refundNo = kind == Kind.PAYMENT ? "" : cells.number(at.get(REFUND_NO));
             rows.accept(new BillRow(kind, Status.SUCCESS, choice == AmountChoice.SETTLED ? settled : unsigned(cells, kind, ORDERED),
                 refundNo.isEmpty() ? cells.requiredNumber(at.get(MERCHANT_NO)) : refundNo, refundNo.isEmpty() ? channelNo : refundNo,
-                cells.label(at.get(TIME)), cells.line()));
+                cells.label(at.get(TIME)), cells.line()).of(shops.of(cells, shop, false), cells.number(at.get(MERCHANT_NO))));
         }
         lines.requireTotals();
         return new BillTotals(payments[0].count() + refunds[0].count(), fees.major(DECIMALS), 0);
@@ -141,7 +151,7 @@ public final class AlipayBill implements Bill {
                 compared++;
                 rows.accept(new BillRow(in > 0 ? Kind.PAYMENT : Kind.REFUND, Status.SUCCESS, in + out,
                     cells.requiredNumber(at.get(MERCHANT_NO)), cells.number(at.get(BUSINESS_NO)), cells.label(at.get(MOVED_AT)),
-                    cells.line()));
+                    cells.line()).of(shops.of(cells, shop, false), ""));
             } else {
                 ignored++;
                 rows.accept(BillRow.beside(FEES.contains(type) ? Kind.FEE : type.contains("提现") ? Kind.REMITTANCE : Kind.OTHER, in - out,

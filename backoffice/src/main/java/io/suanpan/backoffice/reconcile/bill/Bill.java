@@ -52,6 +52,11 @@ public interface Bill {
         return false;
     }
 
+    /** Returns true if no two shops can have the same order number, so that a row needs no scope. */
+    default boolean hasUniqueNumbers() {
+        return false;
+    }
+
     /** Digits of the minor unit of its amounts. */
     default int decimals(final int ofCurrency) {
         return ofCurrency;

@@ -23,15 +23,13 @@ public record BillChoice(BillFormat format, Path map, Bill.AmountChoice amount) 
         if (format == BillFormat.CSV && map == null) {
             throw new BadInputException("--format csv needs --map");
         }
-        if ((format == BillFormat.WECHAT || format == BillFormat.ALIPAY) && map != null) {
-            throw new BadInputException("--format " + format.text() + " takes no --map");
-        }
+
         if (format == BillFormat.ALIPAY && !currency.equals(AlipayBill.CURRENCY)) {
             throw new BadInputException("--ledger: bills of Alipay are in " + AlipayBill.CURRENCY + ", not in " + currency);
         }
         final Bill bill = switch (format) {
-            case WECHAT -> new WeChatBill(currency, amount);
-            case ALIPAY -> new AlipayBill(amount);
+            case WECHAT -> new WeChatBill(currency, amount).in(Shops.read(map));
+            case ALIPAY -> new AlipayBill(amount).in(Shops.read(map));
             case CAMT053, CAMT054, MT940 -> MapSettings.read(map, ConfigFactory.empty(), settings -> new CamtBill(settings, currency));
             case UNIONPAY -> new UnionPayBill(ColumnMap.read(map, format), currency);
             case STRIPE, ADYEN, PAYPAL, CSV -> new MappedBill(ColumnMap.read(map, format), currency, format == BillFormat.PAYPAL);

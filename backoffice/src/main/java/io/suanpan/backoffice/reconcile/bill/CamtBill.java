@@ -24,13 +24,15 @@ final class CamtBill implements Bill {
     private final boolean refunds;
     private final String account;
     private final BankFiles files;
+    private final KeyParts shop;
     private Path path;
     private BillDays days;
     private long compared;
     private long ignored;
 
     CamtBill(final MapSettings settings, final String currency) {
-        this.files = BankFiles.of(settings, "account", "number", "debits");
+        this.files = BankFiles.of(settings, "account", "number", "debits", "scope");
+        this.shop = Shops.of(settings).of(null, -1, false);
         this.currency = currency;
         this.account = settings.text("account", "").replace(" ", "");
         this.byReference = settings.choice("number", "end-to-end", "reference").equals("reference");
@@ -96,7 +98,7 @@ final class CamtBill implements Bill {
             .filter(text -> !text.isEmpty()).findFirst().orElse("line " + entry.line());
         compared++;
         rows.accept(new BillRow(kind, entry.booked() ? Status.SUCCESS : Status.PENDING, Math.abs(entry.amount()), shortened(number),
-            shortened(entry.bankReference()), entry.date() == null ? "" : entry.date().toString(), entry.line()));
+            shortened(entry.bankReference()), entry.date() == null ? "" : entry.date().toString(), entry.line()).of(shop, ""));
     }
 
     /** Free text can be longer than any order number, and can have line breaks. */

@@ -33,12 +33,13 @@ public final class ColumnMap {
     static final String NET_CREDIT = "net-credit";
     static final String DISPUTE_NO = "dispute-no";
     static final String DISPUTED_NO = "disputed-no";
+    static final String SCOPE = "scope";
     static final String BALANCE = "balance";
     static final String REFERENCE = "reference";
 
     private static final int MOST_DECIMALS = 8;
     private static final List<String> COLUMNS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, AMOUNT, DEBIT, CREDIT, SIDE, KIND, STATUS, TIME,
-        CURRENCY, FEE, FEE_SIDE, FEE_CURRENCY, NET, NET_DEBIT, NET_CREDIT, DISPUTE_NO, DISPUTED_NO, BALANCE, REFERENCE);
+        CURRENCY, FEE, FEE_SIDE, FEE_CURRENCY, NET, NET_DEBIT, NET_CREDIT, DISPUTE_NO, DISPUTED_NO, SCOPE, BALANCE, REFERENCE);
     /** Meanings that can have several columns, and those that can be optional. */
     private static final List<String> LISTS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, TIME, FEE, REFERENCE);
     private static final List<String> OPTIONAL = List.of(REFUND_NO, CHANNEL_NO, TIME, FEE, FEE_CURRENCY, NET, NET_DEBIT, NET_CREDIT,
@@ -54,6 +55,10 @@ public final class ColumnMap {
     final TableForm table;
     /** Letters before or behind an amount that stand for its sign. */
     final Words<Direction> signs;
+    final Shops shops;
+    final boolean hasUniqueNumbers;
+    /** Words by which the text of a statement's line says that it is a charge of the bank. */
+    final List<String> charges;
     final boolean isNewestFirst;
     final Unit unit;
     /** Digits of the ledger's minor unit; -1 = those of the currency. */
@@ -66,7 +71,7 @@ public final class ColumnMap {
 
     /** Meanings of the column of kinds. */
     enum RowKind {
-        PAYMENT, REFUND, CHARGEBACK, FEE, REMITTANCE, OTHER, IGNORE
+        PAYMENT, REFUND, FAILED_REFUND, CHARGEBACK, FEE, REMITTANCE, OTHER, IGNORE
     }
 
     /** Meanings of a column of sides. A credit is money that we receive. */
@@ -87,7 +92,7 @@ public final class ColumnMap {
     /** Reads a map that must have some columns. */
     ColumnMap(final MapSettings settings, final String... needed) {
         table = TableForm.of(settings, "columns", "optional", "unit", "decimals", "refunds", "fees", "sides", "signs", "kinds", "statuses",
-            "footers", "other-currencies", "other-signs", "order");
+            "footers", "other-currencies", "other-signs", "order", "scope", "scopes", "unique-numbers", "charges");
         settings.require(settings.has("columns"), "columns is missing");
         settings.allow("columns", COLUMNS);
         for (final String what : COLUMNS) {
@@ -103,6 +108,9 @@ public final class ColumnMap {
         sides = settings.words("sides", Direction.class);
         footers = settings.words("footers", Footer.class);
         signs = settings.words("signs", Direction.class);
+        shops = Shops.of(settings);
+        hasUniqueNumbers = settings.flag("unique-numbers");
+        charges = settings.has("charges") ? settings.texts("charges") : List.of("手续费", "服务费", "bank charge", "bank fee");
         isNewestFirst = settings.choice("order", "oldest-first", "newest-first").equals("newest-first");
         unit = Unit.valueOf(settings.choice("unit", "major", "minor", "hundredths").toUpperCase(Locale.ROOT));
         decimals = settings.number("decimals", -1);
@@ -138,6 +146,7 @@ public final class ColumnMap {
         settings.require(has(KIND) == settings.has("kinds"), "columns.kind and kinds must be set together");
         settings.require(has(STATUS) == settings.has("statuses"), "columns.status and statuses must be set together");
         settings.require((has(SIDE) || has(FEE_SIDE)) == settings.has("sides"), "columns.side and sides must be set together");
+        settings.require(!statuses.meanings().containsValue(Status.UNDONE), "statuses: must be success, failed or pending");
         settings.require(OPTIONAL.containsAll(optional), "optional can name only " + String.join(", ", OPTIONAL));
         settings.require(unit != Unit.MINOR || !settings.has("decimals"), "decimals is allowed only with unit = major");
         settings.require(!settings.has("decimals") || (decimals >= 0 && decimals <= MOST_DECIMALS),

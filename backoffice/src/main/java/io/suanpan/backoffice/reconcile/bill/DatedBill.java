@@ -66,6 +66,11 @@ final class DatedBill implements Bill {
     }
 
     @Override
+    public boolean hasUniqueNumbers() {
+        return bill.hasUniqueNumbers();
+    }
+
+    @Override
     public boolean numbersDisputes() {
         return bill.numbersDisputes();
     }

@@ -5,20 +5,26 @@ import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
+import io.suanpan.backoffice.input.Currencies;
 import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** CSV bill of any channel, read with a {@link ColumnMap}. */
 public final class MappedBill implements Bill {
+    /** Columns that may name the shop, if the map names none. The second is Adyen's. */
+    private static final List<String> USUAL_SHOPS = List.of("scope", "Merchant Account", "shop");
+
     private final ColumnMap map;
     private final String currency;
     private final boolean payPal;
     private final ColumnSum fees = new ColumnSum();
     private MappedColumns columns;
     private Frame frame;
+    /** Column of the shop; -1 = there is none. */
+    private int shop;
     private boolean foreignFees;
     private boolean openEnded;
     private boolean ownCurrency;
@@ -49,6 +55,9 @@ public final class MappedBill implements Bill {
     public BillTotals read(final InputFile text, final Consumer<BillRow> rows) throws IOException {
         final CsvTable table = map.table.table(text, map.required());
         columns = new MappedColumns(map, currency, table, text.name());
+        shop = map.has(ColumnMap.SCOPE) ? columns.all(ColumnMap.SCOPE)[0]
+            : USUAL_SHOPS.stream().filter(table::hasOne).mapToInt(table::column).findFirst().orElse(-1);
+        map.shops.requireColumn(shop, text.name(), "as in columns.scope");
         frame = payPal ? new PayPalFrame(map, columns, table.titles(), text.name())
             : new Footers(map, columns, table, text.name());
         long compared = 0;
@@ -66,7 +75,7 @@ public final class MappedBill implements Bill {
                 ignored++;
             }
             if (row != null) {
-                rows.accept(row);
+                rows.accept(row.kind().isOfOrder() ? row.of(map.shops.of(cells, shop, map.has(ColumnMap.SCOPE)), order(cells, row)) : row);
             }
         }
         ignored += frame.finish();
@@ -99,6 +108,11 @@ public final class MappedBill implements Bill {
     }
 
     @Override
+    public boolean hasUniqueNumbers() {
+        return map.hasUniqueNumbers;
+    }
+
+    @Override
     public boolean numbersDisputes() {
         return map.columns.get(ColumnMap.MERCHANT_NO)
             .equals(map.columns.getOrDefault(ColumnMap.DISPUTE_NO, map.columns.get(ColumnMap.CHANNEL_NO)));
@@ -107,6 +121,15 @@ public final class MappedBill implements Bill {
     @Override
     public boolean covers(final Kind kind) {
         return !kind.isDispute() || map.kinds.meanings().containsValue(ColumnMap.RowKind.CHARGEBACK);
+    }
+
+    /** Number of a refund's order; empty = the row lacks it, or is no refund. */
+    private String order(final Cells cells, final BillRow row) {
+        if (row.kind() != Kind.REFUND) {
+            return "";
+        }
+        final String stated = columns.label(cells, ColumnMap.MERCHANT_NO);
+        return row.status() == Status.UNDONE && stated.equals(row.merchantNo()) ? columns.label(cells, ColumnMap.DISPUTED_NO) : stated;
     }
 
     /** Reads a row; null = the map leaves it out. */
@@ -123,6 +146,10 @@ public final class MappedBill implements Bill {
         if (stated == ColumnMap.RowKind.CHARGEBACK) {
             return dispute(cells, map.refundsNegative ? signed : -signed);
         }
+        if (stated == ColumnMap.RowKind.FAILED_REFUND) {
+            requireNet(cells, Math.abs(signed), addFees(cells));
+            return status(cells) == Status.SUCCESS ? ofOrder(cells, Kind.REFUND, Status.UNDONE, signed) : null;
+        }
         final boolean refund = stated == null ? map.refundsNegative && signed < 0 : stated == ColumnMap.RowKind.REFUND;
         if ((refund && map.refundsNegative) ? signed > 0 : signed < 0) {
             if (!map.otherSigns.equals("refuse")) {
@@ -132,9 +159,13 @@ public final class MappedBill implements Bill {
                 ? "must not be negative in a payment" : "must not be negative, or the map must say refunds = negative");
         }
         requireNet(cells, refund ? -Math.abs(signed) : signed, addFees(cells));
-        final boolean ownNumber = refund && columns.has(ColumnMap.REFUND_NO)
+        return ofOrder(cells, refund ? Kind.REFUND : Kind.PAYMENT, status(cells), signed);
+    }
+
+    private BillRow ofOrder(final Cells cells, final Kind kind, final Status status, final long signed) {
+        final boolean ownNumber = kind == Kind.REFUND && columns.has(ColumnMap.REFUND_NO)
             && !(map.optional.contains(ColumnMap.REFUND_NO) && columns.text(cells, ColumnMap.REFUND_NO).isEmpty());
-        return new BillRow(refund ? Kind.REFUND : Kind.PAYMENT, status(cells), Math.abs(signed),
+        return new BillRow(kind, status, Math.abs(signed),
             cells.requiredNumber(columns.at(cells, ownNumber ? ColumnMap.REFUND_NO : ColumnMap.MERCHANT_NO)),
             columns.has(ColumnMap.CHANNEL_NO) ? cells.number(columns.at(cells, ColumnMap.CHANNEL_NO)) : "",
             columns.label(cells, ColumnMap.TIME), cells.line());
@@ -157,7 +188,7 @@ public final class MappedBill implements Bill {
         final boolean isNet = !(columns.text(cells, ColumnMap.NET_DEBIT) + columns.text(cells, ColumnMap.NET_CREDIT)).isEmpty();
         final String stated = columns.text(cells,
             isNet && columns.has(ColumnMap.FEE_CURRENCY) ? ColumnMap.FEE_CURRENCY : ColumnMap.CURRENCY);
-        if ((!stated.isEmpty() && !stated.equalsIgnoreCase(currency)) || status(cells) != Status.SUCCESS) {
+        if ((!stated.isEmpty() && !Currencies.code(stated).equals(currency)) || status(cells) != Status.SUCCESS) {
             return null;
         }
         final int column = columns.amountColumn(cells);
@@ -180,13 +211,13 @@ public final class MappedBill implements Bill {
     }
 
     private boolean isOwnCurrency(final Cells cells) {
-        final String stated = columns.text(cells, ColumnMap.CURRENCY);
-        if (!map.has(ColumnMap.CURRENCY) || stated.equalsIgnoreCase(currency)) {
+        final String stated = Currencies.code(columns.text(cells, ColumnMap.CURRENCY));
+        if (!map.has(ColumnMap.CURRENCY) || stated.equals(currency)) {
             ownCurrency = true;
             return true;
         }
         final int column = columns.at(cells, ColumnMap.CURRENCY);
-        if (!map.ignoresCurrencies || AmountForm.decimalsOf(stated.toUpperCase(Locale.ROOT)) < 0) {
+        if (!map.ignoresCurrencies || AmountForm.decimalsOf(stated) < 0) {
             throw cells.bad(column, "must be " + currency);
         }
         if (foreignRow == null) {
@@ -198,7 +229,7 @@ public final class MappedBill implements Bill {
     /** Returns the fees of a row; null = they are in another currency. */
     private Long addFees(final Cells cells) {
         final String feeCurrency = columns.text(cells, ColumnMap.FEE_CURRENCY);
-        if (!feeCurrency.isEmpty() && !feeCurrency.equalsIgnoreCase(currency)) {
+        if (!feeCurrency.isEmpty() && !Currencies.code(feeCurrency).equals(currency)) {
             foreignFees = true;
             return null;
         }

@@ -126,6 +126,9 @@ final class MappedColumns {
 
     private long minor(final Cells cells, final int column) {
         final String text = withSign(withoutSymbol(cells.text(column)));
+        if (Cells.isDash(text)) {
+            return 0;
+        }
         try {
             return minor(text, map.form);
         } catch (final NumberFormatException e) {

@@ -7,6 +7,7 @@ import io.suanpan.backoffice.camt.BankFiles;
 import io.suanpan.backoffice.camt.BankStatement;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
+import io.suanpan.backoffice.input.Currencies;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.MapSettings;
 import java.io.IOException;
@@ -72,17 +73,16 @@ public record StatementFormat(BankFiles files, ColumnMap table, String essence) 
         }
     }
 
-    private static BankEntry entry(final MappedColumns columns, final Cells cells, final String account, final String currency,
+    private BankEntry entry(final MappedColumns columns, final Cells cells, final String account, final String currency,
         final LocalDate day) {
         if (!BillDays.readings(columns.text(cells, ColumnMap.TIME)).contains(day)) {
             throw cells.bad(columns.at(cells, ColumnMap.TIME), "must be of " + day + ". Put the statement of that day alone there");
         }
-        if (columns.has(ColumnMap.CURRENCY) && !columns.text(cells, ColumnMap.CURRENCY).equalsIgnoreCase(currency)) {
+        if (columns.has(ColumnMap.CURRENCY) && !Currencies.code(columns.text(cells, ColumnMap.CURRENCY)).equals(currency)) {
             throw cells.bad(columns.at(cells, ColumnMap.CURRENCY), "must be " + currency);
         }
         final String reference = IntStream.of(columns.all(ColumnMap.REFERENCE)).mapToObj(cells::label).collect(Collectors.joining(" "));
         return new BankEntry(account, currency, columns.amount(cells, columns.amountColumn(cells)), true, true, false, day, "", reference,
-            "", "",
-            cells.line());
+            "", "", cells.line(), table.charges.stream().anyMatch(word -> Cells.fold(reference).contains(Cells.fold(word))));
     }
 }

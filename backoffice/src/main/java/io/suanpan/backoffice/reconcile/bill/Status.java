@@ -12,7 +12,9 @@ public enum Status {
     /** Money has not moved and will not. */
     FAILED,
     /** Money has not moved yet. */
-    PENDING;
+    PENDING,
+    /** The money of a refund has moved back. */
+    UNDONE;
 
     private static final Status[] VALUES = values();
 

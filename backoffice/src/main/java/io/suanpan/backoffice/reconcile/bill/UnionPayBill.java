@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile.bill;
 
+import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.MapSettings;
 import java.io.IOException;
@@ -31,17 +32,41 @@ final class UnionPayBill implements Bill {
 
     @Override
     public BillTotals read(final InputFile first, final Consumer<BillRow> rows) throws IOException {
-        BillTotals all = new MappedBill(map(parts.get(0)), currency).read(first, rows);
+        // Rows and settled sums: of the transactions, and of the corrections.
+        final long[] counts = new long[2];
+        final long[] sums = new long[2];
+        BillTotals all = read(parts.get(0), first, rows, counts, sums);
         openEnded = !first.hasChecksum();
         for (final InputFile.Part part : parts.subList(1, parts.size())) {
             try (InputFile text = map(part).table.open(part)) {
-                final BillTotals more = new MappedBill(map(part), currency).read(text, rows);
+                final BillTotals more = read(part, text, rows, counts, sums);
                 all = new BillTotals(all.rows() + more.rows(),
                     Stream.of(all.fees(), more.fees()).filter(Objects::nonNull).reduce(BigDecimal::add).orElse(null),
                     all.ignored() + more.ignored());
             }
         }
+        for (final InputFile.Part summary : InputFile.parts(parts.get(0).file(), "(^|/)RD\\d{4}")) {
+            if (summary.entry() != null && parts.get(0).entry() != null) {
+                UnionPaySummary.verify(summary, List.of(counts[0], counts[0] + counts[1]), List.of(sums[0], sums[0] + sums[1]), decimals());
+            }
+        }
         return all;
+    }
+
+    private BillTotals read(final InputFile.Part part, final InputFile text, final Consumer<BillRow> rows, final long[] counts,
+        final long[] sums) throws IOException {
+        final int kind = map(part).equals(corrections) ? 1 : 0;
+        final BillTotals totals = new MappedBill(map(part), currency).read(text, row -> {
+            sums[kind] += row.kind().sign() * row.amount();
+            rows.accept(row.key().scope().isEmpty() ? row.of(transactions.shops.of(null, -1, false), row.key().order()) : row);
+        });
+        counts[kind] += totals.rows() + totals.ignored();
+        sums[kind] -= totals.fees() == null ? 0 : totals.fees().movePointRight(decimals()).longValue();
+        return totals;
+    }
+
+    private int decimals() {
+        return Math.max(0, AmountForm.decimalsOf(currency));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.reconcile.bill;
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
+import io.suanpan.backoffice.input.Currencies;
 import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ public final class WeChatBill implements Bill {
     private final String currency;
     private final int decimals;
     private final AmountChoice choice;
+    private Shops shops = Shops.UNKNOWN;
     private Columns at;
 
     /**
@@ -51,6 +53,11 @@ public final class WeChatBill implements Bill {
         this.choice = choice;
     }
 
+    WeChatBill in(final Shops ofMap) {
+        shops = ofMap;
+        return this;
+    }
+
     @Override
     public InputFile open(final Path file) throws IOException {
         return InputFile.open(file, InputFile.CHINESE);
@@ -63,14 +70,16 @@ public final class WeChatBill implements Bill {
             if (choice == AmountChoice.ORDERED || !currency.equals(AlipayBill.CURRENCY)) {
                 throw new BadInputException(text.name() + ": a bill of funds has only settled amounts in CNY; use bill_type=ALL");
             }
-            return new WeChatFunds(lines).read(rows);
+            shops.requireColumn(-1, text.name(), "特约商户号");
+            return new WeChatFunds(lines).read(row -> rows.accept(row.of(shops.of(null, -1, false), "")));
         }
         at = new Columns(lines, choice == AmountChoice.ORDERED);
+        shops.requireColumn(at.shop, text.name(), "特约商户号");
         final List<Summed> summed = TOTALS.values().stream().distinct().filter(name -> lines.column(name) >= 0)
             .map(name -> new Summed(name, lines.column(name), decimalsOf(name), new ColumnSum()))
             .sorted(Comparator.comparingInt(Summed::column)).toList();
         for (Cells cells = lines.next(); cells != null; cells = lines.next()) {
-            rows.accept(row(cells));
+            rows.accept(row(cells).of(shops.of(cells, at.shop, false), cells.number(at.merchantNo)));
             for (final Summed column : summed) {
                 column.sum().add(cells, column.column(), cells.signedAmount(column.column(), column.decimals()));
             }
@@ -90,7 +99,7 @@ public final class WeChatBill implements Bill {
     }
 
     private BillRow row(final Cells cells) {
-        if (!cells.text(at.currency).equalsIgnoreCase(currency)) {
+        if (!Currencies.code(cells.text(at.currency)).equals(currency)) {
             throw cells.bad(at.currency, "must be " + currency);
         }
         final Kind kind = cells.meaning(at.state, KINDS);
@@ -134,6 +143,7 @@ public final class WeChatBill implements Bill {
         private final int time;
         private final int channelNo;
         private final int merchantNo;
+        private final int shop;
         private final int state;
         private final int currency;
         private final int paid;
@@ -147,6 +157,7 @@ public final class WeChatBill implements Bill {
             time = refundTime >= 0 ? refundTime : lines.required("交易时间"); // in a bill of refunds, 交易时间 is that of the payment
             channelNo = lines.required("微信订单号");
             merchantNo = lines.required("商户订单号");
+            shop = lines.column("特约商户号", "子商户号");
             state = lines.required("交易状态");
             currency = lines.required("货币种类");
             paid = lines.required(ordered ? "订单金额" : "应结订单金额", "总金额");

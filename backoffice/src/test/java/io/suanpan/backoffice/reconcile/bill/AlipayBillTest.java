@@ -43,7 +43,7 @@ class AlipayBillTest extends BillContract {
         assertEquals(List.of(
             new BillRow(Kind.PAYMENT, Status.SUCCESS, 10_000, "A1", "20261124220014A1", "2026-11-24 10:00:05", 6),
             new BillRow(Kind.PAYMENT, Status.SUCCESS, 1, "A2", "20261124220014A2", "2026-11-24 10:00:05", 7),
-            new BillRow(Kind.REFUND, Status.SUCCESS, 5_000, "R1", "R1", "2026-11-24 11:00:05", 8),
+            new BillRow(Kind.REFUND, Status.SUCCESS, 5_000, "R1", "R1", "2026-11-24 11:00:05", 8).of(KeyParts.NONE, "A1"),
             new BillRow(Kind.REFUND, Status.SUCCESS, 1, "A2", "20261124220014A2", "2026-11-24 11:00:05", 9)), rows);
         assertEquals(new BillTotals(4, new BigDecimal("0.6"), 0), totals);
     }

@@ -52,7 +52,7 @@ class MappedBillTest {
             + "0.250;A1;R1;X2;back;wait a bit;\"11\n00\";KWD;-0.001\n\"2\";\"A;2\";;;pay;KO;;KWD;0.02\n", rows);
         assertEquals(List.of(
             new BillRow(Kind.PAYMENT, Status.SUCCESS, 1_500, "A1", "X1", "10:00", 4),
-            new BillRow(Kind.REFUND, Status.PENDING, 250, "R1", "X2", "11 00", 5),
+            new BillRow(Kind.REFUND, Status.PENDING, 250, "R1", "X2", "11 00", 5).of(KeyParts.NONE, "A1"),
             new BillRow(Kind.PAYMENT, Status.FAILED, 2_000, "A;2", "", "", 7)), rows);
         assertEquals(new BillTotals(3, new BigDecimal("0.02"), 0), totals);
     }
@@ -109,7 +109,7 @@ class MappedBillTest {
         "columns { amount = a }                                          | columns.merchant-no is missing",
         "columns { merchant-no = a }                                     | columns.amount is missing",
         "columns { merchant-no = a, amount = b, sum = c }                | line 1: sum: unknown setting; the known ones are amount, balance",
-        "columns { merchant-no = a, amount = b }, color = red            | line 1: color: unknown setting; the known ones are charset, columns",
+        "columns { merchant-no = a, amount = b }, color = red            | line 1: color: unknown setting; the known ones are charges, charset",
         "columns { merchant-no = a, amount = b, kind = c }               | columns.kind and kinds must be set together",
         "columns { merchant-no = a, amount = b }, statuses { OK = success } | columns.status and statuses must be set together",
         "columns { merchant-no = a, amount = b }, unit = minor, decimals = 2 | decimals is allowed only with unit = major",
@@ -117,7 +117,7 @@ class MappedBillTest {
         "columns { merchant-no = a, amount = b }, decimals = 9           | decimals must be 0 to 8",
         "columns { merchant-no = a, amount = b }, delimiter = ''         | delimiter must be one character",
         "columns { merchant-no = a, amount = b }, charset = KLINGON      | charset: 'KLINGON' is not known",
-        "columns { merchant-no = a, amount = b, kind = c }, kinds { A = b } | kinds.A: must be payment or refund or chargeback",
+        "columns { merchant-no = a, amount = b, kind = c }, kinds { A = b } | kinds.A: must be payment or refund or failed_refund",
         "columns { merchant-no = a, amount = b, debit = c, credit = d }  | either amount, or debit and credit",
         "columns { merchant-no = a, amount = [b, c] }                    | columns.amount must be one name",
         "columns { merchant-no = a, amount = b }, optional = [amount]    | optional can name only",

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -245,10 +246,85 @@ class OrdinaryBillsTest {
     }
 
     private String read(final BillFormat format, final String map, final String currency, final String bill) throws IOException {
+        return read(format, map, currency, write(bill));
+    }
+
+    private String read(final BillFormat format, final String map, final String currency, final Path bill) throws IOException {
         final List<BillRow> rows = new ArrayList<>();
         final BillTotals totals = BillContract.read(new BillChoice(format, map == null ? null : Files.writeString(home.resolve("map"), map),
-            Bill.AmountChoice.SETTLED).bill(currency, Sample.DAY), Files.writeString(home.resolve("bill"), bill), rows);
+            Bill.AmountChoice.SETTLED).bill(currency, Sample.DAY), bill, rows);
         return rows.stream().map(row -> row.merchantNo() + ' ' + row.kind().sign() * row.amount())
             .collect(Collectors.joining(", ")) + "; " + totals.fees() + "; " + totals.ignored();
+    }
+
+    @Test
+    void shouldReadADashAndChineseCurrencies() throws IOException {
+        final String map = "columns { merchant-no = no, debit = out, credit = in, currency = ccy }";
+        assertEquals("A 500, 007 -100; null; 0", read(BillFormat.CSV, map, "CNY", "no,out,in,ccy\nA,-,5.00,人民币\n'007,1.00,－,rmb\n"));
+        assertRefused(BillFormat.CSV, map, "CNY", "no,out,in,ccy\nA,-,5.00,美元\n", "line 2: ccy");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        NTRFORDER-7                  | free text                  | ORDER-7
+        NTRFNONREF                   | ORDER-7                    | ORDER-7
+        NTRFNTRF                     | 166?20ORDER-7?31123        | ORDER-7
+        NTRF0001234567               | 166?20ORDER-7?311234567    | ORDER-7
+        NTRFNL99TEST0123456789       | /REMI/ORDER-7              | ORDER-7
+        NTRFP001234567 Tea House     | ORDER-7                    | ORDER-7
+        """)
+    void shouldTakeNeitherTypeNorAccountForANumberInMt940(final String reference, final String details, final String number)
+        throws IOException {
+        assertEquals(number + " 100; null; 0", read(BillFormat.MT940, null, "EUR",
+            ":20:1\n:25:7\n:60F:C261123EUR0,\n:61:261124C1," + reference + "\n:86:" + details + "\n:62F:C261124EUR1,\n-\n"));
+    }
+
+    @Test
+    void shouldCompareUnionPaysSummaryWithItsBill() throws IOException {
+        final String bill = Sample.UNIONPAY.line(new Sample.Movement(Kind.PAYMENT, 500, "A"));
+        final String summary = "交易类型  交易笔数  交易金额  清算金额\n消费  %1$s  %2$s  %2$s\n合  计  %1$s  %2$s  %2$s\n";
+        assertEquals("payment A 500",
+            kinds(BillFormat.UNIONPAY, "CNY", zip(Map.of("RD2008261124_1", summary.formatted(1, "5.00"), "INN26112488ZM_1", bill))));
+        for (final String wrong : List.of(summary.formatted(2, "5.00"), summary.formatted(1, "9.00"))) {
+            final Path archive = zip(Map.of("RD2008261124_1", wrong, "INN26112488ZM_1", bill));
+            final String message = assertThrows(BadInputException.class, () -> kinds(BillFormat.UNIONPAY, "CNY", archive)).getMessage();
+            assertTrue(message.contains("RD2008261124_1") && message.contains("line 3"), message);
+        }
+    }
+
+    @Test
+    void shouldLimitTheUnpackedSizeOfAWholeArchive() throws IOException {
+        final String part = Sample.MT940.text(1, 1) + "\n".repeat(30 << 20);
+        final Path archive = zip(Map.of("1.sta", part, "2.sta", part, "3.sta", part));
+        final String message = assertThrows(BadInputException.class, () -> kinds(BillFormat.MT940, "CNY", archive)).getMessage();
+        assertTrue(message.contains("npack"), message);
+    }
+
+    @Test
+    void shouldReadEachSheetByItsOwnHeader() throws IOException {
+        assertEquals("A 500, B 700; null; 0", readBook("no,sum;A,5", "A title;sum,memo,no;7,x,B", ""));
+        for (final String[] bad : new String[][] {{"7,8", "sheet S2: has no header with no, sum"},
+            {"sum,no;x,B", "sheet S2: line 2: sum"}}) {
+            final String message = assertThrows(BadInputException.class, () -> readBook("no,sum;A,5", bad[0])).getMessage();
+            assertTrue(message.contains(bad[1]), message);
+        }
+    }
+
+    /** A semicolon ends a row of a sheet. */
+    private String readBook(final String... sheets) throws IOException {
+        final Map<String, String> parts = new HashMap<>();
+        final StringBuilder names = new StringBuilder();
+        final StringBuilder targets = new StringBuilder();
+        for (int i = 1; i <= sheets.length; i++) {
+            names.append("<sheet name='S#' id='r#'/>".replace("#", "" + i));
+            targets.append("<Relationship Id='r#' Type='/worksheet' Target='#.xml'/>".replace("#", "" + i));
+            parts.put("xl/" + i + ".xml", "<worksheet><sheetData>"
+                + sheets[i - 1].replaceAll("[^;]+", "\0$0\1").replaceAll("[^\0\1,;]+", "<c t='inlineStr'><is><t>$0</t></is></c>")
+                    .replaceAll("[,;]", "").replace("\0", "<row>").replace("\1", "</row>")
+                + "</sheetData></worksheet>");
+        }
+        parts.put("xl/workbook.xml", "<workbook><sheets>" + names + "</sheets></workbook>");
+        parts.put("xl/_rels/workbook.xml.rels", "<Relationships>" + targets + "</Relationships>");
+        return read(BillFormat.CSV, TWO, "CNY", zip(parts));
     }
 }

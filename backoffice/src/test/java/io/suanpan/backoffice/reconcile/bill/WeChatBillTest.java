@@ -48,9 +48,9 @@ class WeChatBillTest extends BillContract {
         assertEquals(List.of(
             new BillRow(Kind.PAYMENT, Status.SUCCESS, 10_000, "A1", "42000000A1", "2026-11-24 10:00:00", 2),
             new BillRow(Kind.PAYMENT, Status.SUCCESS, 1, "A2", "42000000A2", "2026-11-24 10:00:00", 3),
-            new BillRow(Kind.REFUND, Status.SUCCESS, 5_000, "R1", "5030000R1", "2026-11-24 11:00:00", 4),
-            new BillRow(Kind.REFUND, Status.PENDING, 1, "R2", "5030000R2", "2026-11-24 11:00:00", 5),
-            new BillRow(Kind.REFUND, Status.FAILED, 0, "R3", "5030000R3", "2026-11-24 11:00:00", 6),
+            new BillRow(Kind.REFUND, Status.SUCCESS, 5_000, "R1", "5030000R1", "2026-11-24 11:00:00", 4).of(KeyParts.NONE, "A1"),
+            new BillRow(Kind.REFUND, Status.PENDING, 1, "R2", "5030000R2", "2026-11-24 11:00:00", 5).of(KeyParts.NONE, "A2"),
+            new BillRow(Kind.REFUND, Status.FAILED, 0, "R3", "5030000R3", "2026-11-24 11:00:00", 6).of(KeyParts.NONE, "A2"),
             new BillRow(Kind.REFUND, Status.SUCCESS, 300, "A3", "42000000A3", "2026-11-24 11:00:00", 7)), rows);
         assertEquals(new BillTotals(6, new BigDecimal("0.60006"), 0), totals);
     }

@@ -1,0 +1,99 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
+import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.Books;
+import io.suanpan.client.OrderEvent;
+import io.suanpan.client.OrderRecord;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
+import io.suanpan.engine.wire.OrderFrames;
+import io.suanpan.engine.wire.ReferenceFrames;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Orders that the rows of a channel's bill name. A row that can mean several names none. */
+final class BillOrders {
+
+    private final Books books;
+    private final Channel channel;
+    private final boolean hasUniqueNumbers;
+
+    /** Order, with its scope; null = it has none. */
+    record Found(String scope, String number, OrderRecord order) {
+
+        Stream<OrderEvent> done(final OrderEvent.Kind kind) {
+            return order.timeline().stream().filter(step -> step.kind() == kind && step.result() == Reason.OK);
+        }
+
+        Stream<OrderEvent> done(final OrderEvent.Kind kind, final String step) {
+            return done(kind).filter(event -> step.equals(event.number()));
+        }
+    }
+
+    BillOrders(final Books books, final Channel channel) {
+        this.books = books;
+        this.channel = channel;
+        this.hasUniqueNumbers = channel.format().bill(channel.money().currency(), null).hasUniqueNumbers();
+    }
+
+    /** Accounts that the channel has paid for the orders that a row can mean. */
+    List<Long> merchants(final KeyParts parts, final String number) {
+        final Found ofScope = inScope(parts, number);
+        if (ofScope != null) {
+            return List.copyOf(ofScope.order().payees().keySet());
+        }
+        return payments(parts, number).stream().map(Transfer::creditAccountId).distinct().toList();
+    }
+
+    /**
+     * The one order of a row, which the channel alone has paid; null = there is no such. A row without a scope can be that of any shop, also
+     * of one whose order is older than the books. So it names only an order without a scope.
+     */
+    Found order(final KeyParts parts, final String number) {
+        final Found ofScope = inScope(parts, number);
+        final List<Transfer> payments = payments(parts, number);
+        final List<Found> found = ofScope != null ? List.of(ofScope)
+            : payments.stream().map(Transfer::scope).distinct().map(scope -> read(scope, number)).filter(Objects::nonNull).toList();
+        if (found.size() != 1 || found.get(0).order().payers().size() != 1
+            || (ofScope == null && found.get(0).scope() != null && !hasUniqueNumbers)) {
+            return null;
+        }
+        final Found one = found.get(0); // a payment with an id of its own can have the same number
+        return payments.stream().allMatch(each -> (ofScope != null && each.step() != null) || each.code() != one.order().code()
+            || one.order().payees().containsKey(each.creditAccountId())) ? one : null;
+    }
+
+    /** Reads an order that the channel has paid; null = there is no such. */
+    Found read(final String scope, final String number) {
+        final OrderRecord order = ReferenceFrames.isValid(number) && (scope == null || OrderFrames.isScope(scope))
+            ? books.order(scope, number) : null;
+        return order != null && order.captured() > 0 && order.payers().containsKey(channel.account()) ? new Found(scope, number, order)
+            : null;
+    }
+
+    /** See {@link CarryOver.Refunds}. A refund with several attempts is left out, because the row does not say which has failed. */
+    boolean hasRefund(final KeyParts parts, final String number, final long amount, final LocalDate date) {
+        final Found found = order(parts, parts.order().isEmpty() ? number : parts.order());
+        final List<OrderEvent> made = found == null ? List.of() : found.done(OrderEvent.Kind.REFUND, number).toList();
+        return made.size() == 1 && made.get(0).amount() == amount
+            && (made.get(0).bookDate() == null || made.get(0).bookDate().isBefore(date))
+            && found.done(OrderEvent.Kind.REFUND_FAILED, number)
+                .allMatch(failure -> failure.bookDate() != null && failure.bookDate().isAfter(date));
+    }
+
+    private Found inScope(final KeyParts parts, final String number) {
+        return parts.scope().isEmpty() ? null : read(parts.scope(), number);
+    }
+
+    /** Payments of a number. A row that states its scope is none of another scope. */
+    private List<Transfer> payments(final KeyParts parts, final String number) {
+        final boolean isStated = !parts.scope().isEmpty() && !parts.isGuess();
+        return books.search(number).stream()
+            .filter(payment -> payment.result() == Reason.OK && payment.debitAccountId() == channel.account()
+                && !payment.kind().equals("refund"))
+            .filter(payment -> !isStated || payment.step() == null).toList();
+    }
+}

@@ -1,0 +1,91 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.input.CsvTable;
+import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.reconcile.MatchOutcome;
+import io.suanpan.backoffice.reconcile.Summary;
+import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.sheet.Sheet;
+import io.suanpan.backoffice.sheet.SheetFormat;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Table that says where the rows of one bill have gone. Amounts have the sign of their effect on what the channel owes. */
+record BillSheet(Channel channel, NightDirectory directory, LocalDate date) {
+
+    private static final List<String> COLUMNS = List.of("kind", "rows", "in_the_bill", "matched", "booked", "not_matched");
+    private static final int BOOKED = 4;
+
+    void write(final Summary summary) throws IOException {
+        final List<List<String>> rows = new ArrayList<>();
+        for (final Kind kind : Kind.values()) {
+            final BigInteger all = summary.sums().theirs(kind);
+            final BigInteger booked = channel.rules().booked(date).contains(kind) ? all : BigInteger.ZERO;
+            final BigInteger matched = kind.isSummed() ? BigInteger.valueOf(summary.sums().matched(kind))
+                : summary.tally(MatchOutcome.EQUAL, kind).theirs();
+            rows.add(Stream.concat(Stream.of(kind.text(), Long.toString(summary.sums().rows(kind))),
+                Stream.of(all, matched, booked, all.subtract(matched).subtract(booked))
+                    .map(sum -> new BigDecimal(kind.sign() < 0 ? sum.negate() : sum, channel.money().decimals()).toPlainString()))
+                .toList());
+        }
+        rows.add(List.of("left_out", Long.toString(summary.sums().leftOut(summary.bill())), "", "", "", ""));
+        write(rows);
+    }
+
+    /** Shows rows as booked that were not matched. Their items end later, so a sum never shrinks. */
+    void noteBooked(final Map<Kind, Long> sums) throws IOException {
+        if (!Files.exists(file())) {
+            return;
+        }
+        final List<List<String>> rows = new ArrayList<>();
+        try (InputFile text = InputFile.open(file(), StandardCharsets.UTF_8)) {
+            for (final CsvTable table = CsvTable.open(text, COLUMNS); table.next();) {
+                rows.add(IntStream.range(0, COLUMNS.size()).mapToObj(table.cells()::text).collect(Collectors.toList()));
+            }
+        }
+        sums.forEach((kind, owed) -> rows.stream().filter(row -> row.get(0).equals(kind.text())).forEach(row -> {
+            final BigDecimal before = new BigDecimal(row.get(BOOKED));
+            final BigDecimal now = BigDecimal.valueOf(kind.sign() * Math.abs(owed), channel.money().decimals());
+            if (now.abs().compareTo(before.abs()) > 0) {
+                row.set(BOOKED, now.toPlainString());
+                row.set(BOOKED + 1, new BigDecimal(row.get(BOOKED + 1)).add(before).subtract(now).toPlainString());
+            }
+        }));
+        write(rows);
+    }
+
+    private void write(final List<List<String>> rows) throws IOException {
+        try (WholeFile file = new WholeFile(file())) {
+            final Sheet sheet = SheetFormat.CSV.open(file.stream(), "bill", COLUMNS);
+            for (final List<String> row : rows) {
+                sheet.text(row.get(0));
+                for (final String figure : row.subList(1, row.size())) {
+                    if (figure.isEmpty()) {
+                        sheet.text(null);
+                    } else {
+                        sheet.number(new BigDecimal(figure));
+                    }
+                }
+                sheet.endRow();
+            }
+            sheet.finish();
+            file.complete();
+        }
+    }
+
+    private Path file() {
+        return directory.file(date, "bill-" + channel.name() + ".csv");
+    }
+}
