@@ -3,6 +3,7 @@ package com.example.shop;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Result;
 import io.suanpan.standalone.EmbeddedNode;
 import java.util.List;
@@ -28,11 +29,10 @@ class PaymentController {
             Command.of(Operation.OPEN_ACCOUNT).id(MERCHANT).ledger(CNY).code(2001).build()));
     }
 
-    /** Pays an order. The id of the transfer follows from the order's number, so that a repeated request does not pay twice. */
+    /** Pays an order. A repeated request has the same number, so it does not pay twice. */
     @PostMapping("/payments/{order}")
     String pay(@PathVariable final String order, @RequestParam final long amount) {
-        final Result result = suanpan.execute(Command.of(Operation.TRANSFER).merchantReference(order)
-            .debitAccountId(CHANNEL).creditAccountId(MERCHANT).amount(amount).ledger(CNY).code(1).build());
+        final Result result = suanpan.execute(OrderCall.pay(order, CHANNEL, MERCHANT, amount).build());
         return result.code().text();
     }
 
