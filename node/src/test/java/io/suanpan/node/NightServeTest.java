@@ -1,6 +1,7 @@
 package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.ring.Await;
@@ -64,7 +65,10 @@ class NightServeTest {
             send(node, "{'op':'day_cut','book_date':'2026-11-26'}", "{'op':'day_cut','book_date':'2026-11-27'}");
             assertEquals(2 * 86_400, node.metric("suanpan_night_behind_seconds{step=\"reconciled\"}"));
             Files.writeString(home.resolve("bank/camt-2026-11-24.xml"), statement());
-            assertTrue(night(node, 75, "--format", "json").out().contains("\"proved\":\"done\""));
+            assertFalse(night(node, 75, "--format", "json").out().contains("\"proved\":\"done\""), "two rows are carried over");
+            for (final String item : Files.readAllLines(home.resolve("nights/open-wechat.csv")).subList(1, 3)) {
+                night(node, 75, "--clear", item.replaceAll("[\"\t]|,.*", ""));
+            }
             assertShown(Files.readString(home.resolve("nights/2026-11-24/proof-156.txt")));
             assertEquals(0, node.metric("suanpan_open_differences"));
             assertTrue(night(node, 2, "--accept", "2026-11-27").complaint().contains("must be a closed book date"));

@@ -55,7 +55,7 @@ class TablesTest {
         try (ModelJournal journal = new ModelJournal(files.directory()); Duck duck = new Duck(home.resolve("spill"))) {
             journal.write(List.of(OrderStream.opening()));
             for (int day = 0; day < Campaign.size(3, 8); day++) {
-                for (int batch = 0; batch < BATCHES_A_DAY; batch++) {
+                for (int batch = 0; batch < BATCHES_A_DAY || journal.holds() == 0; batch++) {
                     journal.passMs(random.nextInt(300));
                     orders.onResults(journal.write(List.of(orders.batch(RulesVersion.NEWEST))));
                 }

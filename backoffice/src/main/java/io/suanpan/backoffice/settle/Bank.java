@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param map          form of its own table of payouts; null = none
  * @param sepa         null = the rules of SEPA do not apply
  * @param waitDays     business days after a rejection on which it can still pay another copy of the file
- * @param hasShortIds  whether its files name a payout by the short id, which otherwise stands only in the remittance text
+ * @param hasShortIds  whether its files name a payout by the short id
  */
 record Bank(Format format, Party payer, SortedSet<String> paidStatuses, AnswerMap answers, PayoutMap map, Sepa sepa, int waitDays,
     SortedSet<CheckDigits> checkDigits, boolean hasShortIds) {

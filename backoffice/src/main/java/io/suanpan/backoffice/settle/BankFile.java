@@ -89,9 +89,10 @@ final class BankFile implements Closeable {
         return hasShortIds && plan.bank().hasShortIds() ? number.shortText() : number.toString();
     }
 
-    /** The id comes first, because banks cut texts at their ends. */
+    /** The short id comes first, because banks cut texts at their ends. A text needs none if no bank cuts the long id. */
     private String remittance(final PayoutNumber number) {
-        return (hasShortIds ? number.shortText() + ' ' : "") + "Settlement " + run.bookDate();
+        final boolean needsShortId = plan.bank().hasShortIds() || number.toString().length() > PayoutNumber.KEPT;
+        return (hasShortIds && needsShortId ? number.shortText() + ' ' : "") + "Settlement " + run.bookDate();
     }
 
     private void writeMapped(final OutputStream file, final MessageDigest digest, final Totals totals) throws IOException {

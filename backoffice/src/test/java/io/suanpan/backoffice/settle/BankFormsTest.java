@@ -117,8 +117,8 @@ class BankFormsTest extends OnLedger {
         books.settlement().run(date);
         final PayoutNumber number = new PayoutNumber(date, books.account(1), false);
         final String[] row = Files.readAllLines(books.home.resolve("out/payouts-" + date + ".csv")).get(1).split(",", -1);
-        assertEquals(List.of(isShort ? number.shortText() : number.toString(), number.shortText() + " Settlement " + date),
-            List.of(row[0], row[7]));
+        assertEquals(List.of(isShort ? number.shortText() : number.toString(),
+            (isShort || number.toString().length() > 16 ? number.shortText() + ' ' : "") + "Settlement " + date), List.of(row[0], row[7]));
         books.answer("payout_id,status\n" + number.shortText() + ",paid\n");
         assertEquals(101, books.paid());
     }
