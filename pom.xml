@@ -40,6 +40,7 @@
         <module>replication</module>
         <module>gateway-adapter</module>
         <module>backoffice</module>
+        <module>migration</module>
         <module>node</module>
         <module>feed</module>
         <module>analytics</module>
@@ -152,6 +153,11 @@
             <dependency>
                 <groupId>io.suanpan</groupId>
                 <artifactId>suanpan-settings</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.suanpan</groupId>
+                <artifactId>suanpan-migration</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

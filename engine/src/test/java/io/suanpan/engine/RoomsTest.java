@@ -38,7 +38,6 @@ class RoomsTest {
         ledger.orders: ledger.rules
         ledger.answers: ledger.orders
         ledger: ledger.answers settings
-        ledger.outcomes: ledger
         past: ledger
         ring: past
         host: ring check metrics

@@ -74,7 +74,12 @@ import picocli.CommandLine.ParseResult;
  */
 @Command(
     name = "suanpan",
-    description = "In-memory ledger for payments. No acknowledged payment is lost.",
+    header = {
+        "Pay an order, or start a node with its console at http://127.0.0.1:8711:",
+        "  suanpan exec --data demo docs/examples/first-payment.ndjson",
+        "  suanpan serve",
+        ""},
+    description = "Low-latency in-memory ledger for payments.",
     commandListHeading = "%nVerbs:%n",
     footer = {"", "Exit codes: 0 success, 1 failure, 2 wrong usage or bad input."},
     subcommands = {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.file.JournalFile;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.File;

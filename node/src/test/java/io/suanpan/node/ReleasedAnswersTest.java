@@ -85,7 +85,7 @@ class ReleasedAnswersTest {
             DataDirectory.settings(home, stream.world().context());
             runs.append(run(old, ReleasedRulesTest.script(stream.batches(COMMANDS))));
         }
-        if (rules.has(RuleChange.ORDERS)) {
+        if (rules.has(RuleChange.LEGS_AND_FEES)) {
             ServingNode.settings(home);
             final OrderScript orders = new OrderScript(0, rules);
             final String first = orders.next(COMMANDS, "");

@@ -69,7 +69,7 @@ class ReleasedRulesTest {
     }
 
     static List<Release> withOrders() {
-        return Release.inTurn(format -> RulesVersion.of(format).has(RuleChange.ORDERS));
+        return Release.inTurn(format -> RulesVersion.of(format).has(RuleChange.LEGS_AND_FEES));
     }
 
     static List<Release> formatTwo() {

@@ -5,8 +5,8 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
-import io.suanpan.engine.ledger.recall.GuessedIds;
+import io.suanpan.engine.ledger.recall.FrameIds;
+import io.suanpan.engine.ledger.recall.PreparedIds;
 import io.suanpan.engine.log.Numbering;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -25,8 +25,8 @@ public final class LedgerDriver implements IntFunction<Map<String, Long>> {
     private final ThreadMXBean clock = ManagementFactory.getThreadMXBean();
     private final FrameWindow frames = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
-    private final GuessedIds guesser = new GuessedIds();
-    private final FrameGuesses guesses;
+    private final PreparedIds preparer = new PreparedIds();
+    private final FrameIds frameIds;
     private final UnsafeBuffer ring;
     private final UnsafeBuffer answers;
     private final Ledger ledger;
@@ -40,9 +40,9 @@ public final class LedgerDriver implements IntFunction<Map<String, Long>> {
     public LedgerDriver(final int accounts, final int transfers, final ByteBuffer commands, final ByteBuffer answers) {
         this.ring = new UnsafeBuffer(commands);
         this.answers = new UnsafeBuffer(answers);
-        this.guesses = new FrameGuesses(commands.capacity() / CommandFrame.BYTES);
+        this.frameIds = new FrameIds(commands.capacity() / CommandFrame.BYTES);
         this.ledger = new Ledger(new LedgerContext().accounts(accounts).transfers(transfers).holds(1));
-        ledger.guessesOf(ring, guesses);
+        ledger.frameIdsOf(ring, frameIds);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class LedgerDriver implements IntFunction<Map<String, Long>> {
     @Override
     public Map<String, Long> apply(final int count) {
         final long startNs = clock.getCurrentThreadCpuTime();
-        guesser.guess(frames.wrap(ring, count), 0, count, false, guesses);
+        preparer.prepare(frames.wrap(ring, count), 0, count, false, frameIds);
         final long preparedNs = clock.getCurrentThreadCpuTime();
         Numbering.number(frames, 1, ledger.sequence(), ledger.timestamp(), ledger.rules());
         final long numberedNs = clock.getCurrentThreadCpuTime();

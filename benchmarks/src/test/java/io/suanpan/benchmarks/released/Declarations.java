@@ -57,14 +57,14 @@ final class Declarations {
         return surface;
     }
 
-    /** The constants of {@code RuleChange} up to a version of the rules, each behind its version; empty = the build has no versions. */
+    /** The constants of {@code RuleChange} up to a version of the rules, under their released names; empty = the build has no versions. */
     static List<String> ruleChanges(final int version) throws ReflectiveOperationException {
         final Class<?> type = Build.find("engine.command.RuleChange");
         final List<String> changes = new ArrayList<>();
         for (final Object change : type == null ? new Object[0] : type.getEnumConstants()) {
             final int since = (int) type.getMethod("since").invoke(change);
             if (since <= version) {
-                changes.add(since + " " + change);
+                changes.add(since + " " + change.toString().replace("LEGS_AND_FEES", "ORDERS"));
             }
         }
         return changes.stream().sorted().toList();

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/** Writes the lists of what the build on the class path offers. {@code .ci/record-surface} runs it on a released build. */
+/** Writes the lists of what the build on the class path offers. {@code .ci/checks/record-surface} runs it on a released build. */
 final class Recorder {
     private Recorder() {}
 

@@ -64,7 +64,7 @@ public final class VersionCheck {
             || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))) {
             return false;
         }
-        if (rules.has(RuleChange.ORDERS)) {
+        if (rules.has(RuleChange.LEGS_AND_FEES)) {
             return true;
         }
         return operation == Operation.REFERENCE ? Extension.REFERENCE.isAt(buffer, offset)

@@ -255,7 +255,7 @@ public final class CommandFrame {
             && (flags(buffer, offset) & (TransferFlags.WHOLE | TransferFlags.PROPORTIONAL)) != 0);
     }
 
-    /** Most legs that a command can make, under rules with {@link RuleChange#ORDERS}. */
+    /** Most legs that a command can make, under rules with {@link RuleChange#LEGS_AND_FEES}. */
     public static int mostLegs(final UnsafeBuffer buffer, final int offset) {
         final int operation = operation(buffer, offset);
         if (operation == Operation.PAY_ORDER.number()) {

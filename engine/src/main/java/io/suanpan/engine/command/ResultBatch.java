@@ -1,7 +1,6 @@
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.api.Internal;
-import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
@@ -146,12 +145,13 @@ public final class ResultBatch {
         return names.wrap(frames.buffer(), body(index), NameResultDecoder.BLOCK_LENGTH, NameResultDecoder.SCHEMA_VERSION);
     }
 
-    /** Bound of its key that the command at an index has passed; null = none is named. */
+    /** Number of the bound of its key that the command at an index has passed, from 1; 0 = none is named. */
     @Internal
-    public Bound passedBound(final int index) {
-        final int number = resultCode(index) != ResultCode.OUT_OF_BOUNDS.number() ? 0 : isOrder(index) ? order(index).bound()
-            : posting(index).bound();
-        return number == 0 ? null : Bound.values()[number - 1];
+    public int passedBound(final int index) {
+        if (resultCode(index) != ResultCode.OUT_OF_BOUNDS.number()) {
+            return 0;
+        }
+        return isOrder(index) ? order(index).bound() : posting(index).bound();
     }
 
     /** Returns true if the result at an index has the state of an order. Its rows are no transfers. */

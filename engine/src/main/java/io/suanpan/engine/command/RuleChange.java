@@ -37,7 +37,8 @@ public enum RuleChange {
      * A payment with legs is burnt, reversed and looked up as a whole. Fee rules, dry runs, and the flags {@code whole} and
      * {@code proportional} exist. A command that can make legs leaves room for their timestamps.
      */
-    ORDERS(3, "reverse undoes only the first leg of a payment, and a payment that is declined at a later leg can be paid with other legs",
+    LEGS_AND_FEES(3,
+        "reverse undoes only the first leg of a payment, and a payment that is declined at a later leg can be paid with other legs",
         Operation.PAY, Operation.SET_RULE, Operation.LOOKUP_RULE),
     /** The rule for attempts holds for all operations and across the forms of a payment, and a decline has only one next attempt. */
     ONE_ATTEMPT_SUCCEEDS(3, "another attempt, or another form of a payment, can move the money of one order number twice"),

@@ -10,8 +10,8 @@ import io.suanpan.engine.ids.AttemptIds;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.Retention;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
-import io.suanpan.engine.ledger.recall.GuessedIds;
+import io.suanpan.engine.ledger.recall.FrameIds;
+import io.suanpan.engine.ledger.recall.PreparedIds;
 import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.ledger.recall.NamedRecords;
 import io.suanpan.engine.ledger.recall.Recalls;
@@ -46,7 +46,7 @@ public final class PreparedBatch implements AutoCloseable {
 
     private final NamedRecords named = new NamedRecords();
     private final NamedRecords.Visitor finder = this::find;
-    private final GuessedIds guesser = new GuessedIds();
+    private final PreparedIds preparer = new PreparedIds();
     private final IdSieve sieve = new IdSieve();
     private final OrderIds order = new OrderIds();
     private final FrameWindow commands = new FrameWindow(CommandFrame.BYTES);
@@ -59,8 +59,8 @@ public final class PreparedBatch implements AutoCloseable {
     private long upTo;
     private List<long[]> records = new ArrayList<>();
     private Set<Long> ordinals = new HashSet<>();
-    private FrameGuesses guesses = new FrameGuesses(0);
-    private int guessesRoom;
+    private FrameIds frameIds = new FrameIds(0);
+    private int idsRoom;
     private int references;
     private boolean hasOlderRecords;
     private boolean areLegsMissing;
@@ -116,14 +116,14 @@ public final class PreparedBatch implements AutoCloseable {
     /** Only derives the {@link #guesses} of a batch. The caller must close the result before it asks for another. */
     public static PreparedBatch of(final CommandBatch batch, final boolean hasOlderRecords) {
         final PreparedBatch own = OF_THREAD.get();
-        if (batch.references() > own.guessesRoom) {
-            own.guessesRoom = Integer.highestOneBit(batch.references()) << 1;
-            own.guesses = new FrameGuesses(own.guessesRoom);
+        if (batch.references() > own.idsRoom) {
+            own.idsRoom = Integer.highestOneBit(batch.references()) << 1;
+            own.frameIds = new FrameIds(own.idsRoom);
         }
         own.references = batch.references();
         own.hasOlderRecords = hasOlderRecords;
         own.commands.wrap(batch.buffer(), batch.count());
-        own.guesser.guess(own.commands, batch.count() - batch.references(), batch.count(), hasOlderRecords, own.guesses);
+        own.preparer.prepare(own.commands, batch.count() - batch.references(), batch.count(), hasOlderRecords, own.frameIds);
         return own;
     }
 
@@ -167,8 +167,8 @@ public final class PreparedBatch implements AutoCloseable {
     }
 
     /** Ids that the references of the batch lead to, in their order. */
-    public FrameGuesses guesses() {
-        return guesses;
+    public FrameIds frameIds() {
+        return frameIds;
     }
 
     /** Whether the search needed the disk, which this thread must not read. The batch must not be submitted then. */
@@ -241,14 +241,14 @@ public final class PreparedBatch implements AutoCloseable {
         places.wrap(commands.buffer(), commands.count());
         places.skip(firstReference); // a batch with a reference elsewhere is refused
         for (int group = 0; group < references; group += IdSieve.GROUP) {
-            for (int rest = sift(places, group, references, guesses); rest != 0; rest &= rest - 1) {
+            for (int rest = sift(places, group, references, frameIds); rest != 0; rest &= rest - 1) {
                 final int place = group + Integer.numberOfTrailingZeros(rest);
-                named.visit(commands, firstReference + place, guesses, place);
+                named.visit(commands, firstReference + place, frameIds, place);
             }
         }
     }
 
-    private int sift(final FrameWindow frames, final int group, final int end, final FrameGuesses ofFrames) {
+    private int sift(final FrameWindow frames, final int group, final int end, final FrameIds ofFrames) {
         return sieve.take(frames, group, end, ofFrames, Long.MAX_VALUE).inHistory(history, upTo + FIRST_LEG_AFTER);
     }
 

@@ -47,6 +47,11 @@ public enum Bound {
         };
     }
 
+    /** Bound with a number of a frame; null for 0. */
+    public static Bound ofNumber(final int number) {
+        return number == 0 ? null : values()[number - 1];
+    }
+
     /** Name in options and in the file of keys, such as {@code max-amount}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

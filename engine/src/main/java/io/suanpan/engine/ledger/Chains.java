@@ -186,7 +186,7 @@ final class Chains {
         final long idLo = CommandFrame.idLo(buffer, commands.offset(first));
         final long idHi = CommandFrame.idHi(buffer, commands.offset(first));
         int legs = 0;
-        while (books.rules().has(RuleChange.ORDERS) && first + legs <= last && legs < Payment.MAX_LEGS) {
+        while (books.rules().has(RuleChange.LEGS_AND_FEES) && first + legs <= last && legs < Payment.MAX_LEGS) {
             final int offset = commands.offset(first + legs);
             final int operation = CommandFrame.operation(buffer, offset);
             if ((operation != TRANSFER && operation != HOLD) || CommandFrame.idLo(buffer, offset) != LegIds.legLo(idHi, idLo, legs + 1)

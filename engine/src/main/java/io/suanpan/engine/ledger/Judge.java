@@ -352,7 +352,7 @@ final class Judge {
         final boolean isPlain = (operation == TRANSFER || operation == HOLD)
             && (CommandFrame.flags(commands, command) & TransferFlags.HAS_REFERENCE) == 0
             && (CommandFrame.referenceLo(commands, command) | CommandFrame.referenceHi(commands, command)) == 0;
-        final ResultCode code = isPlain ? singleRules.apply(commands, command, operation) : applyOrder(commands, command, operation);
+        final ResultCode code = isPlain ? singleRules.apply(commands, command, operation) : applyAttempt(commands, command, operation);
         if (code != ResultCode.OK) {
             return declineAmount(commands, command, results, result, code);
         }
@@ -363,14 +363,14 @@ final class Judge {
         return code;
     }
 
-    ResultCode applyOrder(final UnsafeBuffer commands, final int command, final int operation) {
+    ResultCode applyAttempt(final UnsafeBuffer commands, final int command, final int operation) {
         hasAct |= operation == RELEASE && RecentActs.isAct(commands, command);
         ResultCode code = attempts.judge(commands, command);
         code = code == ResultCode.OK ? orders.numbers().judge(commands, command, attempts) : code;
         if (code != ResultCode.OK) {
             return code;
         }
-        code = books.rules().has(RuleChange.ORDERS) && CommandFrame.mostLegs(commands, command) > 1
+        code = books.rules().has(RuleChange.LEGS_AND_FEES) && CommandFrame.mostLegs(commands, command) > 1
             ? legRules.apply(commands, command) : singleRules.apply(commands, command, operation);
         if (code == ResultCode.OK) {
             orders.numbers().onDone();

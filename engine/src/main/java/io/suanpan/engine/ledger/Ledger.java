@@ -11,7 +11,7 @@ import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.PostingListener;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.ledger.cache.Lookahead;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
+import io.suanpan.engine.ledger.recall.FrameIds;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.Lineage;
@@ -155,8 +155,8 @@ public final class Ledger {
     }
 
     /** Takes the ids that a ring's references lead to from the places beside them, instead of hashing. Between two entries. */
-    public void guessesOf(final UnsafeBuffer ring, final FrameGuesses places) {
-        judge.recalls().guessesOf(ring, places);
+    public void frameIdsOf(final UnsafeBuffer ring, final FrameIds places) {
+        judge.recalls().frameIdsOf(ring, places);
     }
 
     /** Writes no results for references and details from now on, because the caller reads none. Between two entries. */

@@ -121,7 +121,7 @@ public final class OutcomeTrial {
     /** No digest shows a wrong refusal of a command that another rule refuses too. */
     private boolean leavesRecord(final UnsafeBuffer buffer, final int command) {
         books.begin();
-        final ResultCode code = judge.applyOrder(buffer, command, CommandFrame.operation(buffer, command));
+        final ResultCode code = judge.applyAttempt(buffer, command, CommandFrame.operation(buffer, command));
         books.rollback();
         return code == ResultCode.OK || code.isTransient();
     }

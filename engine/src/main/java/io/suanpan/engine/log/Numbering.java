@@ -33,7 +33,7 @@ public final class Numbering {
         long timestamp = lastTimestamp;
         for (int i = 0; i < count; i++) {
             final int offset = commands.offset(i);
-            final int room = rules.has(RuleChange.ORDERS) ? CommandFrame.mostLegs(buffer, offset) : 1;
+            final int room = rules.has(RuleChange.LEGS_AND_FEES) ? CommandFrame.mostLegs(buffer, offset) : 1;
             // The last nanosecond is never used, because no time could follow it.
             if (timestamp >= Long.MAX_VALUE - room || timeNs == Long.MAX_VALUE) {
                 throw new IllegalStateException("clock: the time does not fit into 63 bits of nanoseconds");

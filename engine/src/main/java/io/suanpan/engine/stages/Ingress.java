@@ -11,7 +11,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.host.Gate;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
+import io.suanpan.engine.ledger.recall.FrameIds;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import java.util.Objects;
@@ -52,9 +52,9 @@ final class Ingress {
      * Submits a batch.
      *
      * @param before  commands of the node itself, which become the first part of the batch; null = none
-     * @param guesses ids that the references of the batch lead to; null = the ledger calculates them
+     * @param frameIds ids that the references of the batch lead to; null = the ledger calculates them
      */
-    Submission submit(final CommandBatch before, final CommandBatch batch, final FrameGuesses guesses, final ResultHandler handler) {
+    Submission submit(final CommandBatch before, final CommandBatch batch, final FrameIds frameIds, final ResultHandler handler) {
         Objects.requireNonNull(handler, "handler");
         if (!isWellFormed(batch)) {
             return Submission.MALFORMED;
@@ -75,7 +75,7 @@ final class Ingress {
             }
             write(batch, first + countBefore);
             if (batch.references() > 0) {
-                memory.guesses.replace(memory.place(last + 1 - batch.references()), batch.references(), guesses, 0);
+                memory.frameIds.replace(memory.place(last + 1 - batch.references()), batch.references(), frameIds, 0);
             }
             CommandFrame.control(memory.commands, memory.commandOffset(last), CommandFrame.END_OF_BATCH);
             final CommandSlot slot = memory.slot(first);

@@ -70,7 +70,7 @@ final class Recaller {
             }
             final boolean recalls = searches && found.isWhole()
                 && found.records().size() <= (CommandBatch.MAX_COMMANDS - commands.count()) / FRAMES_A_RECORD;
-            return ring.submit(recalls ? found.recall(0) : null, commands, found.guesses(), handler);
+            return ring.submit(recalls ? found.recall(0) : null, commands, found.frameIds(), handler);
         }
     }
 

@@ -62,7 +62,7 @@ public final class Ring implements CommandSource, AutoCloseable {
         final LedgerProgress progress = host.progress();
         final Runnable ringFirst = () -> threads.get(0).onCommands();
         this.memory = new RingMemory(settings.commands(), ringFirst);
-        ledger.guessesOf(memory.commands, memory.guesses);
+        ledger.frameIdsOf(memory.commands, memory.frameIds);
         ledger.omitResultsOfExtensions();
         this.ingress = new Ingress(memory, gate, this::wake, progress::rules, settings.claimTimeoutNs());
         this.recaller = new Recaller(settings.history(), progress, ingress, host.reader());

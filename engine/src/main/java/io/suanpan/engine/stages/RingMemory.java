@@ -4,7 +4,7 @@ import com.lmax.disruptor.RingBuffer;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.ResultFrame;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
+import io.suanpan.engine.ledger.recall.FrameIds;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -18,7 +18,7 @@ final class RingMemory {
     final RingBuffer<CommandSlot> slots;
     final UnsafeBuffer commands;
     final UnsafeBuffer results;
-    final FrameGuesses guesses;
+    final FrameIds frameIds;
     final int capacity;
 
     RingMemory(final int capacity, final Runnable onPublish) {
@@ -26,7 +26,7 @@ final class RingMemory {
         this.slots = RingBuffer.createMultiProducer(CommandSlot::new, capacity, new PollingWaitStrategy(onPublish));
         this.commands = new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacity * CommandFrame.BYTES, CACHE_LINE));
         this.results = new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacity * ResultFrame.BYTES, CACHE_LINE));
-        this.guesses = new FrameGuesses(capacity);
+        this.frameIds = new FrameIds(capacity);
     }
 
     CommandSlot slot(final long ringSequence) {

@@ -19,8 +19,8 @@ import io.suanpan.engine.host.PreparedBatch;
 import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.keys.Signatures;
 import io.suanpan.engine.ledger.books.PostingListener;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
-import io.suanpan.engine.ledger.recall.GuessedIds;
+import io.suanpan.engine.ledger.recall.FrameIds;
+import io.suanpan.engine.ledger.recall.PreparedIds;
 import io.suanpan.engine.log.Numbering;
 import io.suanpan.engine.past.PastStatements;
 import io.suanpan.engine.state.ImageMemory;
@@ -129,9 +129,9 @@ final class OrderRig {
         buffer.putBytes(before << CommandFrame.SHIFT, sent.buffer(), 0, sent.count() << CommandFrame.SHIFT);
         Numbering.number(window.wrap(buffer, count), clockNs, ledger.sequence(), ledger.timestamp(), ledger.rules());
         if (prepares) {
-            final FrameGuesses guesses = new FrameGuesses(count);
-            new GuessedIds().guess(window, 0, count, ledger.hasOlderRecords(), guesses);
-            ledger.guessesOf(buffer, guesses);
+            final FrameIds frameIds = new FrameIds(count);
+            new PreparedIds().prepare(window, 0, count, ledger.hasOlderRecords(), frameIds);
+            ledger.frameIdsOf(buffer, frameIds);
         }
         final ResultBatch results = new ResultBatch(ledger.rows());
         ledger.apply(window, results.frames().wrap(new UnsafeBuffer(new byte[count * ResultFrame.BYTES]), count));

@@ -14,7 +14,7 @@ public final class ChildJvm {
     /** File of flags that Maven names; null = another program runs the tests. */
     private static final String QUICK_START = System.getProperty("suanpan.test-flags");
     private static final String CLASS_PATH = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    /** Directory that {@code .ci/class-archive} has made; null = none. */
+    /** Directory that {@code .ci/steps/class-archive} has made; null = none. */
     private static final String ARCHIVE = System.getenv("SUANPAN_CLASS_ARCHIVE");
     /** Classes that need the libraries of a node, and no other versions of them. */
     private static final String LIKE_A_NODE = "io\\.suanpan\\.(node|replication|journal)\\..*";

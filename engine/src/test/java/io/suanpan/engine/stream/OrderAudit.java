@@ -109,7 +109,7 @@ public final class OrderAudit implements PostingListener {
 
     /** Checks the answers of a batch. Under older rules it only notes what was done. */
     public void follow(final List<Command> batch, final List<Result> results, final RulesVersion rules) {
-        final boolean isChecked = rules.has(RuleChange.ORDERS);
+        final boolean isChecked = rules.has(RuleChange.LEGS_AND_FEES);
         for (int i = 0; i < batch.size(); i++) {
             final Command command = batch.get(i);
             final Result result = results.get(i);

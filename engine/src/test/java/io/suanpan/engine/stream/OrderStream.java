@@ -115,7 +115,7 @@ public final class OrderStream {
 
     /** Draws the next batch, of commands that a version of the rules accepts. */
     public synchronized List<Command> batch(final RulesVersion rules) {
-        hasOrders = rules.has(RuleChange.ORDERS);
+        hasOrders = rules.has(RuleChange.LEGS_AND_FEES);
         hasCalls = calls != null && rules.has(RuleChange.ORDER_CALLS);
         final List<Command> batch = new ArrayList<>();
         boolean isDry = false;

@@ -120,7 +120,7 @@ public final class TableRun {
         for (final Command command : commands) {
             frame.clear();
             command.encode(frame);
-            timestamp = Math.max(clock, timestamp + (version.has(RuleChange.ORDERS) ? CommandFrame.mostLegs(frame.buffer(), 0) : 1));
+            timestamp = Math.max(clock, timestamp + (version.has(RuleChange.LEGS_AND_FEES) ? CommandFrame.mostLegs(frame.buffer(), 0) : 1));
             version = command.operation() == Operation.UPGRADE && command.id().lo() > version.number() ? RulesVersion.of(command.id().lo())
                 : version;
             batch.add(new Stamped(command, timestamp, ledger.sequence() + 1 + batch.size()));

@@ -26,13 +26,15 @@ final class ConsoleFiles {
         "X-Content-Type-Options", "nosniff", "Referrer-Policy", "same-origin", "Cross-Origin-Opener-Policy", "same-origin");
 
     private static final String FOLDER = "/console/";
-    private static final Pattern PATH = Pattern.compile("/console(/|/[a-z]+\\.(js|css|svg))?");
+    private static final Pattern PATH = Pattern.compile("/|/console(/|/[a-z]+\\.(js|css|svg))?");
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
     private static final Map<String, String> LIBRARY = Map.of("uplot.js", UPLOT + "uPlot.iife.min.js", "uplot.css",
         UPLOT + "uPlot.min.css");
     private static final Map<String, String> TYPES = Map.of("html", "text/html", "js", "text/javascript", "css", "text/css",
         "svg", "image/svg+xml");
     private static final Map<String, HttpAnswer> FILES = new ConcurrentHashMap<>();
+    private static final HttpAnswer ROOT = new HttpAnswer(302, "text/plain",
+        "The console is at /console, and the API is described at /openapi.json\n".getBytes(US_ASCII));
     private static final int CURRENCIES_BYTES = 4_096;
 
     private ConsoleFiles() {}
@@ -47,6 +49,9 @@ final class ConsoleFiles {
         if (!has(path)) {
             return null;
         }
+        if (path.equals("/")) {
+            return ROOT;
+        }
         return FILES.computeIfAbsent(path.length() > FOLDER.length() ? path.substring(FOLDER.length()) : "index.html", name -> {
             final byte[] body = name.equals("currencies.js") ? currencies() : read(LIBRARY.getOrDefault(name, "console/" + name));
             return body == null ? null : new HttpAnswer(200, TYPES.get(name.substring(name.indexOf('.') + 1)) + ";charset=utf-8", body);
@@ -58,6 +63,9 @@ final class ConsoleFiles {
         final HttpAnswer file = find(exchange.path());
         if (file != null) {
             HEADERS.forEach(exchange::header);
+            if (file.equals(ROOT)) {
+                exchange.header("Location", "/console");
+            }
             exchange.send(file);
         }
         return file != null;

@@ -1,5 +1,6 @@
 package io.suanpan.http;
 
+import io.suanpan.engine.keys.Bound;
 import io.suanpan.access.Entrance;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
@@ -128,7 +129,7 @@ final class PendingReply implements Entrance.Caller {
         BooksHeader.answer(node, exchange, results);
         final boolean isRead = kind == Kind.READ;
         if (isRead && results.resultCode(0) == ResultCode.OUT_OF_BOUNDS.number()) {
-            exchange.problem(Problem.outOfBounds(exchange.key(), results.passedBound(0)));
+            exchange.problem(Problem.outOfBounds(exchange.key(), Bound.ofNumber(results.passedBound(0))));
             return;
         }
         if (isRead && results.resultCode(0) == ResultCode.NOT_FOUND.number()) {

@@ -62,6 +62,8 @@ class ConsoleFilesTest {
             assertEquals(405, client.send(client.request("/console").POST(BodyPublishers.noBody())).statusCode());
             assertEquals(400, client.get("/console/../Router.class").statusCode());
             assertEquals(404, client.get("/console/nothing.js").statusCode());
+            final HttpResponse<String> root = client.get("/");
+            assertEquals("302 /console", root.statusCode() + " " + root.headers().firstValue("Location").orElse(""));
         }
     }
 }

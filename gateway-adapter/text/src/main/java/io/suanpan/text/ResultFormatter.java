@@ -1,5 +1,6 @@
 package io.suanpan.text;
 
+import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FieldType;
@@ -138,8 +139,8 @@ public final class ResultFormatter {
     }
 
     private static void writeBound(final ResultBatch results, final int index, final JsonBytes out) {
-        if (results.passedBound(index) != null) {
-            out.name("bound").text(results.passedBound(index).text());
+        if (results.passedBound(index) != 0) {
+            out.name("bound").text(Bound.ofNumber(results.passedBound(index)).text());
         }
     }
 

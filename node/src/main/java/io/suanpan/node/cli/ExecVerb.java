@@ -9,7 +9,7 @@ import io.suanpan.engine.ring.Submitter;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.node.compose.ProgressReport;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.exec.BadLineException;

@@ -1,7 +1,7 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.journal.file.RestoreMark;
-import io.suanpan.node.compose.Migration;
+import io.suanpan.migration.Migration;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.node.cluster.NodeClient;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.node.snapshots.SnapshotJson;
 import io.suanpan.node.snapshots.SnapshotResource;
 import io.suanpan.snapshot.SnapshotOutcome;

@@ -6,7 +6,7 @@ import io.suanpan.http.HttpAnswer;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.compose.ProgressReport;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.node.rules.RulesResource;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.standalone.compose.NodeEngine;

@@ -1,5 +1,6 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.file.DurableFiles;

@@ -1,5 +1,9 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.replication.member.ClusterFiles;
+import java.util.function.LongSupplier;
+import io.suanpan.replication.member.DefaultDurability;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
@@ -69,7 +73,7 @@ public final class MemberNode extends WatchedNode {
         this.client = new ClusterClient(settings.cluster().client().among(member.threads()), sessions);
         client.reportDisk(context.memberId(), disk().isBelowReserve());
         member.host().source(new WayToLeader());
-        trim = SnapshotRange.trim(settings, context.directory(), member::journaled);
+        trim = trim(settings, context.directory(), member::journaled);
     }
 
     /** Source of ordered commands: the client of the leader. */
@@ -286,5 +290,10 @@ public final class MemberNode extends WatchedNode {
     @Override
     public void close() {
         CloseHelper.closeAll(trim, client, sessions, member, () -> LineageNote.writeAll(data(), host().lineage()));
+    }
+
+    /** Starts the trim of the journal of a member or a standby. */
+    static JournalTrim trim(final NodeSettings settings, final Path data, final LongSupplier journaled) {
+        return JournalTrim.watching(settings, data, journaled, new ClusterFiles(data), () -> SnapshotRange.oldest(data));
     }
 }

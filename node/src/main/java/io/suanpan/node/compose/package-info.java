@@ -1,4 +1,4 @@
-/** Opens members and standbys, and converts, migrates and rebuilds data directories. Main thread. */
+/** Opens members and standbys, and converts and rebuilds data directories. Main thread. */
 @Internal
 package io.suanpan.node.compose;
 

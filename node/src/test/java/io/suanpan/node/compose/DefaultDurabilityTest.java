@@ -2,6 +2,7 @@ package io.suanpan.node.compose;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.replication.member.DefaultDurability;
 import io.suanpan.replication.member.ClusterDurability;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,15 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.engine.Suanpan;
-import io.suanpan.engine.SuanpanContext;
-import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.migration.Migration;
 import io.suanpan.node.damage.DataDirectory;
 import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.standalone.compose.OpeningException;
@@ -94,23 +89,5 @@ class MigrationTest {
         DataDirectory.delete(data.path("data/snapshots"));
         requireRefusal(migration(line -> {}), "new", "Add their archives with --archive");
         requireUnfinished();
-    }
-
-    @Test
-    void shouldFindABalanceThatDiffers() {
-        final MigratedBalances balances = new MigratedBalances(ledgerAfter(5));
-        balances.requireEqual(ledgerAfter(5));
-        assertThrows(OpeningException.class, () -> balances.requireEqual(ledgerAfter(6)));
-    }
-
-    private static Ledger ledgerAfter(final long amount) {
-        final List<Ledger> ledgers = new ArrayList<>();
-        try (Suanpan suanpan = Suanpan.open(
-            new SuanpanContext().ledger(new LedgerContext().accounts(2).transfers(9).holds(1)).state(ledgers::add))) {
-            suanpan.execute(List.of(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(1).code(1).build(),
-                Command.of(Operation.OPEN_ACCOUNT).id(2).ledger(1).code(1).build(),
-                Command.of(Operation.TRANSFER).id(1).debitAccountId(1).creditAccountId(2).amount(amount).ledger(1).code(1).build()));
-        }
-        return ledgers.get(0);
     }
 }

@@ -9,7 +9,7 @@ import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.process.Release;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.JournalFile;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

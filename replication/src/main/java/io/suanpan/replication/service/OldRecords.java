@@ -7,8 +7,8 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.books.RecordRows;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
-import io.suanpan.engine.ledger.recall.GuessedIds;
+import io.suanpan.engine.ledger.recall.FrameIds;
+import io.suanpan.engine.ledger.recall.PreparedIds;
 import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.ledger.recall.NamedRecords;
 import io.suanpan.engine.ledger.recall.Recalls;
@@ -54,16 +54,16 @@ final class OldRecords {
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
     private final long[] record = new long[RecordHistory.ROW];
     private final NamedRecords named = new NamedRecords();
-    private final GuessedIds guesser = new GuessedIds();
-    private final FrameGuesses messageGuesses = new FrameGuesses(IngressMessage.MAX_COMMANDS);
-    private final FrameGuesses entryGuesses = new FrameGuesses(ROOM);
+    private final PreparedIds preparer = new PreparedIds();
+    private final FrameIds messageIds = new FrameIds(IngressMessage.MAX_COMMANDS);
+    private final FrameIds entryIds = new FrameIds(ROOM);
     private final NamedRecords.Visitor probe = this::probe;
     private final NamedRecords.Visitor reader = this::addRecord;
     private final FrameWindow message = new FrameWindow(CommandFrame.BYTES);
 
     private UnsafeBuffer results;
     private boolean isNeeded;
-    private boolean isGuessed;
+    private boolean isPrepared;
     /** Frames of the current group that may name a record. */
     private int mayBeKnown;
 
@@ -71,7 +71,7 @@ final class OldRecords {
         this.recalls = recalls;
         this.inPlace = inPlace;
         this.handler = handler;
-        recalls.guessesOf(entry.buffer(), entryGuesses);
+        recalls.frameIdsOf(entry.buffer(), entryIds);
         entry.clear();
         Arrays.fill(origins, NOBODY);
     }
@@ -104,7 +104,7 @@ final class OldRecords {
         final UnsafeBuffer commands, final MessageBatches batches, final boolean isNew, final UnsafeBuffer target,
         final boolean withReferences) {
         results = target;
-        isGuessed = false;
+        isPrepared = false;
         message.wrap(commands, batches.start(batches.count()));
         boolean isFirst = isNew;
         boolean isComplete = false;
@@ -124,9 +124,9 @@ final class OldRecords {
     }
 
     private void add(final UnsafeBuffer commands, final int first, final int answeredEnd, final int end, final long upTo) {
-        if (!isGuessed) {
-            isGuessed = true;
-            guesser.guess(message, 0, message.count(), recalls.hasOlderRecords(), messageGuesses);
+        if (!isPrepared) {
+            isPrepared = true;
+            preparer.prepare(message, 0, message.count(), recalls.hasOlderRecords(), messageIds);
         }
         isNeeded = false;
         recalls.begin(named, reader);
@@ -141,7 +141,7 @@ final class OldRecords {
         if (isNeeded || named.areLegsMissing()) {
             addRecall(upTo);
         }
-        entryGuesses.replace(entry.count(), end - first, messageGuesses, first);
+        entryIds.replace(entry.count(), end - first, messageIds, first);
         for (int i = first; i < answeredEnd; i++) {
             origins[entry.count() + i - first] = i;
         }
@@ -152,10 +152,10 @@ final class OldRecords {
     private void applyInPlace(final int first, final int answeredEnd, final int end, final long upTo) {
         flush();
         addRecall(upTo);
-        entryGuesses.replace(first + 1, end - first, messageGuesses, first);
-        recalls.guessesOf(inPlace.commands, entryGuesses);
+        entryIds.replace(first + 1, end - first, messageIds, first);
+        recalls.frameIdsOf(inPlace.commands, entryIds);
         inPlace.apply(entry.buffer(), first, answeredEnd, end, handler);
-        recalls.guessesOf(entry.buffer(), entryGuesses);
+        recalls.frameIdsOf(entry.buffer(), entryIds);
         entry.clear();
     }
 
@@ -165,10 +165,10 @@ final class OldRecords {
 
     /** A frame with new or young ids can only show that its batch needs a {@code recall}. So it is skipped once that is known. */
     private void addRecords(final int first, final int end) {
-        mayBeKnown = recalls.sift(message, first, end, messageGuesses);
+        mayBeKnown = recalls.sift(message, first, end, messageIds);
         for (int i = first; i < end; i++) {
             if (!isNeeded || (mayBeKnown >>> (i - first) & 1) != 0) {
-                named.visit(message, i, messageGuesses, i);
+                named.visit(message, i, messageIds, i);
             }
         }
     }

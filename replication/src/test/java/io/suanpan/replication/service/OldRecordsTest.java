@@ -107,7 +107,7 @@ class OldRecordsTest {
         assertEquals(one.ledger.digest(), other.ledger.digest());
     }
 
-    /** The records of old orders come between the batches of a message, so each batch stands elsewhere than its guessed ids did. */
+    /** The records of old orders come between the batches of a message, so each batch stands elsewhere than its prepared ids did. */
     @ParameterizedTest
     @CsvSource({"false", "true"})
     void shouldPayEachNumberOnceInEitherFormAmongManyNewOnes(final boolean isPacked) {

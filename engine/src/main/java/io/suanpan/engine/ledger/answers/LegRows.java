@@ -34,7 +34,7 @@ public final class LegRows {
      */
     public void add(final LegWalk walk, final boolean isRecalled, final UnsafeBuffer results, final int result, final RowMemory rows) {
         final int rule = RecordRows.rule(walk.records().words, walk.at());
-        if (!books.rules().has(RuleChange.ORDERS) || (rule == FeeRules.NONE && !walk.mayGoOn())) {
+        if (!books.rules().has(RuleChange.LEGS_AND_FEES) || (rule == FeeRules.NONE && !walk.mayGoOn())) {
             return;
         }
         final int room = isRecalled && recalls.areLegsMissing() ? 0 : rows.free();

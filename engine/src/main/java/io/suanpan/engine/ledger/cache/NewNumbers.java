@@ -6,8 +6,8 @@ import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
-import io.suanpan.engine.ledger.recall.FrameGuesses;
-import io.suanpan.engine.ledger.recall.GuessedIds;
+import io.suanpan.engine.ledger.recall.FrameIds;
+import io.suanpan.engine.ledger.recall.PreparedIds;
 import io.suanpan.engine.ledger.recall.Recalls;
 
 /**
@@ -22,14 +22,14 @@ public final class NewNumbers {
 
     private static final int PLACES = Lookahead.RUN;
     /** Most hashes of one command. */
-    private static final int HASHES = LEGS + FrameGuesses.IDS;
+    private static final int HASHES = LEGS + FrameIds.IDS;
 
     private final Books books;
     private final IdIndex index;
     private final OpenBatch batch;
     private final Recalls recalls;
-    private final GuessedIds guesser = new GuessedIds();
-    private final FrameGuesses ids = new FrameGuesses(PLACES);
+    private final PreparedIds preparer = new PreparedIds();
+    private final FrameIds ids = new FrameIds(PLACES);
     /** Index in the entry of each command's number; one more, for the commands outside the group. */
     private final int[] numbers = new int[PLACES + 1];
     /** Hashes of each command: its first id, the further legs of an order, and then the other ids of its number. */
@@ -41,7 +41,7 @@ public final class NewNumbers {
     private final long[] los = new long[hashes.length];
     private final long[] his = new long[hashes.length];
     private final int[] buckets = new int[hashes.length];
-    private FrameGuesses prepared;
+    private FrameIds prepared;
     private int count;
     /** Legs of each order of this group that are read ahead. */
     private int legs;
@@ -97,7 +97,7 @@ public final class NewNumbers {
 
     /** Begins a group whose orders probably have a number of legs. */
     void begin(final int usualLegs) {
-        prepared = recalls.guessesOf(batch.entry().buffer());
+        prepared = recalls.frameIdsOf(batch.entry().buffer());
         legs = usualLegs;
         count = 0;
     }
@@ -110,14 +110,14 @@ public final class NewNumbers {
     /** Takes a call on an order, or a first payment, by its index in the entry. Returns false if it has no ids. */
     boolean take(final int place, final int command, final boolean isCall) {
         final int number = isOff ? OpenBatch.NONE : batch.number(command, isCall);
-        if (number == OpenBatch.NONE || !guess(place, number)) {
+        if (number == OpenBatch.NONE || !prepare(place, number)) {
             skip(place);
             return false;
         }
         numbers[place] = number;
         firstHashes[place] = count;
-        final long lo = ids.lo(place, FrameGuesses.KEY);
-        final long hi = ids.hi(place, FrameGuesses.KEY);
+        final long lo = ids.lo(place, FrameIds.KEY);
+        final long hi = ids.hi(place, FrameIds.KEY);
         add(lo, hi);
         for (int leg = 2; isCall && leg <= legs; leg++) {
             add(LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg));
@@ -135,13 +135,13 @@ public final class NewNumbers {
         return index.touch(hashes, 0, count, buckets);
     }
 
-    private boolean guess(final int place, final int number) {
+    private boolean prepare(final int place, final int number) {
         final int from = batch.entry().offset(number) >> CommandFrame.SHIFT;
         if (prepared != null && prepared.hasKey(from)) {
             ids.copy(place, prepared, from);
             return true;
         }
-        return guesser.guessOne(batch.entry(), number, books.hasOlderRecords(), ids, place);
+        return preparer.prepareOne(batch.entry(), number, books.hasOlderRecords(), ids, place);
     }
 
     private void add(final long lo, final long hi) {

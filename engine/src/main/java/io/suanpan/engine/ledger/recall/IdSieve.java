@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class IdSieve {
     /** Most frames of a group. */
-    public static final int GROUP = Long.SIZE / FrameGuesses.IDS;
+    public static final int GROUP = Long.SIZE / FrameIds.IDS;
 
     private static final int WORDS = RecordHistory.SIFTED_WORDS;
 
@@ -37,17 +37,17 @@ public final class IdSieve {
      * Takes the ids of the group that begins at a frame. The frames need not be checked yet.
      *
      * @param end     index after the last frame that the group can have
-     * @param guesses has a place for each frame of the window; null = there are none
+     * @param frameIds has a place for each frame of the window; null = there are none
      * @param pastNs  ids with a later time are not tested, because the caller has a cheaper test for them
      */
-    public IdSieve take(final FrameWindow commands, final int first, final int end, final FrameGuesses guesses, final long pastNs) {
+    public IdSieve take(final FrameWindow commands, final int first, final int end, final FrameIds frameIds, final long pastNs) {
         final UnsafeBuffer buffer = commands.buffer();
         count = 0;
         untested = 0;
         for (int i = first, frame = 1; i < Math.min(end, first + GROUP); i++, frame <<= 1) {
-            if (guesses != null && guesses.has(i)) {
-                for (int which = 0; which < guesses.count(i); which++) {
-                    add(guesses.lo(i, which), guesses.hi(i, which), frame);
+            if (frameIds != null && frameIds.has(i)) {
+                for (int which = 0; which < frameIds.count(i); which++) {
+                    add(frameIds.lo(i, which), frameIds.hi(i, which), frame);
                 }
             } else {
                 addOwn(buffer, commands.offset(i), frame, pastNs);

@@ -55,7 +55,7 @@ public final class NamedRecords {
         heedsOrders = rules.has(RuleChange.NUMBERS_ARE_ORDERS);
         hasOlderRecords = withOlderRecords;
         visitor = target;
-        hasOrders = rules.has(RuleChange.ORDERS);
+        hasOrders = rules.has(RuleChange.LEGS_AND_FEES);
         legs = 0;
     }
 
@@ -74,19 +74,19 @@ public final class NamedRecords {
         }
     }
 
-    /** As {@link #visit(FrameWindow, int)}, with the ids that were guessed for the frame at a place, if it has some. */
-    public void visit(final FrameWindow commands, final int index, final FrameGuesses guesses, final int place) {
-        if (!guesses.hasKey(place)) {
+    /** As {@link #visit(FrameWindow, int)}, with the ids that were prepared for the frame at a place, if it has some. */
+    public void visit(final FrameWindow commands, final int index, final FrameIds frameIds, final int place) {
+        if (!frameIds.hasKey(place)) {
             visit(commands, index);
         } else if (hasOrders && Extension.ORDER_NUMBER.isAt(commands.buffer(), commands.offset(index))) {
             final int call = index - ReferenceFrames.distance(commands.buffer(), commands.offset(index));
-            guesses.giveTo(place, orderIds.of(commands, call, index));
+            frameIds.giveTo(place, orderIds.of(commands, call, index));
             visitCall(commands, commands.offset(call), index);
         } else if (hasOrders) {
-            visitor.visit(guesses.lo(place, AttemptIds.OTHER_FORM), guesses.hi(place, AttemptIds.OTHER_FORM));
-            visitor.visit(guesses.lo(place, AttemptIds.NEXT), guesses.hi(place, AttemptIds.NEXT));
+            visitor.visit(frameIds.lo(place, AttemptIds.OTHER_FORM), frameIds.hi(place, AttemptIds.OTHER_FORM));
+            visitor.visit(frameIds.lo(place, AttemptIds.NEXT), frameIds.hi(place, AttemptIds.NEXT));
             if (heedsOrders
-                && visitor.visit(guesses.lo(place, FrameGuesses.HOLD), guesses.hi(place, FrameGuesses.HOLD)) != RecordRows.UNKNOWN) {
+                && visitor.visit(frameIds.lo(place, FrameIds.HOLD), frameIds.hi(place, FrameIds.HOLD)) != RecordRows.UNKNOWN) {
                 visitOrder(commands, index - ReferenceFrames.distance(commands.buffer(), commands.offset(index)), index);
             }
         }

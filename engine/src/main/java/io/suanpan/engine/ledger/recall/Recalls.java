@@ -46,9 +46,9 @@ public final class Recalls {
     private long[] lastWords;
     private int lastAt;
     private RecordHistory history;
-    /** Memory of frames that bring their guessed ids, and those; null = there is none. */
+    /** Memory of frames that bring their prepared ids, and those; null = there is none. */
     private UnsafeBuffer frames;
-    private FrameGuesses ofFrames;
+    private FrameIds ofFrames;
     /** Record in memory of the id that {@link #mayBeNeeded} was last asked for; {@link IdIndex#NONE} = none, or it is of no interest. */
     private int asked;
     private long pastNs;
@@ -74,15 +74,15 @@ public final class Recalls {
         history = value;
     }
 
-    /** Lets the ledger take the guessed ids for the references in some memory from the places beside them. */
-    public void guessesOf(final UnsafeBuffer memory, final FrameGuesses places) {
+    /** Lets the ledger take the prepared ids for the references in some memory from the places beside them. */
+    public void frameIdsOf(final UnsafeBuffer memory, final FrameIds places) {
         frames = memory;
         ofFrames = places;
     }
 
     /** Places of the frames in some memory; null = it has none. */
     @SuppressWarnings("ReferenceEquality") // the places belong to one memory, not to equal bytes
-    public FrameGuesses guessesOf(final UnsafeBuffer memory) {
+    public FrameIds frameIdsOf(final UnsafeBuffer memory) {
         return memory == frames ? ofFrames : null;
     }
 
@@ -112,7 +112,7 @@ public final class Recalls {
             isNeeded = ResultFrame.resultCode(followed.buffer(), followed.offset(first)) == ResultCode.RECALL_NEEDED.number();
         }
         // A leg inserts at most half as many records as a command can.
-        weight = next - first + (books.rules().has(RuleChange.ORDERS) ? (Math.min(legs, BookSizes.MOST_LEGS) + 1) / 2 : 0);
+        weight = next - first + (books.rules().has(RuleChange.LEGS_AND_FEES) ? (Math.min(legs, BookSizes.MOST_LEGS) + 1) / 2 : 0);
         return next;
     }
 
@@ -166,7 +166,7 @@ public final class Recalls {
 
     /** Members with other builds must recall alike. */
     private boolean sparesYoungLegs() {
-        return books.rules().has(RuleChange.ORDERS);
+        return books.rules().has(RuleChange.LEGS_AND_FEES);
     }
 
     /** See {@link Books#hasOlderRecords()}. */
@@ -218,10 +218,10 @@ public final class Recalls {
      * {@linkplain #staysWithLegs stay with their legs}. Valid until the ledger applies a command. Members can differ in the frames
      * that they name needlessly.
      *
-     * @param guesses has a place for each frame of the window
+     * @param frameIds has a place for each frame of the window
      */
-    public int sift(final FrameWindow commands, final int first, final int end, final FrameGuesses guesses) {
-        sieve.take(commands, first, end, guesses, books.retention.pastNs());
+    public int sift(final FrameWindow commands, final int first, final int end, final FrameIds frameIds) {
+        sieve.take(commands, first, end, frameIds, books.retention.pastNs());
         final boolean isWhole = hasAllButYoung(); // first: the history has at least so much when it is asked
         return sieve.inHistory(history, Long.MAX_VALUE) | (isWhole ? 0 : sieve.inMemory(books.ids));
     }

@@ -16,7 +16,7 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.WaitOption;
 import io.suanpan.node.compose.ProgressReport;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.standalone.notes.Task;

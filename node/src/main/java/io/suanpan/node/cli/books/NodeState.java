@@ -8,7 +8,7 @@ import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.cluster.NodeJson;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;

@@ -13,7 +13,7 @@ import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.standalone.notes.FeedNotes;
 import io.suanpan.standalone.notes.Task;
 import io.suanpan.standalone.notes.TaskNotes;

@@ -9,7 +9,7 @@ import io.suanpan.journal.retention.RetentionPlan.Judged;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.standalone.notes.FeedNotes;
 import java.nio.file.Path;

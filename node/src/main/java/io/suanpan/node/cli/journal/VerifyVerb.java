@@ -14,7 +14,7 @@ import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import picocli.CommandLine.Command;

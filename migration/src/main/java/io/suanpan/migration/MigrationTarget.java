@@ -1,4 +1,4 @@
-package io.suanpan.node.compose;
+package io.suanpan.migration;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.journal.FormatOneJournal;

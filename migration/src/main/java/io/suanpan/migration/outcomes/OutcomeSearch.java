@@ -1,4 +1,4 @@
-package io.suanpan.engine.ledger.outcomes;
+package io.suanpan.migration.outcomes;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
@@ -188,7 +188,7 @@ final class OutcomeSearch implements OutcomeTrial.Witness {
     /** Removes the marks of the last trial. The ledger hashes the numbers of a batch without a recall, to see if it needs one. */
     private void markBatches(final FrameWindow entry) {
         final UnsafeBuffer buffer = entry.buffer();
-        final boolean mayRecall = ledger.pastNs() >= 0 && ledger.rules().has(RuleChange.ORDERS);
+        final boolean mayRecall = ledger.pastNs() >= 0 && ledger.rules().has(RuleChange.LEGS_AND_FEES);
         int first = 0;
         boolean hasNumbers = false;
         for (int offset = 0; offset < entry.bytes(); offset += CommandFrame.BYTES) {

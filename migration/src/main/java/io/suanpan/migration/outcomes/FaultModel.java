@@ -1,4 +1,4 @@
-package io.suanpan.engine.ledger.outcomes;
+package io.suanpan.migration.outcomes;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;

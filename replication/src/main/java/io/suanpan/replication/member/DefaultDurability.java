@@ -1,9 +1,6 @@
-package io.suanpan.node.compose;
+package io.suanpan.replication.member;
 
 import io.suanpan.engine.file.DurableFiles;
-import io.suanpan.replication.member.ClusterDurability;
-import io.suanpan.replication.member.ClusterFiles;
-import io.suanpan.replication.member.MemberParts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,19 +10,19 @@ import java.nio.file.Path;
  * Durability of a member whose settings name none. A new member forces its log. One that began with a released build goes on without,
  * so that an upgrade does not slow its cluster down. A file in the member's directory tells them apart.
  */
-final class DefaultDurability {
+public final class DefaultDurability {
     private static final String NOTE = "forces-by-default";
     private static final String MIGRATED = "migrated";
 
     private DefaultDurability() {}
 
     /** Notes that a member began with format 1. Its directory has no votes yet, so it would look like a seeded one. */
-    static void noteMigrated(final Path directory) throws IOException {
+    public static void noteMigrated(final Path directory) throws IOException {
         Files.write(directory.resolve(MemberParts.CLUSTER).resolve(MIGRATED), new byte[0]);
     }
 
     /** Default of a directory. Call it before each start, because it notes that a directory is new. */
-    static ClusterDurability note(final Path directory) {
+    public static ClusterDurability note(final Path directory) {
         final ClusterFiles files = new ClusterFiles(directory);
         final Path note = directory.resolve(MemberParts.CLUSTER).resolve(NOTE);
         if (!Files.exists(note) && !Files.exists(note.resolveSibling(MIGRATED)) && (!files.exist() || files.isCopy())) {

@@ -1,11 +1,11 @@
-package io.suanpan.node.compose;
+package io.suanpan.migration;
 
 import io.suanpan.backoffice.audit.JournalDump;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PaymentFrames;
-import io.suanpan.engine.ledger.outcomes.WrongOutcomes.Finding;
+import io.suanpan.migration.outcomes.WrongOutcomes.Finding;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
-package io.suanpan.node.compose;
+package io.suanpan.migration;
 
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.RuleChange;
@@ -8,8 +9,8 @@ import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
-import io.suanpan.engine.ledger.outcomes.ProvenReplay;
-import io.suanpan.engine.ledger.outcomes.WrongOutcomes;
+import io.suanpan.migration.outcomes.ProvenReplay;
+import io.suanpan.migration.outcomes.WrongOutcomes;
 import io.suanpan.engine.log.EntryHandler;
 import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.history.DiskHistory;
@@ -25,7 +26,7 @@ import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
-import io.suanpan.node.config.NodeSettings;
+import io.suanpan.standalone.config.StandaloneSettings;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.snapshot.SnapshotLoader;
 import io.suanpan.snapshot.StillState;
@@ -57,7 +58,7 @@ final class OutcomeMigration {
     private static final List<String> HISTORY = List.of("history", "history-rebuilt");
     private static final List<String> UNCHANGED = List.of("keys", "events", "tasks", "feeds", RestoreMark.NAME);
 
-    private final NodeSettings settings;
+    private final StandaloneSettings settings;
     private final Path data;
     private final Path to;
     private final JournalFiles old;
@@ -73,7 +74,7 @@ final class OutcomeMigration {
     private long provenDigest;
 
     /** Takes the old directory with its archives, and the empty new one. */
-    OutcomeMigration(final NodeSettings settings, final JournalFiles from, final Path to, final Consumer<String> report,
+    OutcomeMigration(final StandaloneSettings settings, final JournalFiles from, final Path to, final Consumer<String> report,
         final JournalProgress progress) {
         this.settings = settings;
         this.to = to;

@@ -10,54 +10,54 @@ import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Calculator of the {@link AttemptIds#guess guessed ids} of many first payments at once. One thread; allocates only when it is created. */
-public final class GuessedIds {
+/** Calculator of the ids of many first payments at once. One thread; allocates only when it is created. */
+public final class PreparedIds {
     private final AttemptIds ids = new AttemptIds();
     private final OrderIds orderIds = new OrderIds();
 
     /** Gives each of some frames its place, from the first one on. The frames need not be checked yet. */
-    public void guess(final FrameWindow commands, final int from, final int to, final boolean hasOlderRecords, final FrameGuesses target) {
+    public void prepare(final FrameWindow commands, final int from, final int to, final boolean hasOlderRecords, final FrameIds target) {
         for (int i = from; i < to; i++) {
-            guessOne(commands, i, hasOlderRecords, target, i - from);
+            prepareOne(commands, i, hasOlderRecords, target, i - from);
         }
     }
 
     /** Gives the frame at an index a place. Returns false if that is empty. */
-    public boolean guessOne(
-        final FrameWindow commands, final int index, final boolean hasOlderRecords, final FrameGuesses target, final int place) {
+    public boolean prepareOne(
+        final FrameWindow commands, final int index, final boolean hasOlderRecords, final FrameIds target, final int place) {
         final UnsafeBuffer buffer = commands.buffer();
         final int offset = commands.offset(index);
         final Extension type = Extension.of(buffer, offset);
         final int command = index - ReferenceFrames.distance(buffer, offset);
-        target.put(place, FrameGuesses.KEY, 0, 0);
-        target.put(place, FrameGuesses.HOLD, 0, 0);
+        target.put(place, FrameIds.KEY, 0, 0);
+        target.put(place, FrameIds.HOLD, 0, 0);
         if (type == Extension.ORDER_NUMBER && command >= 0) {
             final boolean isFirst = CommandFrame.operation(buffer, commands.offset(command)) == Operation.PAY_ORDER.number()
                 && OrderFrames.attempt(buffer, commands.offset(command)) == 1;
-            guessOrder(orderIds.of(commands, command, index), isFirst, hasOlderRecords, target, place);
+            prepareOrder(orderIds.of(commands, command, index), isFirst, hasOlderRecords, target, place);
         } else if (type == Extension.REFERENCE && command >= 0 && AttemptIds.isGuessed(buffer, commands.offset(command))) {
             ids.guess(buffer, commands.offset(command), offset);
             for (int which = 0; which <= AttemptIds.NEXT; which++) {
                 target.put(place, which, ids.lo(which), ids.hi(which));
             }
             ids.firstHold();
-            target.put(place, FrameGuesses.HOLD, ids.lo(AttemptIds.EARLIER), ids.hi(AttemptIds.EARLIER));
+            target.put(place, FrameIds.HOLD, ids.lo(AttemptIds.EARLIER), ids.hi(AttemptIds.EARLIER));
         }
         return target.hasKey(place);
     }
 
     /** A first payment is new if none of these ids is known. Among older records, a number without a scope needs more. */
-    private static void guessOrder(
-        final OrderIds order, final boolean isFirst, final boolean hasOlderRecords, final FrameGuesses target, final int place) {
+    private static void prepareOrder(
+        final OrderIds order, final boolean isFirst, final boolean hasOlderRecords, final FrameIds target, final int place) {
         final long lo = order.lo(OrderIds.Form.ORDER, 1);
         final long hi = order.hi(OrderIds.Form.ORDER, 1);
-        target.put(place, FrameGuesses.KEY, lo, hi);
+        target.put(place, FrameIds.KEY, lo, hi);
         if (isFirst && order.isScoped()) {
-            target.put(place, FrameGuesses.TRANSFER, lo, hi);
-            target.put(place, FrameGuesses.HOLD, lo, hi);
+            target.put(place, FrameIds.TRANSFER, lo, hi);
+            target.put(place, FrameIds.HOLD, lo, hi);
         } else if (isFirst && !hasOlderRecords) {
-            target.put(place, FrameGuesses.TRANSFER, order.lo(OrderIds.Form.TRANSFER, 1), order.hi(OrderIds.Form.TRANSFER, 1));
-            target.put(place, FrameGuesses.HOLD, order.lo(OrderIds.Form.HOLD, 1), order.hi(OrderIds.Form.HOLD, 1));
+            target.put(place, FrameIds.TRANSFER, order.lo(OrderIds.Form.TRANSFER, 1), order.hi(OrderIds.Form.TRANSFER, 1));
+            target.put(place, FrameIds.HOLD, order.lo(OrderIds.Form.HOLD, 1), order.hi(OrderIds.Form.HOLD, 1));
         }
     }
 }

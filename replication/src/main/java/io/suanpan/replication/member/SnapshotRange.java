@@ -1,14 +1,10 @@
-package io.suanpan.node.compose;
+package io.suanpan.replication.member;
 
 import io.suanpan.journal.JournalReader;
-import io.suanpan.node.config.NodeSettings;
-import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
-import io.suanpan.standalone.compose.JournalTrim;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /** Sequences that the snapshots of a data directory cover. Recovery does not need the journal up to the oldest one. */
 public final class SnapshotRange {
@@ -37,11 +33,6 @@ public final class SnapshotRange {
      */
     public static long oldest(final Path data) {
         return catalog(data).oldestComplete(reached(data));
-    }
-
-    /** Starts the trim of the journal of a member or a standby. */
-    static JournalTrim trim(final NodeSettings settings, final Path data, final LongSupplier journaled) {
-        return JournalTrim.watching(settings, data, journaled, new ClusterFiles(data), () -> oldest(data));
     }
 
     /** Last sequence in the newest snapshot; 0 = there is none. Reads only headers and ends of files. */

@@ -5,12 +5,12 @@ import io.suanpan.engine.ids.OrderIds;
 import java.util.Arrays;
 
 /**
- * {@linkplain AttemptIds#guess Guessed ids} of first payments, each at the place of its reference among some frames. They travel beside
+ * Prepared ids of first payments, each at the place of its reference among some frames. They travel beside
  * a batch, so that the rules need not hash what the search of the history has hashed. An empty place only costs that time.
  *
  * <p>The owner of a frame owns its place. Allocates nothing after construction.
  */
-public final class FrameGuesses {
+public final class FrameIds {
     /** Ids of a place: {@link AttemptIds#OTHER_FORM}, {@link AttemptIds#NEXT} and {@link #HOLD}. */
     public static final int IDS = 3;
     /** Id of the first hold with the same reference. */
@@ -24,7 +24,7 @@ public final class FrameGuesses {
     private final long[] words;
 
     /** Creates empty places for a number of frames. */
-    public FrameGuesses(final int frames) {
+    public FrameIds(final int frames) {
         words = new long[WORDS * frames];
     }
 
@@ -34,7 +34,7 @@ public final class FrameGuesses {
      * @param source has what they get; null = they become empty
      * @param from   its first place that is taken
      */
-    public void replace(final int first, final int count, final FrameGuesses source, final int from) {
+    public void replace(final int first, final int count, final FrameIds source, final int from) {
         final int at = WORDS * first;
         final int untilEnd = Math.min(WORDS * count, words.length - at);
         final int rest = WORDS * count - untilEnd;
@@ -48,7 +48,7 @@ public final class FrameGuesses {
     }
 
     /** Replaces one place. */
-    public void copy(final int place, final FrameGuesses source, final int from) {
+    public void copy(final int place, final FrameIds source, final int from) {
         System.arraycopy(source.words, WORDS * from, words, WORDS * place, WORDS);
     }
 

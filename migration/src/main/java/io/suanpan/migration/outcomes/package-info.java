@@ -5,6 +5,6 @@
  * <p>Only a migration uses this package, on one thread. It uses the ledger, which does not know it.
  */
 @Internal
-package io.suanpan.engine.ledger.outcomes;
+package io.suanpan.migration.outcomes;
 
 import io.suanpan.engine.api.Internal;

@@ -1,5 +1,6 @@
-package io.suanpan.node.compose;
+package io.suanpan.migration;
 
+import io.suanpan.replication.member.DefaultDurability;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
@@ -21,7 +22,7 @@ import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.ring.RingFile;
-import io.suanpan.node.config.NodeSettings;
+import io.suanpan.standalone.config.StandaloneSettings;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.seed.ContinuedLog;
 import io.suanpan.replication.seed.FormatOneLog;
@@ -56,7 +57,7 @@ final class DirectoryMigration {
     /** Directory in the target for a copy of the cluster's old log. */
     static final String OLD_LOG = "old-log";
 
-    private final NodeSettings settings;
+    private final StandaloneSettings settings;
     private final Path to;
     private final Consumer<String> report;
     private final JournalProgress progress;
@@ -75,7 +76,7 @@ final class DirectoryMigration {
     private JournalPoint beginning;
     private MigratedBalances balances;
 
-    DirectoryMigration(final NodeSettings settings, final JournalFiles files, final Consumer<String> report,
+    DirectoryMigration(final StandaloneSettings settings, final JournalFiles files, final Consumer<String> report,
         final JournalProgress progress) {
         this.settings = settings;
         this.files = files;

@@ -18,18 +18,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each first payment of a batch gets the ids of its other form and its next attempt, and no other frame gets any. */
-class GuessedIdsTest {
-    private final GuessedIds guesser = new GuessedIds();
-    private final FrameGuesses guesses = new FrameGuesses(CommandBatch.MAX_COMMANDS);
+class PreparedIdsTest {
+    private final PreparedIds preparer = new PreparedIds();
+    private final FrameIds frameIds = new FrameIds(CommandBatch.MAX_COMMANDS);
 
     @ParameterizedTest
     @CsvSource({"1, 1", "256, 1", "257, 2", "700, 3", "700, 100"})
     void shouldFindTheOtherFormAndTheNextAttempt(final int orders, final int transferEvery) {
         guess(orders, order -> ReferenceIds.id(order % transferEvery == 0 ? "transfer" : "entry", "A-" + order, 1));
         for (int order = 0; order < orders; order++) {
-            assertFalse(guesses.has(order));
+            assertFalse(frameIds.has(order));
             assertEquals(List.of(ReferenceIds.id(order % transferEvery == 0 ? "entry" : "transfer", "A-" + order, 1),
-                ReferenceIds.id("entry", "A-" + order, 2)), ids(guesses, orders + order));
+                ReferenceIds.id("entry", "A-" + order, 2)), ids(frameIds, orders + order));
         }
     }
 
@@ -38,16 +38,16 @@ class GuessedIdsTest {
         guess(300, order -> ReferenceIds.id("entry", "A-" + order, 1));
         guess(300, order -> order % 3 == 0 ? new Id128(0, 1 + order) : ReferenceIds.id("entry", "A-" + order, 1));
         for (int order = 0; order < 300; order++) {
-            assertEquals(order % 3 != 0, guesses.has(300 + order));
+            assertEquals(order % 3 != 0, frameIds.has(300 + order));
         }
     }
 
     @Test
     void shouldContinueAtTheFirstPlaceOfARing() {
         guess(2, order -> ReferenceIds.id("entry", "A-" + order, 1));
-        final FrameGuesses ring = new FrameGuesses(4);
-        ring.replace(3, 2, guesses, 2);
-        assertEquals(List.of(ids(guesses, 2), ids(guesses, 3)), List.of(ids(ring, 3), ids(ring, 0)));
+        final FrameIds ring = new FrameIds(4);
+        ring.replace(3, 2, frameIds, 2);
+        assertEquals(List.of(ids(frameIds, 2), ids(frameIds, 3)), List.of(ids(ring, 3), ids(ring, 0)));
         ring.replace(3, 2, null, 0);
         assertFalse(ring.has(3) || ring.has(0));
     }
@@ -60,10 +60,10 @@ class GuessedIdsTest {
         for (int order = 0; order < orders; order++) {
             batch.reference(order, "A-" + order);
         }
-        guesser.guess(new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count()), 0, batch.count(), false, guesses);
+        preparer.prepare(new FrameWindow(CommandFrame.BYTES).wrap(batch.buffer(), batch.count()), 0, batch.count(), false, frameIds);
     }
 
-    private static List<Id128> ids(final FrameGuesses places, final int place) {
+    private static List<Id128> ids(final FrameIds places, final int place) {
         return List.of(new Id128(places.hi(place, AttemptIds.OTHER_FORM), places.lo(place, AttemptIds.OTHER_FORM)),
             new Id128(places.hi(place, AttemptIds.NEXT), places.lo(place, AttemptIds.NEXT)));
     }

@@ -1,4 +1,4 @@
-package io.suanpan.engine.ledger.outcomes;
+package io.suanpan.migration.outcomes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -15,7 +15,7 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.MapHistory;
-import io.suanpan.engine.ledger.outcomes.WrongOutcomes.Finding;
+import io.suanpan.migration.outcomes.WrongOutcomes.Finding;
 import io.suanpan.engine.log.Numbering;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.stream.Seeds;

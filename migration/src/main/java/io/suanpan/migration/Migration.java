@@ -1,4 +1,4 @@
-package io.suanpan.node.compose;
+package io.suanpan.migration;
 
 import io.suanpan.engine.ledger.DivergenceException;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -17,7 +17,7 @@ import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.queue.JournalFullException;
-import io.suanpan.node.config.NodeSettings;
+import io.suanpan.standalone.config.StandaloneSettings;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.seed.FormatOneLog;
@@ -53,7 +53,7 @@ public final class Migration {
     /** Bytes of the new journal and history for each byte of packed commands. */
     private static final int PACKED_SHARE = 4;
 
-    private final NodeSettings settings;
+    private final StandaloneSettings settings;
     private final List<Path> archives;
     private final Consumer<String> report;
     private final JournalProgress progress;
@@ -67,7 +67,7 @@ public final class Migration {
      * @param report   receives a line for each step
      * @param progress receives the progress of the replay
      */
-    public Migration(final NodeSettings settings, final List<Path> archives, final Consumer<String> report,
+    public Migration(final StandaloneSettings settings, final List<Path> archives, final Consumer<String> report,
         final JournalProgress progress) {
         this.settings = settings;
         this.archives = List.copyOf(archives);
@@ -82,7 +82,7 @@ public final class Migration {
     }
 
     /** Lets tests choose the free space of a disk. */
-    Migration freeBytes(final ToLongFunction<Path> value) {
+    public Migration freeBytes(final ToLongFunction<Path> value) {
         freeBytes = value;
         return this;
     }
