@@ -14,7 +14,7 @@ import io.suanpan.journal.LostPlaceException;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;

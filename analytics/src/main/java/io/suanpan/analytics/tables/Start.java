@@ -6,7 +6,7 @@ import io.suanpan.backoffice.events.SavedReplays;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.node.compose.SnapshotRange;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.format.SnapshotException;

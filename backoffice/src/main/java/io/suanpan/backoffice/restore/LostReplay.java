@@ -66,7 +66,7 @@ final class LostReplay implements Unanswered.Books {
             try {
                 files.unanswered.applyProvedBefore(saved.timestamp(), this);
                 prepare(saved);
-                if (saved.source() != Saved.Source.EVENT && ledger.rules().has(RuleChange.ORDERS)) { // older rules have no dry runs
+                if (saved.source() != Saved.Source.EVENT && ledger.rules().has(RuleChange.LEGS_AND_FEES)) { // older rules have no dry runs
                     files.unanswered.applyBefore(saved, this);
                 }
                 replay(chain);
@@ -210,7 +210,7 @@ final class LostReplay implements Unanswered.Books {
 
     /** Tries the parsed command. If the other form of its number has declined it, a burn would give its order a second decline. */
     private boolean isBurnt(final Saved saved) {
-        if (!ledger.rules().has(RuleChange.ORDERS) || !has(saved.outcomes(), ResultCode.ID_ALREADY_FAILED)) {
+        if (!ledger.rules().has(RuleChange.LEGS_AND_FEES) || !has(saved.outcomes(), ResultCode.ID_ALREADY_FAILED)) {
             return false;
         }
         Field.DRY_RUN.put(batch.buffer(), 0, 0, TransferFlags.DRY_RUN);
