@@ -22,7 +22,8 @@ public enum Refusal {
     OUT_OF_BOUNDS("the key has bounds, and this is outside them"),
     /** The key has bounds, and the ledger follows rules that do not know them all. */
     BOUNDS_NEED_UPGRADE(
-        "the key has bounds, which need version 3 of the rules; scopes need version 4, and the needs and rights of orders 5. Run: suanpan upgrade"),
+        "the key has bounds, which need version 3 of the rules; scopes need version 4, "
+            + "and the needs and rights of orders 5. Run: suanpan upgrade"),
     /** The bounds of the key have no room behind the commands. */
     NO_ROOM_FOR_BOUNDS("the request has too many commands for a key with bounds"),
     /** The key has sent more commands than its rate limit allows. */

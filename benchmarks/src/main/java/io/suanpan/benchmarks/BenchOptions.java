@@ -306,7 +306,8 @@ final class BenchOptions {
             new LoadShape(haveThreads ? sessions : drivers, sessions, flights, batch, offered, driverIdle.strategy(), PATIENCE_SECONDS,
                 new Traffic(commands(), arrival, seconds, seed)),
             members > 0 ? Durability.MEMORY : durability, directory, threading, idle, ring, entry, hasOrders() && isRival() ? 1 : retained,
-            holds, warmup(members), seconds, seed, yardsticks, members, hasOrders() ? !isRival() : history, port,
+            holds, warmup(members), seconds, seed, yardsticks, members,
+            hasOrders() ? !isRival() : history || (port != null && durability != Durability.MEMORY), port,
             Math.round(forceDelaySeconds * 1e9), Math.round(intervalSeconds * 1e9), search,
             hasOrders() ? orders.settings(legs, members, ids) : null);
     }

@@ -49,8 +49,8 @@ final class BillOrders {
     }
 
     /**
-     * The one order of a row, which the channel alone has paid; null = there is no such. A row without a scope can be that of any shop, also
-     * of one whose order is older than the books. So it names only an order without a scope.
+     * The one order of a row, which the channel alone has paid; null = there is no such. A row without a scope can be that of any shop,
+     * also of one whose order is older than the books. So it names only an order without a scope.
      */
     Found order(final KeyParts parts, final String number) {
         final Found ofScope = inScope(parts, number);
@@ -74,7 +74,7 @@ final class BillOrders {
             : null;
     }
 
-    /** See {@link CarryOver.Refunds}. A refund with several attempts is left out, because the row does not say which has failed. */
+    /** Answers {@code CarryOver.Refunds}. A refund with several attempts is left out, because the row does not say which has failed. */
     boolean hasRefund(final KeyParts parts, final String number, final long amount, final LocalDate date) {
         final Found found = order(parts, parts.order().isEmpty() ? number : parts.order());
         final List<OrderEvent> made = found == null ? List.of() : found.done(OrderEvent.Kind.REFUND, number).toList();

@@ -22,7 +22,7 @@ import java.util.function.LongFunction;
  *
  * @param from     first book date whose bill is booked
  * @param accounts account on the other side of the channel's, for each kind that is booked
- * @param disputes whether chargebacks and their reversals become {@link Disputes}
+ * @param disputes whether chargebacks and their reversals become disputes of their orders
  * @param kinds    transfer codes of chargebacks, fees and remittances, whoever books them
  * @param failures whether failed refunds are booked on their orders
  */

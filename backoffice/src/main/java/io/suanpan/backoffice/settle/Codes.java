@@ -17,7 +17,8 @@ record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, SortedSet<Int
         if (OrderSteps.isDispute(posting)) {
             return Line.CHARGEBACKS;
         }
-        if (posting.step() == OrderEvent.Kind.DISPUTE || posting.step() == OrderEvent.Kind.DISPUTE_FEE) { // its fee can have the code of the order
+        if (posting.step() == OrderEvent.Kind.DISPUTE || posting.step() == OrderEvent.Kind.DISPUTE_FEE) {
+            // Its fee can have the code of the order.
             return Line.FEES;
         }
         if (payments.contains(code)) {

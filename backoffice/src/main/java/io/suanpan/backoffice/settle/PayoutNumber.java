@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 
 /**
  * Number by which the bank knows a payout: {@code 20261124-20010001}, its book date and the merchant's account. The number of a bank file
- * has the control account instead: {@code 20261124-C29090001}. Both are the same whenever they are written, so that a bank can recognise a second copy. A payout also has a {@linkplain #shortText short form}, which no format cuts.
+ * has the control account instead: {@code 20261124-C29090001}. Both are the same whenever they are written, so that a bank can recognise a
+ * second copy. A payout also has a {@linkplain #shortText short form}, which no format cuts.
  *
  * @param isFile whether it numbers a file
  */
@@ -47,8 +48,8 @@ public record PayoutNumber(LocalDate bookDate, long account, boolean isFile) {
     }
 
     /**
-     * Number that a line of a bank's statement names, also within its free text; null = none. A number that another one continues was cut. A
-     * bank's own reference can look like a short form, so that counts last.
+     * Number that a line of a bank's statement names, also within its free text; null = none. A number that another one continues was cut.
+     * A bank's own reference can look like a short form, so that counts last.
      */
     public static PayoutNumber of(final BankEntry entry) {
         final List<String> texts = List.of(entry.endToEndId(), within(entry.reference()), only(QUOTED_SHORT, entry.reference()),

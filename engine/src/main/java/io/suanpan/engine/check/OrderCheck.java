@@ -79,7 +79,7 @@ final class OrderCheck {
             : FrameFault.PARTY_OUT_OF_RANGE;
     }
 
-    /** Returns true if a frame has a member that came with {@link RuleChange#CHANNEL_FACTS}. Its batch need not be checked yet. */
+    /** Returns true if a frame has a member that came with {@code CHANNEL_FACTS}. Its batch need not be checked yet. */
     static boolean needsFacts(final Operation operation, final UnsafeBuffer buffer, final int offset) {
         if (Extension.METADATA.isAt(buffer, offset)) {
             return offset >= CommandFrame.BYTES && Extension.STEP_NUMBER.isAt(buffer, offset - CommandFrame.BYTES);

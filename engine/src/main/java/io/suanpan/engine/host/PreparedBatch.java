@@ -113,7 +113,7 @@ public final class PreparedBatch implements AutoCloseable {
         return false;
     }
 
-    /** Only derives the {@link #guesses} of a batch. The caller must close the result before it asks for another. */
+    /** Only derives the {@link #frameIds} of a batch. The caller must close the result before it asks for another. */
     public static PreparedBatch of(final CommandBatch batch, final boolean hasOlderRecords) {
         final PreparedBatch own = OF_THREAD.get();
         if (batch.references() > own.idsRoom) {

@@ -206,8 +206,8 @@ public final class OrderCommand extends Request<Outcome> {
     }
 
     /**
-     * Tries again after a decline or a failure, or names the attempt that has failed. The first attempt is 1. After an unknown outcome, send
-     * the same attempt again.
+     * Tries again after a decline or a failure, or names the attempt that has failed. The first attempt is 1. After an unknown outcome,
+     * send the same attempt again.
      */
     public OrderCommand attempt(final int value) {
         require(Member.ATTEMPT);

@@ -31,10 +31,12 @@ public final class OrderList extends Request<OrderList.Page> {
     private static final int STATE = 28;
     private static final int MOST_ORDERS = 100;
 
+    private final byte[] bytes;
     private final ByteBuffer frame;
 
-    private OrderList(final byte[] frame) {
-        this.frame = Layout.wrap(frame);
+    private OrderList(final byte[] bytes) {
+        this.bytes = bytes;
+        this.frame = Layout.wrap(bytes);
     }
 
     /** Lists the orders of an account. */
@@ -81,7 +83,7 @@ public final class OrderList extends Request<OrderList.Page> {
 
     @Override
     OrderList asSent() {
-        return new OrderList(frame.array().clone());
+        return new OrderList(bytes.clone());
     }
 
     @Override

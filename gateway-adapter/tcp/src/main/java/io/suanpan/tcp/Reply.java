@@ -195,7 +195,9 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
         return texts.toByteArray();
     }
 
-    /** If a result has a scope: an empty reference for each row that is in no page, the scopes of all results, and those of the pages' rows. */
+    /**
+     * If a result has a scope: an empty reference for each row that is in no page, the scopes of all results, and those of the pages' rows.
+     */
     private static void addScopes(final ResultBatch results, final ByteArrayOutputStream texts) {
         final ByteArrayOutputStream scopes = new ByteArrayOutputStream();
         int otherRows = results.rowCount();

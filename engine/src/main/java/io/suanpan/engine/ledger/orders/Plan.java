@@ -181,7 +181,9 @@ final class Plan {
             : 0;
     }
 
-    /** Judges the moves of an event. Only payments and raises count for velocity limits. A capture debits only what is reserved, and fees. */
+    /**
+     * Judges the moves of an event. Only payments and raises count for velocity limits. A capture debits only what is reserved, and fees.
+     */
     ResultCode judge(final OrderEvent.Kind event, final int rule) {
         final boolean mayDebit = event == OrderEvent.Kind.CAPTURE;
         ResultCode code = judgeMoves(confinement.namesRule(rule));
