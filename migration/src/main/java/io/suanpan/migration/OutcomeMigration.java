@@ -48,7 +48,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Migration of books that release 5dd34a37 may have written with wrong hashes (docs/internals/decisions/kept-outcomes.md). A first replay
+ * Migration of books that release 5dd34a37 may have written with wrong hashes (docs/internals/decisions/versions.md). A first replay
  * writes the journal again, with marks for the outcomes that its digests prove. A second one reads that journal as a node does, and makes
  * the history, the report and a snapshot. The result is the directory of a standalone node.
  */

@@ -147,7 +147,9 @@ final class EventRows {
         final long fees = postings.stream().filter(leg -> sales.role(leg) == Role.FEE && merchants.contains(leg.debit().accountId()))
             .mapToLong(Posting::amount).sum();
         final Posting first = postings.get(0);
-        begin(Table.REFUNDS, legs.get(0), -failure.amount(), first.credit(), first.debit()).text(failure.operation().text()).number(-fees)
+        final Balances debitOfRefund = first.credit();
+        final Balances creditOfRefund = first.debit();
+        begin(Table.REFUNDS, legs.get(0), -failure.amount(), debitOfRefund, creditOfRefund).text(failure.operation().text()).number(-fees)
             .number(legs.size()).id(first.reference()).order(failure.order()).end();
     }
 

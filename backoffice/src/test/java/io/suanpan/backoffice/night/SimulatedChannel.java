@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Channel with books of its own, which never reads the ledger. It writes each day's bill, and can be late with a row. */
 final class SimulatedChannel {
     /** Money that the channel has given for each order, less what it has taken back. */
-    final Map<Key, Long> books = new HashMap<>();
+    final Map<Sale, Long> books = new HashMap<>();
 
     private final Format format;
     private final List<Row> rows = new ArrayList<>();
@@ -54,13 +54,13 @@ final class SimulatedChannel {
     }
 
     /** Order of a shop. */
-    record Key(int shop, String number) {
+    record Sale(int shop, String number) {
         String scope() {
             return "shop-" + shop;
         }
     }
 
-    private record Row(Event event, Key order, String step, long amount, String id) {}
+    private record Row(Event event, Sale order, String step, long amount, String id) {}
 
     SimulatedChannel(final Format format) {
         this.format = format;
@@ -72,7 +72,7 @@ final class SimulatedChannel {
     }
 
     /** Books an event. The step is the number of a refund or of a chargeback. */
-    void book(final Event event, final Key order, final String step, final long amount) {
+    void book(final Event event, final Sale order, final String step, final long amount) {
         books.merge(order, event.sign * amount, Long::sum);
         rows.add(new Row(event, order, step, amount, event == Event.CHARGEBACK || event == Event.REVERSAL ? step : "P" + ++ids));
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.night.SimulatedChannel.Event;
 import io.suanpan.backoffice.night.SimulatedChannel.Format;
-import io.suanpan.backoffice.night.SimulatedChannel.Key;
+import io.suanpan.backoffice.night.SimulatedChannel.Sale;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.engine.acts.NightNote.State;
@@ -41,9 +41,9 @@ class SimulatedChannelTest {
     private static final int QUIET_DAYS = 5;
 
     private final Random random = new Random(Seeds.next(getClass()));
-    private final List<Key> untouched = new ArrayList<>();
-    private final List<Key> refunded = new ArrayList<>();
-    private final List<Key> chargedBack = new ArrayList<>();
+    private final List<Sale> untouched = new ArrayList<>();
+    private final List<Sale> refunded = new ArrayList<>();
+    private final List<Sale> chargedBack = new ArrayList<>();
     private final int[] counts = new int[MERCHANTS.size()];
     /** Most that the channel's books have owed each merchant at the end of a day. */
     private final Map<Long, Long> mostOwed = new TreeMap<>();
@@ -52,7 +52,7 @@ class SimulatedChannelTest {
     private SimulatedBank bank;
     private int day;
     /** Order that we have refunded by mistake, and the one that the channel has refunded; empty = there is no such mistake. */
-    private List<Key> slip = List.of();
+    private List<Sale> slip = List.of();
     private int slipDay;
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ class SimulatedChannelTest {
     /** The gateway hears nothing of these. */
     private void facts() {
         if (channel.hasFacts() && !chargedBack.isEmpty() && oneIn(2)) {
-            final Key order = chargedBack.get(0);
+            final Sale order = chargedBack.get(0);
             if (shop.client.execute(OrderRecord.read(order.scope(), order.number())).disputed() > 0) {
                 channel.book(Event.REVERSAL, chargedBack.remove(0), "CB" + order.shop() + order.number(), PRICE);
             }
@@ -110,9 +110,9 @@ class SimulatedChannelTest {
         if (channel.hasFacts() && !refunded.isEmpty() && oneIn(2)) {
             channel.book(Event.FAILED_REFUND, take(refunded), "1", PART);
         }
-        final List<Key> victims = oneIn(2) ? untouched : refunded;
+        final List<Sale> victims = oneIn(2) ? untouched : refunded;
         if (channel.hasFacts() && !victims.isEmpty()) {
-            final Key order = take(victims);
+            final Sale order = take(victims);
             channel.book(Event.CHARGEBACK, order, "CB" + order.shop() + order.number(), PRICE);
             chargedBack.add(order);
         }
@@ -123,7 +123,7 @@ class SimulatedChannelTest {
             pay(random.nextInt(MERCHANTS.size()), PRICE);
         }
         for (int i = random.nextInt(4); i > 0; i--) {
-            final Key order = take(untouched);
+            final Sale order = take(untouched);
             refund(order);
             channel.book(Event.REFUND, order, "1", PART);
             refunded.add(order);
@@ -137,13 +137,13 @@ class SimulatedChannelTest {
     }
 
     private void pay(final int merchant, final long amount) {
-        final Key order = new Key(merchant, Integer.toString(1_000 + counts[merchant]++));
+        final Sale order = new Sale(merchant, Integer.toString(1_000 + counts[merchant]++));
         shop.send(OrderCommand.pay(order.number(), Shop.CHANNEL, MERCHANTS.get(merchant), amount).scope(order.scope()));
         channel.book(Event.PAYMENT, order, "", amount);
         untouched.add(order);
     }
 
-    private void refund(final Key order) {
+    private void refund(final Sale order) {
         shop.send(OrderCommand.refund(order.number(), "1").scope(order.scope()).amount(PART));
     }
 
@@ -175,13 +175,13 @@ class SimulatedChannelTest {
             .collect(Collectors.toMap(order -> MERCHANTS.get(order.getKey().shop()), Map.Entry::getValue, Long::sum));
     }
 
-    private Map<Key, Long> ours() {
+    private Map<Sale, Long> ours() {
         return channel.books.keySet().stream()
             .collect(
                 Collectors.toMap(order -> order, order -> shop.client.execute(OrderRecord.read(order.scope(), order.number())).kept()));
     }
 
-    private Key take(final List<Key> orders) {
+    private Sale take(final List<Sale> orders) {
         return orders.remove(random.nextInt(orders.size()));
     }
 

@@ -54,7 +54,7 @@ public final class PreparedBatch implements AutoCloseable {
     private final CommandBatch emptyRecall = CommandBatch.recall(0, 0);
     private final long[] record = new long[RecordHistory.ROW];
 
-    private final IntToLongFunction found = word -> record[word];
+    private final IntToLongFunction found = this::foundWord;
     private RecordHistory history;
     private long upTo;
     private List<long[]> records = new ArrayList<>();
@@ -267,5 +267,9 @@ public final class PreparedBatch implements AutoCloseable {
             records.add(record.clone());
         }
         return ordinal > 0 ? RecordRows.lead(record, 0) : RecordRows.UNKNOWN;
+    }
+
+    private long foundWord(final int word) {
+        return record[word];
     }
 }

@@ -106,7 +106,7 @@ final class ChannelBooksTest {
 
     /** The channel accepts an authorization, refuses it, or never answers. The shop then tries another card. */
     private void sell(final Sale sale) {
-        final long amount = 100 + random.nextInt(20_000);
+        final long amount = 100L + random.nextInt(20_000);
         final Result authorized = ledger.apply(OrderCall.pay(sale.number, CHANNEL, 3 + random.nextInt(2), amount).rule("standard")
             .authorize(AUTHORIZED_S).attempt(sale.attempt + 1));
         if (authorized.code() != ResultCode.OK) { // the attempt before is still open

@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Ties movements to database transactions ({@code docs/internals/decisions/wallet-transactions.md}). A call reserves its money and
+ * Ties movements to database transactions ({@code docs/internals/decisions/wallets.md}). A call reserves its money and
  * writes a row in the caller's transaction. Only a committed row moves money.
  *
  * <p>The caller's thread delivers the row after the commit, and never takes a second connection from the pool. One

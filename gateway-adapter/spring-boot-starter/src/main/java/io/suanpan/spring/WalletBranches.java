@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes movements branches of global transactions ({@code docs/internals/decisions/global-transactions.md}): the try is a hold, the confirm
+ * Makes movements branches of global transactions ({@code docs/internals/decisions/wallets.md}): the try is a hold, the confirm
  * a capture, the cancel a reversal. Thread-safe. Any process can finish the branch of another.
  *
  * <p>The coordinator stores a branch as the id of its hold and the encoded movement, so every later release must read that text.

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Rules that decide who votes ({@code docs/internals/decisions/members.md}). Each is a pure function of one member's standing, and of
+ * Rules that decide who votes ({@code docs/internals/decisions/cluster.md}). Each is a pure function of one member's standing, and of
  * the answers of the others by their ids. A member that does not answer is missing there: it may be off, or cut off and running.
  */
 final class Admission {

@@ -32,7 +32,7 @@ final class BytePlanes {
             final long varying = varyingBits(words, column, count);
             int mask = 0;
             for (int plane = 0; plane < Long.BYTES; plane++) {
-                if ((byte) (varying >>> plane * Byte.SIZE) != 0) {
+                if ((byte) (varying >>> (plane * Byte.SIZE)) != 0) {
                     mask |= 1 << plane;
                     gather(words, column, count / ROW, plane * Byte.SIZE, length);
                     length += count / ROW;

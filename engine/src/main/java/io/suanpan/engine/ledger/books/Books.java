@@ -69,7 +69,7 @@ public final class Books {
         names = new NameBooks(digest, undo);
         nights = new NightBooks(digest, undo);
         feed = new PostingFeed(accounts, records, feeRules, listener);
-        formatOne = new FormatOneBooks(records, holds, ids, retention, recordBooks);
+        formatOne = new FormatOneBooks(records, holds, retention, recordBooks);
     }
 
     /** Sizes of the tables. */

@@ -29,15 +29,13 @@ public final class FormatOneBooks {
 
     private final RecordTable records;
     private final HoldTable holds;
-    private final IdIndex ids;
     private final Retention retention;
     private final RecordBooks recordBooks;
 
     FormatOneBooks(
-        final RecordTable records, final HoldTable holds, final IdIndex ids, final Retention retention, final RecordBooks recordBooks) {
+        final RecordTable records, final HoldTable holds, final Retention retention, final RecordBooks recordBooks) {
         this.records = records;
         this.holds = holds;
-        this.ids = ids;
         this.retention = retention;
         this.recordBooks = recordBooks;
     }
