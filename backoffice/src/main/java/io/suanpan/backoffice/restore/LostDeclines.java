@@ -28,13 +28,15 @@ final class LostDeclines {
         this.books = books;
     }
 
-    /** Declines the attempts of a call from the first to a last one. Returns false if one of them has moved money, or could. */
+    /** Declines the attempts of a call that are open, up to a last one. Returns false if one of them has moved money, or could. */
     boolean declineUpTo(final Command call, final int last) {
-        final OrderTerms terms = call.order();
+        int first = last; // an earlier attempt can have been made, and have expired or failed
+        while (first > 1 && books.apply(dry(attempt(call, first))).code() == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED) {
+            first--;
+        }
         boolean isDeclined = true;
-        for (int number = 1; number <= last && isDeclined; number++) {
-            final Command attempt = call.toBuilder().order(new OrderTerms(terms.scope(), terms.number(), terms.stepNumber(), number,
-                terms.payers(), terms.payees(), terms.fee(), terms.metadata(), terms.stepPayee())).build();
+        for (int number = Math.max(1, first); number <= last && isDeclined; number++) {
+            final Command attempt = attempt(call, number);
             isDeclined = decline(attempt)
                 || (call.operation() == Operation.PAY_ORDER ? declinePayment(attempt) : declineStep(attempt));
         }
@@ -79,6 +81,12 @@ final class LostDeclines {
 
     private boolean change(final Operation operation, final long account, final int side) {
         return books.apply(Command.of(operation).id(account).flags(side).build()).code() == ResultCode.OK;
+    }
+
+    private static Command attempt(final Command call, final int number) {
+        final OrderTerms terms = call.order();
+        return call.toBuilder().order(new OrderTerms(terms.scope(), terms.number(), terms.stepNumber(), number, terms.payers(),
+            terms.payees(), terms.fee(), terms.metadata(), terms.stepPayee())).build();
     }
 
     private static Command dry(final Command call) {
