@@ -40,7 +40,7 @@ class ReleasedAnswersTest {
     /** Line between the settings, the script and the answers of a run, and behind each run. */
     private static final String END = "\n====\n";
     /** Members that version 5 has added to the answers under all rules. */
-    private static final Pattern LATER_MEMBERS = Pattern.compile(",\"(next_attempt|kept)\":-?\\d+|,\"arrived\":false");
+    static final Pattern LATER_MEMBERS = Pattern.compile(",\"(next_attempt|kept)\":-?\\d+|,\"arrived\":false");
 
     @TempDir
     private Path home;

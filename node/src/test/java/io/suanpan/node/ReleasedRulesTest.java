@@ -97,7 +97,7 @@ class ReleasedRulesTest {
     private String answers(final Build build, final String data, final String script) throws IOException {
         final Ended ended = run(build, "exec", data, "--durability=process", Files.writeString(home.resolve("script"), script).toString());
         assertEquals(0, ended.exitCode(), ended.err());
-        return ended.out();
+        return ReleasedAnswersTest.LATER_MEMBERS.matcher(ended.out()).replaceAll("");
     }
 
     private void requireRefusalAfterTheSwitch(final Build old) throws IOException {

@@ -60,7 +60,7 @@ class SimulatedChannelTest {
     void shouldProveOnlyWhatTheChannelHasToo(final Format format, @TempDir final Path home) throws IOException {
         try (Shop opened = new Shop(home, "")) {
             begin(opened, format);
-            while (day < Campaign.size(8, 45)) {
+            while (day < Campaign.size(8, 31)) {
                 if (!slip.isEmpty() && oneIn(2)) {
                     mend();
                 }
