@@ -8,10 +8,13 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -121,5 +124,17 @@ class BankFormsTest extends OnLedger {
             (isShort || number.toString().length() > 16 ? number.shortText() + ' ' : "") + "Settlement " + date), List.of(row[0], row[7]));
         books.answer("payout_id,status\n" + number.shortText() + ",paid\n");
         assertEquals(101, books.paid());
+    }
+
+    @Test
+    void shouldShowAHoldAsAHoldAndTheOrderOfARefund() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", statement-files = html, statement-issuer = Pay").merchants(1);
+        Stream.of(OrderCommand.pay("B-7", books.channel, books.account(1), 1_000), OrderCommand.refund("B-7", "R-7").amount(100),
+            OrderCommand.pay("W-1", books.account(1), books.channel, 300).authorize(0))
+            .forEach(call -> assertEquals(Reason.OK, books.client.execute(call).reason()));
+        final LocalDate date = books.cut();
+        books.settlement().run(date);
+        assertEquals(Map.of("payments", 1_000L, "refunds", -100L, "holds", -300L), books.statements(date).get(1));
+        assertShown(books, date, "B-7 / R-7 Refund -1.00");
     }
 }
