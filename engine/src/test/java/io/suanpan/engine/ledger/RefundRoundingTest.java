@@ -48,6 +48,22 @@ class RefundRoundingTest {
     }
 
     @Test
+    void shouldTakeNoMoreFeesFromAPayeeThanItGot() {
+        assertDone(Command.of(Operation.SET_RULE).rule("all").fees(List.of(
+            Fee.to(5, 2).withRatePpm(300_000).withRounding(Rounding.HALF_EVEN),
+            Fee.to(6, 2).withRatePpm(700_000).withRounding(Rounding.DOWN))).build());
+        assertDone(OrderCall.pay("N", List.of(new Party(1, 120)), List.of(new Party(2, 72), new Party(3, 48))).rule("all").authorize(0)
+            .build());
+        final long[] parts = {17, 92, 2, 2, 2, 3, 2};
+        for (int i = 0; i < parts.length; i++) {
+            assertDone(OrderCall.capture("N", "C" + i).amount(parts[i]).notFinal().build());
+        }
+        assertDone(OrderCall.refund("N", "R1").amount(26).build());
+        assertDone(OrderCall.refund("N", "R2").amount(94).build());
+        assertNothingIsLeft();
+    }
+
+    @Test
     void shouldRefundAPaymentInAnyParts() {
         for (int order = 1; order <= ORDERS; order++) {
             final Command pay = Command.of(Operation.PAY).id(order).debitAccountId(1).creditAccountId(2).amount(1 + random.nextInt(200))

@@ -131,7 +131,7 @@ final class ModelOrderMoves {
     /** Each fee goes to what it is for all captures together. */
     private void payWholeFees(final ModelOrder order, final long amount, final boolean isLast) {
         final List<Long> leftOfBases = new ArrayList<>(List.of(order.captured() + amount));
-        long arriving = amount;
+        final List<Long> rises = new ArrayList<>();
         for (int number = 1; number <= fees.size(); number++) {
             final Fee fee = fee(number);
             final int role = ModelMove.SALE + number;
@@ -146,15 +146,21 @@ final class ModelOrderMoves {
             final long total = Math.min(most, rule.amounts(order.captured() + amount).get(number));
             leftOfBases.set(fee.of(), leftOfBases.get(fee.of()) - (fee.onTop() ? 0 : total));
             leftOfBases.add(total);
-            hold.filter(leg -> isLast || total > paid).ifPresent(leg -> moves.add(leg.capture(Math.max(0, total - paid), isLast)));
-            if (total < paid) {
-                giveBack(earlier, paid - total);
-            } else if (fee.of() != 0) {
-                takeFee(number, total - paid);
-            } else if (!fee.onTop()) {
-                final long now = Math.min(arriving, total - paid);
+            giveBack(earlier, paid - total);
+            rises.add(Math.max(0, total - paid));
+        }
+        long arriving = amount;
+        for (int number = 1; number <= fees.size(); number++) {
+            final int role = ModelMove.SALE + number;
+            final long rise = rises.get(number - 1);
+            order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0)).findFirst()
+                .ifPresent(leg -> moves.add(leg.capture(rise, isLast)));
+            if (fee(number).of() != 0) {
+                takeFee(number, rise);
+            } else if (!fee(number).onTop()) {
+                final long now = Math.min(arriving, rise);
                 takeFee(number, now);
-                takeFromEarlier(order, number, Math.min(order.captured(), total - paid - now));
+                takeFromEarlier(order, number, rise - now);
                 arriving -= now;
             }
         }
@@ -173,8 +179,17 @@ final class ModelOrderMoves {
 
     private void takeFromEarlier(final ModelOrder order, final int number, final long amount) {
         final Map<Long, Long> got = new LinkedHashMap<>();
-        order.postings().stream().filter(ModelMove::isSale).forEach(sale -> got.merge(sale.credit(), sale.amount(), Long::sum));
-        final Iterator<Long> parts = ModelMove.divide(amount, List.copyOf(got.values())).iterator();
+        Stream.concat(order.postings().stream(), moves.stream()).forEach(move -> {
+            final int of = move.role() - ModelMove.SALE;
+            if (move.isSale()) {
+                got.merge(move.credit(), move.amount(), Long::sum);
+            } else if (of <= fees.size() && fee(of).of() == 0 && !fee(of).onTop()) {
+                final boolean isBack = move.kind() == Operation.REFUND;
+                got.merge(isBack ? move.credit() : move.debit(), isBack ? move.amount() : -move.amount(), Long::sum);
+            }
+        });
+        final long all = got.values().stream().mapToLong(Long::longValue).sum();
+        final Iterator<Long> parts = ModelMove.divide(Math.min(amount, all), List.copyOf(got.values())).iterator();
         got.keySet().forEach(payee -> addFee(Operation.TRANSFER, number, payee, parts.next()));
     }
 

@@ -16,12 +16,14 @@ final class FeePlanner {
     private final FeeAmounts fees;
     /** Part of what each payee receives now that no fee has taken yet, by the rows of their accounts. */
     private final Side arriving = new Side();
-    /** Amounts of the earlier captures of each payee. */
+    /** Part of the captures of each payee that no fee has taken. */
     private final Side earlier = new Side();
     /** As {@link #left}, for all captures together. */
     private final long[] untaken = new long[Fee.MAX_FEES + 1];
     /** Of each fee, what earlier captures have paid. */
     private final long[] paid = new long[Fee.MAX_FEES + 1];
+    /** Of each fee, what this capture adds; negative = the fee falls. */
+    private final long[] dues = new long[Fee.MAX_FEES + 1];
     /** Part of the amount, and of each fee, that no share has taken yet. */
     private final long[] left = new long[Fee.MAX_FEES + 1];
     private final int[] receivers = new int[Fee.MAX_FEES + 1];
@@ -80,14 +82,16 @@ final class FeePlanner {
         begin(amount);
         untaken[0] = order.captured() + amount;
         for (int fee = 1; fee <= count; fee++) {
+            dues[fee] = total(fee, fees.isOnTop(fee) ? order.holds.first(Roles.SALE + fee) : null) - paid[fee];
+            giveBack(fee, -dues[fee]);
+        }
+        for (int fee = 1; fee <= count; fee++) {
             final Leg hold = fees.isOnTop(fee) ? order.holds.first(Roles.SALE + fee) : null;
-            final long due = total(fee, hold) - paid[fee];
+            final long due = Math.max(0, dues[fee]);
             if (hold != null && hold.slot >= 0 && (due > 0 || kind == Move.Kind.LAST_CAPTURE)) {
-                plan.add(kind, hold, Math.max(0, due));
+                plan.add(kind, hold, due);
             }
-            if (due < 0) {
-                giveBack(fee, -due);
-            } else if (fees.base(fee) != 0) {
+            if (fees.base(fee) != 0) {
                 add(Move.Kind.TRANSFER, receivers[fees.base(fee)], fee, due);
             } else if (!fees.isOnTop(fee)) {
                 takeFromPayees(fee, due);
@@ -147,7 +151,7 @@ final class FeePlanner {
         }
     }
 
-    /** The arriving money pays first. The earlier captures share the rest by their amounts. */
+    /** The arriving money pays first. Payees share the rest by what the fees have left them, so that none pays more than it got. */
     private void takeFromPayees(final int fee, final long due) {
         long rest = Math.max(0, due - left[0]);
         passOn(fee, due);
@@ -155,12 +159,17 @@ final class FeePlanner {
             return;
         }
         earlier.count = 0;
+        long whole = 0;
         for (int i = 0; i < order.legs.count(); i++) {
-            if (order.legs.get(i).role == Roles.SALE) {
-                earlier.add(order.legs.get(i).credit, order.legs.get(i).amount);
+            final Leg leg = order.legs.get(i);
+            whole += leg.role == Roles.SALE ? keep(leg.credit, leg.amount) : isOfPayees(leg.role) ? keep(leg.debit, -leg.amount) : 0;
+        }
+        for (int i = 0; i < plan.count(); i++) {
+            final Move move = plan.get(i);
+            if (move.role == Roles.SALE || isOfPayees(move.role)) {
+                whole += move.kind == Move.Kind.TRANSFER ? keep(move.debit, -move.amount) : keep(move.credit, move.amount);
             }
         }
-        long whole = order.captured();
         rest = Math.min(rest, whole);
         for (int i = 0; i < earlier.count; i++) {
             final long share = FeeAmounts.proportion(earlier.amounts[i], rest, whole);
@@ -168,6 +177,15 @@ final class FeePlanner {
             whole -= earlier.amounts[i];
             rest -= share;
         }
+    }
+
+    private long keep(final int payee, final long amount) {
+        earlier.add(payee, amount);
+        return amount;
+    }
+
+    private boolean isOfPayees(final int role) {
+        return Roles.isFee(role) && fees.base(role - Roles.SALE) == 0 && !fees.isOnTop(role - Roles.SALE);
     }
 
     /** A capture pays no more than its own amount, and returns nothing. */
