@@ -32,6 +32,9 @@ final class JavaParts {
         "PartyExtension", "PARTY_", "FeeLineExtension", "LINE_", "PostingResult", "RESULT_", "DeclineResult", "DECLINE_",
         "OrderResult", "ORDER_", "OrderEventRow", "EVENT_", "OrderTermsRow", "TERMS_", "OrderStepRow", "STEP_");
 
+    /** Longest line that the formatter leaves alone. */
+    private static final int COLUMNS = 140;
+
     private JavaParts() {}
 
     static List<Source> all() throws IOException, IllegalAccessException {
@@ -47,8 +50,9 @@ final class JavaParts {
 
     private static String operation(final Operation operation) {
         final String members = ", \"" + each(Fields.of(operation).list(), " ", Field::text) + '"';
-        return "    " + operation + '(' + operation.number() + ", Layout.OF_" + operation.layout()
+        final String line = "    " + operation + '(' + operation.number() + ", Layout.OF_" + operation.layout()
             + (operation.layout() == Operation.Layout.ORDER ? members : "") + ')';
+        return line.length() < COLUMNS ? line : line.replace(", \"", ",\n        \"");
     }
 
     private static String documented(final Enum<?>[] constants) {
