@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks;
 
+import io.suanpan.benchmarks.remote.Postgres;
 import static io.suanpan.benchmarks.BenchOptions.require;
 
 import io.suanpan.benchmarks.load.IdKind;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * {@code bench --against} and {@code --turns}: chooses the parts of a comparison in turns, and starts their processes. Each part runs in a
- * JVM of its own, with the hidden option {@code --part}. That of nodes starts one more for each side, with {@code --side}.
+ * {@code --against}, {@code --turns} and {@code --beside}: chooses the parts of a comparison in turns, and starts their processes. Each
+ * part runs in a JVM of its own, with the hidden option {@code --part}. That of nodes starts one more for each side, with {@code --side}.
  */
 final class Against {
     /** Options that a comparison in turns honours. With any other, whole runs follow each other. */
@@ -37,6 +38,9 @@ final class Against {
     private static final Set<String> OF_NODES = Set.of("--members", "--via", "--ids", "--legs", "--fees", "--call", "--sessions",
         "--in-flight", "--drivers", "--driver-idle", "--durability", "--cluster-durability", "--entry-interval", "--preload", "--config",
         "--program", "--timeouts");
+    /** Options that fit all systems of {@code --beside}. */
+    private static final Set<String> OF_SYSTEMS = Set.of("--beside", "--scenario", "--accounts", "--retained", "--warmup", "--seconds",
+        "--seed", "--data", "--keep", "--report", "--repeat", "--name", "--raw", "--format", "--config");
     private static final String LEDGER = "ledger";
     /** Chooses G1 also on one core. Other collectors put a table anywhere in a cache line, which changes its speed by chance. */
     private static final String ALIGNED_TABLES = "-XX:+AlwaysActAsServerClassMachine";
@@ -129,6 +133,20 @@ final class Against {
         return new NodeTurns(settings, progress).compareBuilds(List.of(base, own));
     }
 
+    /** Compares a node over TCP with the systems of {@code --beside}. */
+    Report compareSystems(final RunSettings settings, final Progress progress) throws IOException {
+        final Map<String, List<String>> systems = Suite.SYSTEMS.runs(options.accounts, List.of());
+        line.matchedOptions().stream().map(OptionSpec::longestName)
+            .forEach(name -> require(OF_SYSTEMS.contains(name), name, "is not possible with --beside, which chooses each system's load"));
+        options.beside().forEach(name -> require(systems.containsKey(name), "--beside",
+            "no system is called " + name + ": " + String.join(", ", systems.keySet())));
+        systems.keySet().removeIf(name -> !name.equals("tcp") && !options.beside().contains(name));
+        final List<String> names = List.copyOf(systems.keySet());
+        systems.forEach((name, arguments) -> arguments.addAll(0, side(names.indexOf(name), settings, List.of())));
+        Postgres.admit(settings.directory());
+        return new NodeTurns(settings, progress).compareSystems(systems);
+    }
+
     /** Arguments of the parts that {@code --only} names, or else that the other options imply. */
     private Map<String, List<String>> parts() {
         final Map<String, List<String>> parts = Suite.AGAINST.runs(options.accounts,
@@ -144,7 +162,7 @@ final class Against {
 
     private List<String> side(final int number, final RunSettings settings, final List<Path> client) {
         final List<String> command = JavaCommand.withFirst(client, "bench");
-        command.addAll(ReportOptions.argumentsWithout(spec, "--turns"));
+        command.addAll(ReportOptions.argumentsWithout(spec, "--turns", "--beside"));
         command.addAll(List.of("--side", Integer.toString(number), "--data", settings.directory().resolve("side-" + number).toString()));
         return command;
     }

@@ -119,7 +119,7 @@ final class BenchOptions {
     private IdleStrategyName idle;
 
     @Option(names = "--driver-idle", paramLabel = "busy-spin|yield|backoff", hidden = true,
-        description = "Idle strategy of the threads that send (default yield; backoff for orders).")
+        description = "Idle strategy of the threads that send (default yield; backoff for orders and HTTP).")
     private IdleStrategyName driverIdle;
 
     @Option(names = "--ring", paramLabel = "N", defaultValue = "32768", hidden = true,
@@ -171,8 +171,8 @@ final class BenchOptions {
     Engine engine;
 
     @Option(names = "--via", paramLabel = "tcp|tls|http", arity = "0..1", fallbackValue = "",
-        description = "Measures a node in a process of its own, through the Java client (tcp, tls) or HTTP. With --in-flight 1, "
-            + "each session is a thread that waits for its answers. Without a port: runs all benchmarks of the ports, as --suite does.")
+        description = "Measures a node in a process of its own, through the Java client (tcp, tls) or HTTP. With --in-flight 1, each "
+            + "session of the Java client is a thread that waits. Without a port: runs all benchmarks of the ports, as --suite does.")
     private String via;
 
     @Mixin
@@ -221,7 +221,8 @@ final class BenchOptions {
         batch = Objects.requireNonNullElse(batch, hasHttp() ? 1 : BATCH);
         sessions = Objects.requireNonNullElse(sessions, hasHttp() ? HTTP_CONNECTIONS : 1);
         legs = Objects.requireNonNullElse(legs, hasOrders() ? Order.LEGS : 1);
-        driverIdle = Objects.requireNonNullElse(driverIdle, hasOrders() ? IdleStrategyName.BACKOFF : IdleStrategyName.YIELD);
+        driverIdle = Objects.requireNonNullElse(driverIdle,
+            hasOrders() || "http".equals(via) ? IdleStrategyName.BACKOFF : IdleStrategyName.YIELD);
         retained = Objects.requireNonNullElse(retained, hasOrders() ? ORDERS_RETAINED : RETAINED);
     }
 
@@ -276,6 +277,11 @@ final class BenchOptions {
         return orders.embedded;
     }
 
+    /** Systems that take turns with a node; empty = none. */
+    List<String> beside() {
+        return orders.beside;
+    }
+
     /** Whether order numbers and UUIDv7 ids take turns. */
     boolean hasTurns() {
         return orders.turns;
@@ -297,7 +303,7 @@ final class BenchOptions {
         final int closed = hasOrders() ? ORDERS_IN_FLIGHT : CLOSED_IN_FLIGHT;
         final int flights = inFlight != null ? inFlight : mustWait ? 1 : offered == 0 && search == null ? closed : OPEN_IN_FLIGHT;
         require(!mustWait || flights == 1, "--in-flight", "must be 1 here, because a connection has one request at a time");
-        final boolean haveThreads = flights == 1 && !hasHttp() && (port != null || isRival() || isEmbedded());
+        final boolean haveThreads = flights == 1 && port != Via.HTTP && (port != null || isRival() || isEmbedded());
         require(!haveThreads || sessions <= MOST_THREADS, "--sessions", "must be at most " + MOST_THREADS + " if each is a thread");
         require(flights >= 1 && (long) flights * sessions <= MOST_FLIGHTS, "--in-flight",
             "must be 1 or more, and at most " + MOST_FLIGHTS + " for all sessions together");

@@ -123,6 +123,8 @@ public final class BenchVerb extends Verb {
         BenchOptions.require(isPlain || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
             "not possible with suites, drills, snapshots or parts");
         BenchOptions.require(suite == null || !options.hasTurns(), "--turns", "is a single run; remove --suite and --rivals");
+        BenchOptions.require(options.beside().isEmpty() || (suite == null && report.against == null && options.search == null), "--beside",
+            "is a single run; remove suites, --against and search");
         if (parts.micro != null) {
             return MicroBenchmarks.run(parts.micro, err());
         }
@@ -182,7 +184,7 @@ public final class BenchVerb extends Verb {
     /** Members must not elect a leader after the other side's turn. */
     private int serveSide() throws IOException, InterruptedException {
         final RunSettings settings = options.settings(Files.createDirectories(options.data), cluster.members);
-        new OrderSide(settings, OrderNodes.start(settings, TimeoutsName.PATIENT))
+        new OrderSide(settings, openOrders(settings, TimeoutsName.PATIENT))
             .serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), out());
         return ExitCode.OK;
     }
@@ -223,7 +225,7 @@ public final class BenchVerb extends Verb {
 
     private int runOnce() throws IOException, InterruptedException {
         final ProgressLine progress = new ProgressLine(err(), Terminal.of(spec).errInteractive());
-        if (options.hasTail()) {
+        if (options.hasTail() || !options.beside().isEmpty()) {
             report.onceByDefault();
         }
         final Report result = report.repeat() == 1 && !needsJvmOfLoad() ? run(progress).put("version", BuildInfo.load().version())
@@ -277,6 +279,9 @@ public final class BenchVerb extends Verb {
         if (parts.merchants != null) {
             return new SettleRun(parts.merchants, directory, progress).run();
         }
+        if (!options.beside().isEmpty()) {
+            return against().compareSystems(options.settings(directory, cluster.members), progress);
+        }
         if (options.hasTurns() || report.part != null) {
             return against().compareNodes(options.settings(directory, cluster.members), progress);
         }
@@ -285,16 +290,15 @@ public final class BenchVerb extends Verb {
             if (!run.orders().lanes().isEmpty()) {
                 return runTail(run, progress);
             }
-            final OrderTarget target = run.isRival() ? openRival(directory)
-                : options.isEmbedded() ? new EmbeddedOrders(run) : OrderNodes.start(run, cluster.patience);
-            return new OrderRun(run, progress).run(target, (same, logs) -> same.members() > 0 ? new EchoCluster(same) : new TcpEcho(same));
+            return new OrderRun(run, progress).run(openOrders(run, cluster.patience),
+                (same, logs) -> same.members() > 0 ? new EchoCluster(same) : new TcpEcho(same));
         }
         if (cluster.isLocal()) {
             return runCluster(directory, progress);
         }
         final RunSettings settings = options.settings(directory, 0);
         if (parts.past != null) {
-            return PastRun.run(settings, parts.past, progress);
+            return new PastRun(settings, progress).run(parts.past);
         }
         return snapshots.snapshots && settings.via() == null ? new SnapshotBench(settings, snapshots.context(), progress).run()
             : BenchRun.run(settings, this::open, LogSource::journal, progress);
@@ -316,6 +320,11 @@ public final class BenchVerb extends Verb {
             case HASHMAP -> new PlainTarget(options.accounts, settings.retained());
             case REDIS, POSTGRESQL -> openRival(settings.directory());
         };
+    }
+
+    private OrderTarget openOrders(final RunSettings run, final TimeoutsName patience) throws IOException {
+        return run.isRival() ? openRival(run.directory())
+            : options.isEmbedded() ? new EmbeddedOrders(run) : OrderNodes.start(run, patience);
     }
 
     private OrderTarget openRival(final Path directory) throws IOException {

@@ -59,6 +59,11 @@ final class OrderOptions {
             + "--seconds each. Members have patient timeouts. Needs twice the memory.")
     boolean turns;
 
+    @Option(names = "--beside", paramLabel = "SYSTEM", split = ",", hidden = true,
+        description = "Compares the highest rate over TCP with that of other systems, in short turns, for --seconds each: embedded, http, "
+            + "cluster, transfers (plain ones, over TCP), redis and postgresql. Each node needs 3 GB of memory.")
+    List<String> beside = new ArrayList<>();
+
     @Option(names = "--config", paramLabel = "FILE", hidden = true, description = "More settings of the nodes, to try a tuning.")
     private Path config;
 
@@ -76,7 +81,7 @@ final class OrderOptions {
 
     void checkUnused() {
         require(!feed && kafka == null, "--feed and --kafka", "need --scenario orders");
-        require(!turns, "--turns", "needs --scenario orders");
+        require(!turns && beside.isEmpty(), turns ? "--turns" : "--beside", "needs --scenario orders");
         require(rates.isEmpty() && lanes.isEmpty() && !embedded, "--rates, --tail and --embedded", "need --scenario orders");
         require(preload == 0 && !echo && Stream.of(fees, call, durability, config, program).allMatch(Objects::isNull),
             "--fees, --call, --preload, --cluster-durability, --echo, --config and --program", "need --scenario orders");

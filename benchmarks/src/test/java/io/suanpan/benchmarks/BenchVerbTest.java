@@ -101,6 +101,8 @@ class BenchVerbTest {
         "bench --scenario orders --turns --feed            | --turns: is not possible with --echo or --feed",
         "bench --scenario orders --echo                    | need --members",
         "bench --scenario orders --engine redis --legs 2   | --engine: redis and postgresql take only",
+        "bench --scenario orders --beside mysql            | --beside: no system is called mysql",
+        "bench --scenario orders --beside http --legs 2    | --legs: is not possible with --beside",
         "bench --against nowhere                           | --against: nowhere is no program",
         "bench --suite --against nowhere                   | --against: compares single runs",
         "bench --against ../suanpan --only speed           | --only: no part is called speed",
@@ -333,6 +335,19 @@ class BenchVerbTest {
         assertEquals(report.number("orders_per_s") / report.number("uuidv7_orders_per_s"), report.number("share_of_uuidv7"), 0.01);
         assertTrue(report.parts("checks").stream().map(check -> check.text("name")).toList()
             .containsAll(List.of("numbers, sampled orders found", "UUIDv7, sampled orders found")), out::toString);
+    }
+
+    @Test
+    void shouldGiveEachSystemItsTurns() throws IOException {
+        assertEquals(0, run("bench --scenario orders --beside embedded,transfers,redis --accounts 500 --retained 2000 --seconds 1 "
+            + "--warmup 0 --format json --data " + directory.resolve("data")), () -> out + "\n" + err);
+        final Report report = Report.read("run", out.toString());
+        assertEquals(List.of("tcp", "embedded", "transfers", "redis"), List.copyOf(report.numbers("rates").keySet()));
+        report.numbers("rates").forEach((system, rate) -> {
+            final Map<String, Double> figures = report.numbers(system + "_figures");
+            assertEquals(rate / report.numbers("rates").get("tcp"), figures.get("times_tcp"), 0.01, system);
+            assertEquals(system.equals("transfers") ? 1 : 3, figures.get("postings_per_s") / rate, 0.3, system);
+        });
     }
 
     @Test

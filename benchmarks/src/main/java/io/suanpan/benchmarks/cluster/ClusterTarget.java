@@ -1,6 +1,7 @@
 package io.suanpan.benchmarks.cluster;
 
 import io.suanpan.benchmarks.run.Target;
+import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -15,12 +16,7 @@ public class ClusterTarget implements Target {
     private final ClusterClient client;
     private final AutoCloseable sessions;
 
-    /**
-     * Measures through a client.
-     *
-     * @param client   a running client; closed together with this target
-     * @param sessions owner of the client's sessions; closed after the client
-     */
+    /** Measures through a running client. Closes it, and then the owner of its sessions. */
     public ClusterTarget(final ClusterClient client, final AutoCloseable sessions) {
         this.client = client;
         this.sessions = sessions;

@@ -1,12 +1,10 @@
 package io.suanpan.benchmarks.cluster;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.aeron.cluster.service.Cluster;
+import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.replication.member.ClusterMember;
-import java.lang.management.ManagementFactory;
-import java.time.Duration;
 
 /**
  * State of a member: role, progress and CPU time.
@@ -17,18 +15,18 @@ import java.time.Duration;
  * @param cpuNs    CPU time of the member's process
  */
 record MemberState(boolean leads, long sequence, long digest, long cpuNs) {
-    private static final OperatingSystemMXBean SYSTEM = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
     /** Of a member in this process. */
     static MemberState of(final ClusterMember member) {
         final LedgerProgress.Reading reading = member.service().progress();
         return new MemberState(
-            member.service().role() == Cluster.Role.LEADER, reading.sequence(), reading.digest(), SYSTEM.getProcessCpuTime());
+            member.service().role() == Cluster.Role.LEADER, reading.sequence(), reading.digest(),
+            ThreadTimes.cpuNs(ProcessHandle.current()));
     }
 
     /** Of a member in its own process. */
     static MemberState of(final MemberReport report, final ProcessHandle process) {
         return new MemberState(report.leads(), report.sequence(), Long.parseUnsignedLong(report.digest(), 16),
-            process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos());
+            ThreadTimes.cpuNs(process));
     }
 }

@@ -1,5 +1,9 @@
 package io.suanpan.benchmarks.load;
 
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Command;
+import java.util.stream.IntStream;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
@@ -48,6 +52,19 @@ public record Order(UUID id, UUID original, long customer, long merchant, long a
         return new Order(new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset)),
             isRefund ? new UUID(CommandFrame.referenceHi(frames, offset), CommandFrame.referenceLo(frames, offset)) : null,
             CommandFrame.debitAccountId(frames, offset), CommandFrame.creditAccountId(frames, offset), CommandFrame.amount(frames, offset));
+    }
+
+    /** Command of the engine that sets the fees of all orders with a number of legs. */
+    public static Command rule(final int legs) {
+        return Command.of(Operation.SET_RULE).rule(RULE).fees(IntStream.range(1, legs)
+            .mapToObj(fee -> Fee.to(FEE_ACCOUNT, Population.TRANSFER_CODE + fee).withFixed(FIXED_FEE).withRatePpm(ratePpm(fee))).toList())
+            .build();
+    }
+
+    /** Command of the engine that pays or refunds it. */
+    public Command call() {
+        return (original != null ? OrderCall.refund(number(original), number(id))
+            : OrderCall.pay(number(id), customer, merchant, amount).rule(RULE)).scope(scope()).build();
     }
 
     /** Scope of the order's number: each merchant has its own. */

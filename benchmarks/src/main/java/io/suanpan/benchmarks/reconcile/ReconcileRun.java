@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -35,27 +34,16 @@ public final class ReconcileRun {
     private final Consumer<String> onTask;
     private final Map<String, Long> started = new LinkedHashMap<>();
 
-    /**
-     * Prepares a run.
-     *
-     * @param rows   number of rows of each side
-     * @param parent parent of a temporary directory for all files
-     * @param onTask receives the name of each task
-     */
+    /** Prepares a run with a number of rows for each side, in an empty directory. The consumer receives the name of each task. */
     public ReconcileRun(final int rows, final Path parent, final Consumer<String> onTask) {
         this.rows = rows;
         this.parent = parent;
         this.onTask = onTask;
     }
 
-    /**
-     * Runs the reconciliation.
-     *
-     * @return report
-     * @throws IOException from the disk
-     */
+    /** Runs the reconciliation. */
     public Report run() throws IOException {
-        try (WorkDirectory files = new WorkDirectory(parent); WorkDirectory work = new WorkDirectory(parent)) {
+        try (WorkDirectory files = new WorkDirectory(parent)) {
             final Path export = files.path().resolve("ours.csv");
             final Path bill = files.path().resolve("bill.csv");
             final Orders orders = new Orders(rows);
@@ -63,11 +51,12 @@ public final class ReconcileRun {
             orders.writeExport(export);
             orders.writeBill(bill);
             final ReconcileSettings context = new ReconcileSettings(LocalDate.parse(Orders.DATE), Orders.ACCOUNT, LEDGER, Set.of(),
-                CORRECTION_CODE, ReconcileSettings.Keys.USUAL, work.path(), ReconcileSettings.SORT_BYTES);
+                CORRECTION_CODE, ReconcileSettings.Keys.USUAL, Files.createDirectory(files.path().resolve("work")),
+                ReconcileSettings.SORT_BYTES);
             final long start = System.nanoTime();
             final Summary summary = reconcile(context, files.path(), export, bill);
             final long end = System.nanoTime();
-            final double seconds = seconds(end - start);
+            final double seconds = (end - start) / 1e9;
             final Report report = new Report("reconcile").put("rows", rows).put("tps", rows / seconds).put("seconds", seconds)
                 .put("bytes", Files.size(export) + Files.size(bill)).put("heap_bytes", Runtime.getRuntime().maxMemory())
                 .put("tasks", tasks(end));
@@ -97,13 +86,9 @@ public final class ReconcileRun {
         final Map<String, Double> tasks = new LinkedHashMap<>();
         final List<Map.Entry<String, Long>> all = List.copyOf(started.entrySet());
         for (int i = 0; i < all.size(); i++) {
-            tasks.put(all.get(i).getKey(), seconds((i + 1 < all.size() ? all.get(i + 1).getValue() : end) - all.get(i).getValue()));
+            tasks.put(all.get(i).getKey(), ((i + 1 < all.size() ? all.get(i + 1).getValue() : end) - all.get(i).getValue()) / 1e9);
         }
         return tasks;
-    }
-
-    private static double seconds(final long ns) {
-        return (double) ns / TimeUnit.SECONDS.toNanos(1);
     }
 
     private static void check(final Report report, final Orders orders, final Summary summary) {

@@ -16,4 +16,7 @@ interface Caller extends Closeable {
      */
     ResultBatch call(CommandBatch batch) throws IOException;
 
+    /** Does nothing for callers that share a client or a node. */
+    @Override
+    default void close() throws IOException {}
 }

@@ -26,9 +26,4 @@ final class ClientCaller implements Caller {
         ClientRequests.write(outcomes, answers.begin(CommandFrame.operation(batch.buffer(), 0), batch.count()));
         return answers.results();
     }
-
-    @Override
-    public void close() {
-        // The client belongs to all callers.
-    }
 }

@@ -1,7 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.client.Account;
 import io.suanpan.client.Batch;
@@ -14,12 +13,9 @@ import io.suanpan.client.Order;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,28 +28,23 @@ import org.HdrHistogram.Histogram;
  * Measures payments between two ledgers, beside the same payments inside one. Two standalone nodes run in processes of their own. Each
  * payment has an order number and two fees, and its thread waits for it. For one use.
  */
-public final class CrossingRun {
+public final class CrossingRun extends PartRun {
     /** Name of the scenario in reports. */
     public static final String SCENARIO = "crossing";
 
     private static final int THREADS = 64;
-    private static final int LEDGER = 156;
     private static final int OWNERS = 1_000;
     private static final long FEES = 1;
     private static final long FIRST_PAYER = 2;
     private static final long FIRST_PAYEE = FIRST_PAYER + OWNERS;
     private static final long AMOUNT = 1_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Coordinator coordinator;
-    private final Path directory;
-    private final Progress progress;
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicReference<String> failure = new AtomicReference<>();
     /** Names of the owners, by the index of their cluster. */
     private final List<List<String>> owners = IntStream.of(1, 2).mapToObj(cluster -> IntStream.iterate(1, i -> i + 1)
         .mapToObj(Integer::toString).filter(owner -> Clusters.route(owner, 2) == cluster).limit(OWNERS).toList()).toList();
-    private List<NodeProcess> nodes;
     private Clusters clusters;
     private long paid;
     private long crossed;
@@ -61,21 +52,16 @@ public final class CrossingRun {
     /** Figures of one period. CPU times are for one payment. */
     private record Period(double rate, Histogram latencies, double nodeCpuNs, double ownCpuNs) {}
 
-    /**
-     * Prepares a run.
-     *
-     * @param directory empty directory for the nodes
-     */
+    /** Prepares a run in an empty directory. */
     public CrossingRun(final Coordinator coordinator, final Path directory, final Progress progress) {
+        super(directory, progress);
         this.coordinator = coordinator;
-        this.directory = directory;
-        this.progress = progress;
     }
 
     /** Runs the measurement. Three quarters of the warm-up are for crossings, which have more code to compile. */
     public Report run(final double warmupSeconds, final double seconds) throws IOException, InterruptedException {
-        try (NodeProcess first = start("1"); NodeProcess second = start("2")) {
-            nodes = List.of(first, second);
+        final String sizes = "accounts = " + 4 * OWNERS + ", holds = " + OWNERS + ", transfers = 500000";
+        try (NodeProcess first = start("1", sizes); NodeProcess second = start("2", sizes)) {
             first.awaitReady();
             second.awaitReady();
             try (SuanpanClient one = first.connect().within(PATIENCE); SuanpanClient two = second.connect().within(PATIENCE)) {
@@ -89,16 +75,6 @@ public final class CrossingRun {
                 return check(measure(seconds), clients);
             }
         }
-    }
-
-    private NodeProcess start(final String name) throws IOException {
-        return new NodeProcess(JavaCommand.shipped(), Files.writeString(directory.resolve(name + ".conf"), String.format(Locale.ROOT, """
-            node.data = "%s"
-            ledger { accounts = %d, holds = %d, transfers = 500000 }
-            http.port = 0
-            tcp.port = 0
-            snapshot.at-shutdown = false
-            """, directory.resolve(name).toAbsolutePath(), 4 * OWNERS, OWNERS)), null);
     }
 
     private static void open(final SuanpanClient client) {
@@ -127,10 +103,8 @@ public final class CrossingRun {
     private Period period(final String phase, final boolean crosses, final int threads, final double seconds) throws InterruptedException {
         progress.onProgress(phase, 0, "");
         final Histogram latencies = new ConcurrentHistogram(3);
-        final long nodeCpuNs = nodeCpuNs();
-        final long ownCpuNs = ownCpuNs();
-        final long startNs = System.nanoTime();
-        final long endNs = startNs + Math.round(seconds * TimeUnit.SECONDS.toNanos(1));
+        final Effort effort = new Effort();
+        final long endNs = System.nanoTime() + Math.round(seconds * TimeUnit.SECONDS.toNanos(1));
         final List<Thread> callers = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
             final Thread caller = new Thread(() -> payUntil(endNs, crosses, latencies), "bench-crossing");
@@ -144,8 +118,8 @@ public final class CrossingRun {
         final long count = latencies.getTotalCount();
         paid += count;
         crossed += crosses ? count : 0;
-        return new Period(count * 1e9 / (System.nanoTime() - startNs), latencies, (nodeCpuNs() - nodeCpuNs) / Math.max(1.0, (double) count),
-            (ownCpuNs() - ownCpuNs) / Math.max(1.0, (double) count));
+        return new Period(count / effort.seconds(), latencies, effort.nodeCpuNs() / Math.max(1.0, (double) count),
+            effort.ownCpuNs() / Math.max(1.0, (double) count));
     }
 
     private void payUntil(final long endNs, final boolean crosses, final Histogram latencies) {
@@ -180,13 +154,5 @@ public final class CrossingRun {
         report.check("the bridges mirror each other, and no hold is left",
             bridges.mirrors() && bridges.underWay().isEmpty() && sent == crossed * AMOUNT, sent + " = " + crossed * AMOUNT);
         return report;
-    }
-
-    private long nodeCpuNs() {
-        return nodes.stream().mapToLong(NodeProcess::cpuNs).sum();
-    }
-
-    private static long ownCpuNs() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 }

@@ -11,7 +11,6 @@ import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.OrderRecord;
@@ -24,14 +23,12 @@ import io.suanpan.engine.ring.Submitter;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.standalone.EmbeddedNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /** The node of {@link OrderNodes} in this process. Callers build each order as an embedding program does. Any thread may submit. */
 public final class EmbeddedOrders implements OrderTarget {
-    private static final String RULE = "bench";
 
     private final RunSettings settings;
     private final Callers callers = new Callers(WaitingCaller::new);
@@ -45,7 +42,7 @@ public final class EmbeddedOrders implements OrderTarget {
 
     @Override
     public void setFees() throws IOException {
-        final Result result = node.engine().execute(Command.of(Operation.SET_RULE).rule(RULE).fees(fees(settings.orders().legs())).build());
+        final Result result = node.engine().execute(Order.rule(settings.orders().legs()));
         if (result.code() != ResultCode.OK) {
             throw new IOException("the node did not take the fee rule: " + result.code().text());
         }
@@ -53,12 +50,6 @@ public final class EmbeddedOrders implements OrderTarget {
 
     Suanpan engine() {
         return node.engine();
-    }
-
-    /** Fees of an order with a number of legs. */
-    static List<Fee> fees(final int legs) {
-        return IntStream.range(1, legs)
-            .mapToObj(fee -> Fee.to(Order.FEE_ACCOUNT, 1 + fee).withFixed(Order.FIXED_FEE).withRatePpm(Order.ratePpm(fee))).toList();
     }
 
     @Override
@@ -127,14 +118,7 @@ public final class EmbeddedOrders implements OrderTarget {
     }
 
     private static List<Command> calls(final CommandBatch batch) {
-        final List<Command> calls = new ArrayList<>(batch.count());
-        for (int i = 0; i < batch.count(); i++) {
-            final Order order = Order.of(batch, i);
-            final String number = Order.number(order.id());
-            calls.add((order.original() != null ? OrderCall.refund(Order.number(order.original()), number)
-                : OrderCall.pay(number, order.customer(), order.merchant(), order.amount()).rule(RULE)).scope(order.scope()).build());
-        }
-        return calls;
+        return IntStream.range(0, batch.count()).mapToObj(index -> Order.of(batch, index).call()).toList();
     }
 
     /** Thread that calls {@code execute}. */
@@ -146,11 +130,6 @@ public final class EmbeddedOrders implements OrderTarget {
             answers.begin(Operation.PAY.number(), batch.count());
             node.engine().execute(calls(batch)).forEach(result -> answers.add(result.code(), 0));
             return answers.results();
-        }
-
-        @Override
-        public void close() {
-            // The node belongs to all callers.
         }
     }
 }

@@ -2,22 +2,17 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.backoffice.opening.WalletFile;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.ImportListener;
 import io.suanpan.client.ImportReport;
-import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.WalletImport;
 import io.suanpan.engine.acts.NightNote.Step;
 import java.io.IOException;
 import java.io.Writer;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Locale;
 import java.util.stream.LongStream;
 
 /**
@@ -25,83 +20,51 @@ import java.util.stream.LongStream;
  * new wallets, with check and comparison, and then takes one plain transfer out of each of them, in no order. The figures are those of the
  * last round, when the code is compiled; the report also has the time of the first. For one use.
  */
-public final class ImportRun {
-    private static final int ROUNDS = 3;
-    private static final int LEDGER = 156;
+public final class ImportRun extends PartRun {
     private static final int CODE = 2004;
-    /** A prime above every number of wallets, so that its multiples visit each once, in no order. */
-    private static final long STRIDE = 2_147_483_647;
 
     private final int wallets;
-    private final Path directory;
-    private final Progress progress;
     private double firstSeconds;
-    private long heapBytes;
 
-    /**
-     * Prepares a run.
-     *
-     * @param directory empty directory for the node and the file
-     */
+    /** Prepares a run in an empty directory. */
     public ImportRun(final int wallets, final Path directory, final Progress progress) {
+        super(directory, progress);
         this.wallets = wallets;
-        this.directory = directory;
-        this.progress = progress;
     }
 
     /** Runs the measurement. */
     public Report run() throws IOException {
-        final Path config = Files.writeString(directory.resolve("node.conf"), String.format(Locale.ROOT, """
-            node.data = "%s"
-            ledger.accounts = %d
-            http.port = 0
-            tcp.port = 0
-            snapshot.at-shutdown = false
-            """, directory.resolve("data").toAbsolutePath(), ROUNDS * (wallets + 1L)));
-        try (NodeProcess node = new NodeProcess(JavaCommand.shipped(), config, null)) {
-            node.awaitReady();
-            try (SuanpanClient connected = node.connect()) {
-                final SuanpanClient client = connected.within(Duration.ofMinutes(1));
-                final Batches batches = new Batches(client, progress);
-                Report report = null;
-                for (int round = 0; round < ROUNDS && (report == null || report.isValid()); round++) {
-                    report = round(node, client, batches, round);
-                }
-                return report;
-            }
-        }
+        return inRounds("accounts = " + ROUNDS * (wallets + 1L), this::round);
     }
 
     /** The wallets of a round follow the account that they are booked against. */
-    private Report round(final NodeProcess node, final SuanpanClient client, final Batches batches, final int round) throws IOException {
+    private Report round(final int round) throws IOException {
         final long against = 1 + round * (wallets + 1L);
         final Path file = write(against + 1);
         final Steps steps = new Steps(round);
-        final long nodeCpuNs = node.cpuNs();
-        final long ownCpuNs = Batches.ownCpuNs();
-        final long startNs = System.nanoTime();
+        final Effort effort = new Effort();
         final ImportReport imported;
         final double checkSeconds;
         try (WalletImport run = new WalletImport(client, LEDGER, against, steps)) {
             WalletFile.plain(LEDGER, CODE).read(file, run, (rows, bytes, all) -> progress.onProgress("checking", (double) bytes / all, ""));
             run.check();
-            checkSeconds = Batches.secondsSince(startNs);
+            checkSeconds = effort.seconds();
             imported = run.run();
         }
-        final double seconds = Batches.secondsSince(startNs);
-        final double compareSeconds = Batches.secondsSince(steps.comparingNs);
+        final double seconds = effort.seconds();
+        final double compareSeconds = secondsSince(steps.comparingNs);
         firstSeconds = round == 0 ? seconds : firstSeconds;
         final Report report = new Report("import").put("wallets", wallets).put("tps", wallets / seconds).put("seconds", seconds)
             .put("first_seconds", firstSeconds).put("check_seconds", checkSeconds)
             .put("book_seconds", seconds - checkSeconds - compareSeconds).put("compare_seconds", compareSeconds)
-            .put("heap_mib", heapBytes >> 20).put("node_cpu_ns_per_wallet", (node.cpuNs() - nodeCpuNs) / wallets)
-            .put("import_cpu_ns_per_wallet", (Batches.ownCpuNs() - ownCpuNs) / wallets);
+            .put("heap_mib", heapBytes >> 20).put("node_cpu_ns_per_wallet", effort.nodeCpuNs() / wallets)
+            .put("import_cpu_ns_per_wallet", effort.ownCpuNs() / wallets);
         final long total = LongStream.range(0, wallets).map(ImportRun::balance).sum();
         final long given = client.execute(Account.read(against)).debitsPosted();
         report.check("every wallet has its balance", imported.booked() == wallets && imported.equal() == wallets && given == total,
             imported.equal() + " wallets with " + given + " = " + wallets + " with " + total);
-        final double transferSeconds = batches.send("transfers", wallets,
-            i -> batches.identified(Command.transfer()).debitAccountId(against + 1 + i * STRIDE % wallets).creditAccountId(against)
+        final double transferSeconds = send("transfers", wallets,
+            i -> identified(Command.transfer()).debitAccountId(against + 1 + i * STRIDE % wallets).creditAccountId(against)
                 .amount(1));
         return report.put("transfers_per_s", wallets / transferSeconds).put("share_of_transfers", transferSeconds / seconds);
     }
@@ -122,7 +85,7 @@ public final class ImportRun {
         return 1 + index * STRIDE % 1_000_000;
     }
 
-    /** Notes when the comparison begins. Measures the heap there, in a round whose time does not count. */
+    /** Notes when the comparison begins, and measures the heap there. */
     private final class Steps implements ImportListener {
         private final int round;
         private long comparingNs;
@@ -141,10 +104,7 @@ public final class ImportRun {
             progress.onProgress(step == Step.BOOKING ? "booking" : "comparing", (double) done / all, "");
             if (step == Step.COMPARING && comparingNs == 0) {
                 comparingNs = System.nanoTime();
-                if (round == ROUNDS - 2) {
-                    System.gc();
-                    heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-                }
+                weighHeap(round);
             }
         }
     }

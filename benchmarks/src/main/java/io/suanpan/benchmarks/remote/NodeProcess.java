@@ -1,6 +1,5 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Via;
@@ -78,7 +77,7 @@ final class NodeProcess implements AutoCloseable {
     }
 
     double ageSeconds() {
-        return Batches.secondsSince(startNs);
+        return PartRun.secondsSince(startNs);
     }
 
     /** Time from the start until the TCP port was open. */
@@ -147,11 +146,6 @@ final class NodeProcess implements AutoCloseable {
 
     ProcessHandle handle() {
         return process.toHandle();
-    }
-
-    /** CPU time since the start. */
-    long cpuNs() {
-        return ThreadTimes.cpuNs(handle());
     }
 
     /** Sequence of the last command that the node has applied. */

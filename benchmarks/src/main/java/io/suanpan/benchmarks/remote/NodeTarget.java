@@ -2,6 +2,7 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.measure.StageMeter;
+import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
@@ -34,7 +35,8 @@ public class NodeTarget implements Target {
     /** Longer than any pause of an overloaded machine, so that every command has a known outcome. */
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    private final boolean isHttp;
+    /** Null = the measured clients use the TCP port. The checks always use that. */
+    private final HttpConnections http;
     private final int accounts;
     private final ClientRequests requests;
 
@@ -53,7 +55,7 @@ public class NodeTarget implements Target {
     }
 
     NodeTarget(final RunSettings settings, final NodeProcess node, final ClientRequests requests) {
-        this.isHttp = settings.via() == Via.HTTP;
+        this.http = settings.via() == Via.HTTP ? new HttpConnections(node.http()) : null;
         this.requests = requests;
         this.accounts = settings.population().accounts();
         connect(node);
@@ -64,12 +66,12 @@ public class NodeTarget implements Target {
         CloseHelper.closeAll(callers, client);
         node = ready;
         client = ready.connect().within(DEADLINE);
-        callers = new Callers(() -> isHttp ? new HttpCaller(ready.http()) : new ClientCaller(client, requests));
+        callers = new Callers(() -> new ClientCaller(client, requests));
     }
 
     @Override
     public Submitter clients(final LoadShape shape) {
-        return isHttp || shape.isWaiting() ? callers : this;
+        return http != null ? http : shape.isWaiting() ? callers : this;
     }
 
     @Override
@@ -123,8 +125,8 @@ public class NodeTarget implements Target {
 
     @Override
     public Supplier<Map<String, Double>> meterProcesses() {
-        final long beforeNs = node.cpuNs();
-        return () -> Map.of("node", (double) (node.cpuNs() - beforeNs));
+        final long beforeNs = ThreadTimes.cpuNs(node.handle());
+        return () -> Map.of("node", (double) (ThreadTimes.cpuNs(node.handle()) - beforeNs));
     }
 
     @Override
@@ -149,6 +151,10 @@ public class NodeTarget implements Target {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(callers, client, node);
+        CloseHelper.closeAll(http, callers, client, this::stop);
+    }
+
+    void stop() {
+        node.close();
     }
 }

@@ -2,7 +2,6 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.load.IdKind;
-import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.report.Report;
@@ -10,13 +9,11 @@ import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.OrderSettings;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
-import io.suanpan.benchmarks.run.Via;
 import io.suanpan.client.Account;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
-import io.suanpan.engine.ring.Submitter;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.config.TimeoutsName;
@@ -35,7 +32,6 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.agrona.CloseHelper;
 
 /**
  * Standalone node or cluster for the scenario {@code orders}, with the settings and JVM options of a user's node. The Java
@@ -52,15 +48,12 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     private final OrderRequests requests;
     /** The leader is the first. */
     private final List<NodeProcess> nodes;
-    /** Null = the measured clients use the TCP port. The checks after a restart always use that. */
-    private final HttpOrders http;
 
     private OrderNodes(final RunSettings settings, final List<NodeProcess> nodes, final OrderRequests requests) {
         super(settings, nodes.get(0), requests);
         this.settings = settings;
         this.requests = requests;
         this.nodes = nodes;
-        this.http = settings.via() == Via.HTTP ? new HttpOrders(nodes.get(0).http()) : null;
     }
 
     /** Starts the nodes of a run, and waits until they take commands. */
@@ -127,7 +120,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         return String.join("\n", lines) + '\n';
     }
 
-    private static String quoted(final Object value) {
+    static String quoted(final Object value) {
         return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
@@ -152,11 +145,6 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     /** Sequence of the member that is furthest behind. */
     private static long applied(final List<MemberReport> members) {
         return members.stream().mapToLong(MemberReport::sequence).min().orElseThrow();
-    }
-
-    @Override
-    public Submitter clients(final LoadShape shape) {
-        return http == null ? super.clients(shape) : http;
     }
 
     @Override
@@ -263,8 +251,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     }
 
     @Override
-    public void close() {
-        CloseHelper.closeAll(http, client);
+    void stop() {
         stop(nodes);
     }
 

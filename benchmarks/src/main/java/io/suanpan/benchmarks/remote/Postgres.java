@@ -1,6 +1,5 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.load.Order;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,18 +18,12 @@ public final class Postgres extends RivalTarget {
     private static final String PACKAGE = "postgresql";
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
-    private final PostgresCaller own;
-
-    /**
-     * Starts PostgreSQL.
-     *
-     * @param directory empty directory for its data
-     */
+    /** Starts PostgreSQL in an empty directory. */
     public Postgres(final Path directory) throws IOException {
         final Path data = Files.createDirectory(directory.resolve("data"));
         final File log = directory.resolve("postgresql.log").toFile();
         if (isRoot()) {
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+            admit(directory);
             Files.setOwner(data, data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         try (DatabaseProcess creation = new DatabaseProcess(PACKAGE, log,
@@ -43,8 +36,12 @@ public final class Postgres extends RivalTarget {
                 "-c", "max_wal_senders=0", "-c", "max_wal_size=16GB", "-c", "checkpoint_timeout=1h", "-c", "jit=off",
                 // every query looks rows up by their key; new tables have no statistics that would tell the planner
                 "-c", "enable_seqscan=off", "-c", "enable_hashjoin=off", "-c", "enable_mergejoin=off"));
-        own = (PostgresCaller) await(process);
-        own.createTables();
+        ((PostgresCaller) await(process)).createTables();
+    }
+
+    /** Lets the user of PostgreSQL pass through a directory. */
+    public static void admit(final Path directory) throws IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     private static boolean isRoot() {
@@ -73,17 +70,7 @@ public final class Postgres extends RivalTarget {
     }
 
     @Override
-    Caller connect() throws IOException {
+    RivalCaller connect() throws IOException {
         return new PostgresCaller(port);
-    }
-
-    @Override
-    public State state() throws IOException {
-        return new State(0, own.transfers(), 0);
-    }
-
-    @Override
-    public boolean finds(final Order order) throws IOException {
-        return own.finds(order);
     }
 }

@@ -1,11 +1,8 @@
 package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.load.Order;
-import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import java.io.IOException;
 import java.sql.Connection;
@@ -24,13 +21,12 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Connection to PostgreSQL. Each batch is one call of a prepared statement, and one transaction. */
-final class PostgresCaller implements Caller {
+final class PostgresCaller extends RivalCaller {
     static final String USER = "suanpan";
 
     /** Types of number, original, customer, merchant and amount. */
     private static final List<String> ORDER_TYPES = List.of("text", "text", "int8", "int8", "int8");
 
-    private final Answers answers = new Answers();
     private final Connection connection;
     private PreparedStatement one;
     private PreparedStatement many;
@@ -55,23 +51,7 @@ final class PostgresCaller implements Caller {
     }
 
     @Override
-    public ResultBatch call(final CommandBatch batch) throws IOException {
-        final Operation operation = Operation.ofNumber(CommandFrame.operation(batch.buffer(), 0));
-        answers.begin(operation.number(), batch.count());
-        try {
-            switch (operation) {
-                case OPEN_ACCOUNT -> open(batch);
-                case LOOKUP_ACCOUNT -> look(batch);
-                case PAY, REFUND -> order(IntStream.range(0, batch.count()).mapToObj(i -> Order.of(batch, i)).toList());
-                default -> pay(batch);
-            }
-        } catch (final SQLException e) {
-            throw new IOException(e);
-        }
-        return answers.results();
-    }
-
-    private void open(final CommandBatch batch) throws SQLException {
+    void open(final CommandBatch batch) throws SQLException {
         final UnsafeBuffer frames = batch.buffer();
         try (PreparedStatement insert = connection
             .prepareStatement("INSERT INTO accounts (id, credit_limit) SELECT * FROM unnest(?::bigint[], ?::bigint[])")) {
@@ -84,8 +64,8 @@ final class PostgresCaller implements Caller {
         }
     }
 
-    /** Reads accounts whose ids rise from one command to the next. */
-    private void look(final CommandBatch batch) throws SQLException {
+    @Override
+    void look(final CommandBatch batch) throws SQLException {
         try (PreparedStatement select = connection
             .prepareStatement("SELECT id, debits, credits FROM balances WHERE id = ANY(?::bigint[]) ORDER BY id")) {
             select.setArray(1, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.idLo(batch.buffer(), offset))));
@@ -97,7 +77,8 @@ final class PostgresCaller implements Caller {
         }
     }
 
-    private void pay(final CommandBatch batch) throws SQLException {
+    @Override
+    void pay(final CommandBatch batch) throws SQLException {
         final Set<Object> made = batch.count() == 1 ? payOne(batch.buffer()) : payAll(batch);
         for (int i = 0; i < batch.count(); i++) {
             final int offset = i << CommandFrame.SHIFT;
@@ -135,7 +116,9 @@ final class PostgresCaller implements Caller {
         return made;
     }
 
-    private void order(final List<Order> orders) throws SQLException {
+    @Override
+    void order(final CommandBatch batch) throws SQLException {
+        final List<Order> orders = IntStream.range(0, batch.count()).mapToObj(i -> Order.of(batch, i)).toList();
         final Object[][] columns = new Object[ORDER_TYPES.size()][orders.size()];
         for (int i = 0; i < orders.size(); i++) {
             final Order order = orders.get(i);
@@ -182,6 +165,7 @@ final class PostgresCaller implements Caller {
         }
     }
 
+    @Override
     boolean finds(final Order order) throws IOException {
         try (PreparedStatement select = connection
             .prepareStatement("SELECT customer, merchant, amount FROM orders WHERE number = ? AND NOT declined")) {
@@ -208,6 +192,7 @@ final class PostgresCaller implements Caller {
         return values;
     }
 
+    @Override
     long transfers() throws IOException {
         try (Statement statement = connection.createStatement();
             ResultSet count = statement.executeQuery("SELECT (SELECT count(*) FROM transfers) + (SELECT count(*) FROM orders)")) {

@@ -1,11 +1,8 @@
 package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.load.Order;
-import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -22,19 +19,20 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Connection to Redis. A batch of payments is one call of the script; other commands of a batch are sent together, before
  * the first answer is read.
  */
-final class RedisCaller implements Caller {
+final class RedisCaller extends RivalCaller {
     private static final String SCRIPT = RivalTarget.text("redis.lua");
     private static final String ORDER_SCRIPT = RivalTarget.text("redis-orders.lua");
     private static final int ARGUMENTS = 4;
 
+    private final int accounts;
     private final Socket socket;
     private final InputStream in;
     private final StringBuilder request = new StringBuilder();
-    private final Answers answers = new Answers();
     private final String script;
     private final String orderScript;
 
-    RedisCaller(final int port) throws IOException {
+    RedisCaller(final int port, final int accounts) throws IOException {
+        this.accounts = accounts;
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         in = new BufferedInputStream(socket.getInputStream());
@@ -46,19 +44,7 @@ final class RedisCaller implements Caller {
     }
 
     @Override
-    public ResultBatch call(final CommandBatch batch) throws IOException {
-        final Operation operation = Operation.ofNumber(CommandFrame.operation(batch.buffer(), 0));
-        answers.begin(operation.number(), batch.count());
-        switch (operation) {
-            case OPEN_ACCOUNT -> open(batch);
-            case LOOKUP_ACCOUNT -> look(batch);
-            case PAY, REFUND -> order(batch);
-            default -> pay(batch);
-        }
-        return answers.results();
-    }
-
-    private void open(final CommandBatch batch) throws IOException {
+    void open(final CommandBatch batch) throws IOException {
         for (int i = 0; i < batch.count(); i++) {
             final int offset = i << CommandFrame.SHIFT;
             command("HSET", "a" + CommandFrame.idLo(batch.buffer(), offset), "d", "0", "c", "0", "l",
@@ -71,7 +57,8 @@ final class RedisCaller implements Caller {
         }
     }
 
-    private void look(final CommandBatch batch) throws IOException {
+    @Override
+    void look(final CommandBatch batch) throws IOException {
         for (int i = 0; i < batch.count(); i++) {
             command("HMGET", "a" + CommandFrame.idLo(batch.buffer(), i << CommandFrame.SHIFT), "d", "c");
         }
@@ -83,7 +70,8 @@ final class RedisCaller implements Caller {
         }
     }
 
-    private void pay(final CommandBatch batch) throws IOException {
+    @Override
+    void pay(final CommandBatch batch) throws IOException {
         request.append('*').append(3 + ARGUMENTS * batch.count()).append("\r\n");
         arguments("EVALSHA", script, "0");
         final UnsafeBuffer frames = batch.buffer();
@@ -96,7 +84,8 @@ final class RedisCaller implements Caller {
         exchange(batch);
     }
 
-    private void order(final CommandBatch batch) throws IOException {
+    @Override
+    void order(final CommandBatch batch) throws IOException {
         request.append('*').append(3 + ARGUMENTS * batch.count()).append("\r\n");
         arguments("EVALSHA", orderScript, "0");
         for (int i = 0; i < batch.count(); i++) {
@@ -129,17 +118,18 @@ final class RedisCaller implements Caller {
         return new String(bytes);
     }
 
+    @Override
     boolean finds(final Order order) throws IOException {
         command("GETRANGE", "o" + Order.number(order.id()), "0", "-1"); // empty for an unknown key
         send();
         return ((String) read()).matches("(paid|refunded) " + order.customer() + ' ' + order.merchant() + ' ' + order.amount() + " .*");
     }
 
-    /** Number of accounts and payments. */
-    long keys() throws IOException {
+    @Override
+    long transfers() throws IOException {
         command("DBSIZE");
         send();
-        return (long) read();
+        return Math.max(0, (long) read() - accounts);
     }
 
     private void command(final String... words) {

@@ -1,6 +1,8 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.OrderTarget;
+import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -18,7 +20,7 @@ abstract class RivalTarget implements OrderTarget {
     final int port;
     private final Callers callers = new Callers(this::connect);
     private DatabaseProcess process;
-    private Caller own;
+    private RivalCaller own;
 
     RivalTarget() throws IOException {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -36,17 +38,17 @@ abstract class RivalTarget implements OrderTarget {
     }
 
     /** Opens a connection for one client. */
-    abstract Caller connect() throws IOException;
+    abstract RivalCaller connect() throws IOException;
 
     /** Waits until a process is ready, and returns a connection for the run's own questions. The target closes both. */
-    final Caller await(final DatabaseProcess started) throws IOException {
+    final RivalCaller await(final DatabaseProcess started) throws IOException {
         process = started;
-        own = process.connect(this::connect);
+        own = (RivalCaller) process.connect(this::connect);
         return own;
     }
 
     @Override
-    public final Submission submit(final CommandBatch batch, final ResultHandler handler) {
+    public Submission submit(final CommandBatch batch, final ResultHandler handler) {
         return callers.submit(batch, handler);
     }
 
@@ -56,7 +58,17 @@ abstract class RivalTarget implements OrderTarget {
     }
 
     @Override
-    public final boolean isRunning() {
+    public State state() throws IOException {
+        return new State(0, own.transfers(), 0);
+    }
+
+    @Override
+    public boolean finds(final Order order) throws IOException {
+        return own.finds(order);
+    }
+
+    @Override
+    public boolean isRunning() {
         return process.isRunning();
     }
 

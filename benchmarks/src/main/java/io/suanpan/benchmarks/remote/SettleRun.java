@@ -6,18 +6,14 @@ import io.suanpan.backoffice.settle.Plan;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
-import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
 import java.io.Writer;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.stream.LongStream;
@@ -27,9 +23,7 @@ import java.util.stream.LongStream;
  * days it takes plain transfers, and one payment with a fee for each merchant. Then the day is settled with all its files, and the bank
  * pays every payout. The figures are those of the last day, when the code is compiled and each merchant has a past. For one use.
  */
-public final class SettleRun {
-    private static final int DAYS = 3;
-    private static final int LEDGER = 156;
+public final class SettleRun extends PartRun {
     private static final long CHANNEL = 1;
     private static final long BANK = 2;
     private static final long CONTROL = 3;
@@ -39,52 +33,21 @@ public final class SettleRun {
     private static final int LEAST_RETAINED = 1 << 18;
     /** Records that stay in memory: those of one day, and both its payouts. */
     private static final int RETAINED_A_MERCHANT = 8;
-    /** A prime above every number of merchants, so that its multiples visit each once, in no order. */
-    private static final long STRIDE = 2_147_483_647;
     private static final LocalDate FIRST_DAY = LocalDate.of(2024, 1, 1);
 
     private final int merchants;
-    private final Path directory;
-    private final Progress progress;
-    private SuanpanClient client;
-    private Batches batches;
-    private long heapBytes;
 
-    /**
-     * Prepares a run.
-     *
-     * @param directory empty directory for the node and all files
-     */
+    /** Prepares a run in an empty directory. */
     public SettleRun(final int merchants, final Path directory, final Progress progress) {
+        super(directory, progress);
         this.merchants = merchants;
-        this.directory = directory;
-        this.progress = progress;
     }
 
     /** Runs the measurement. */
     public Report run() throws IOException {
-        final Path config = Files.writeString(directory.resolve("node.conf"), String.format(Locale.ROOT, """
-            node.data = "%s"
-            ledger { accounts = %d, holds = %d, transfers = %d }
-            http.port = 0
-            tcp.port = 0
-            snapshot.at-shutdown = false
-            """, directory.resolve("data").toAbsolutePath(), 2L * merchants + FIRST_MERCHANT, merchants + 1,
-            Math.max(LEAST_RETAINED, RETAINED_A_MERCHANT * merchants)));
         final Plan plan = writePlan();
-        try (NodeProcess node = new NodeProcess(JavaCommand.shipped(), config, null)) {
-            node.awaitReady();
-            try (SuanpanClient connected = node.connect()) {
-                client = connected.within(Duration.ofMinutes(1));
-                batches = new Batches(client, progress);
-                open();
-                Report report = null;
-                for (int day = 0; day < DAYS && (report == null || report.isValid()); day++) {
-                    report = day(node, plan, FIRST_DAY.plusDays(day));
-                }
-                return report;
-            }
-        }
+        return inRounds("accounts = " + (2L * merchants + FIRST_MERCHANT) + ", holds = " + (merchants + 1) + ", transfers = "
+            + Math.max(LEAST_RETAINED, RETAINED_A_MERCHANT * merchants), round -> day(plan, round));
     }
 
     private Plan writePlan() throws IOException {
@@ -102,30 +65,32 @@ public final class SettleRun {
 
     /** Behind the merchants stand as many customers, for the plain transfers. */
     private void open() throws IOException {
-        batches.send("opening", 2L * merchants + FIRST_MERCHANT - 1, i -> {
+        send("opening", 2L * merchants + FIRST_MERCHANT - 1, i -> {
             final Command opening = Command.openAccount(i + 1).ledger(LEDGER).code(1);
             return i + 1 >= FIRST_MERCHANT && i + 1 < FIRST_MERCHANT + merchants ? opening.debitsMustNotExceedCredits() : opening;
         });
-        batches.send("opening", 2, i -> i == 0 ? Command.dayCut(FIRST_DAY) : Command.setRule("fee", Fee.to(FEES, 2).fixed(FEE)));
+        send("opening", 2, i -> i == 0 ? Command.dayCut(FIRST_DAY) : Command.setRule("fee", Fee.to(FEES, 2).fixed(FEE)));
     }
 
-    private Report day(final NodeProcess node, final Plan plan, final LocalDate date) throws IOException {
-        final double transferSeconds = batches.send(date + " transfers", merchants, i -> batches.identified(Command.transfer())
+    private Report day(final Plan plan, final int round) throws IOException {
+        if (round == 0) {
+            open();
+        }
+        final LocalDate date = FIRST_DAY.plusDays(round);
+        final double transferSeconds = send(date + " transfers", merchants, i -> identified(Command.transfer())
             .debitAccountId(merchant(i) + merchants).creditAccountId(CHANNEL).amount(1));
-        final double paySeconds = batches.send(date + " payments", merchants,
-            i -> batches.identified(Command.pay("fee")).debitAccountId(CHANNEL).creditAccountId(merchant(i)).amount(amount(i)));
-        batches.send(date + " day-cut", 1, i -> Command.dayCut(date.plusDays(1)));
-        final long nodeCpuNs = node.cpuNs();
-        final long ownCpuNs = Batches.ownCpuNs();
-        final long startNs = System.nanoTime();
-        final SettleReport settled = new Settlement(client, plan, (done, all) -> onSettling(date, done, all)).run(date);
-        final double seconds = Batches.secondsSince(startNs);
+        final double paySeconds = send(date + " payments", merchants,
+            i -> identified(Command.pay("fee")).debitAccountId(CHANNEL).creditAccountId(merchant(i)).amount(amount(i)));
+        send(date + " day-cut", 1, i -> Command.dayCut(date.plusDays(1)));
+        final Effort effort = new Effort();
+        final SettleReport settled = new Settlement(client, plan, (done, all) -> onSettling(round, done, all)).run(date);
+        final double seconds = effort.seconds();
         final Report report = new Report("settle").put("merchants", merchants).put("tps", merchants / seconds).put("seconds", seconds)
             .put("heap_mib", heapBytes >> 20).put("transfers_per_s", merchants / transferSeconds)
             .put("payments_per_s", merchants / paySeconds)
             .put("share_of_transfers", transferSeconds / seconds).put("share_of_payments", paySeconds / seconds)
-            .put("node_cpu_ns_per_merchant", (node.cpuNs() - nodeCpuNs) / merchants)
-            .put("settle_cpu_ns_per_merchant", (Batches.ownCpuNs() - ownCpuNs) / merchants);
+            .put("node_cpu_ns_per_merchant", effort.nodeCpuNs() / merchants)
+            .put("settle_cpu_ns_per_merchant", effort.ownCpuNs() / merchants);
         final long owed = LongStream.range(0, merchants).map(i -> amount(i) - FEE).sum();
         report.check("every merchant has its payout", settled.payouts() == merchants && settled.total() == owed,
             settled.payouts() + " payouts of " + settled.total() + " = " + merchants + " of " + owed);
@@ -133,12 +98,10 @@ public final class SettleRun {
         return report;
     }
 
-    /** Measures the heap at the last merchant, on a day whose time does not count. */
-    private void onSettling(final LocalDate date, final long done, final long all) {
-        progress.onProgress(date + " settling", (double) done / all, "");
-        if (done == all && date.equals(FIRST_DAY.plusDays(DAYS - 2L))) {
-            System.gc();
-            heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    private void onSettling(final int round, final long done, final long all) {
+        progress.onProgress(FIRST_DAY.plusDays(round) + " settling", (double) done / all, "");
+        if (done == all) {
+            weighHeap(round);
         }
     }
 
@@ -153,7 +116,7 @@ public final class SettleRun {
         final long before = client.execute(Account.read(BANK)).creditsPosted();
         final long startNs = System.nanoTime();
         new BankAnswers(client, plan, (done, all) -> progress.onProgress(date + " answers", (double) done / all, "")).apply(file);
-        report.put("answers_per_s", merchants / Batches.secondsSince(startNs));
+        report.put("answers_per_s", merchants / secondsSince(startNs));
         final Account bank = client.execute(Account.read(BANK));
         report.check("the bank has paid all of it", bank.creditsPosted() - before == owed && bank.creditsPending() == 0,
             (bank.creditsPosted() - before) + " = " + owed);

@@ -14,7 +14,6 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.journal.JournalFiles;
@@ -40,7 +39,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -49,8 +47,7 @@ import java.util.stream.Stream;
  * Measures the export of one book date to Parquet against that to CSV, and totals by merchant in Parquet against PostgreSQL with the same
  * rows. For one use, by one thread.
  */
-public final class SqlRun {
-    private static final int LEDGER = 156;
+public final class SqlRun extends PartRun {
     private static final int MERCHANTS = 10_000;
     private static final int CUSTOMERS = 100_000;
     private static final int FIRST_MERCHANT = Order.FEE_ACCOUNT + 1;
@@ -60,22 +57,15 @@ public final class SqlRun {
     private static final String TOTALS = "select credit_account_id, count(*), sum(amount) from postings group by 1 order by 1";
 
     private final long orders;
-    private final Path directory;
-    private final Progress progress;
     private final int date = (int) LocalDate.now(ZoneOffset.UTC).toEpochDay() - 1;
     private final SplittableRandom random = new SplittableRandom(1);
     private final Report report = new Report("sql");
     private BigDecimal paid = BigDecimal.ZERO;
 
-    /**
-     * Prepares a run.
-     *
-     * @param directory empty directory for all files
-     */
+    /** Prepares a run in an empty directory. */
     public SqlRun(final long postings, final Path directory, final Progress progress) {
+        super(directory, progress);
         orders = (postings + Order.LEGS - 1) / Order.LEGS;
-        this.directory = directory;
-        this.progress = progress;
     }
 
     /** Makes the books, and measures. */
@@ -101,7 +91,7 @@ public final class SqlRun {
             execute(node, 1, none -> Command.of(Operation.DAY_CUT).bookDate(date).build());
             execute(node, FIRST_MERCHANT + MERCHANTS + CUSTOMERS,
                 id -> Command.of(Operation.OPEN_ACCOUNT).id(id + 1).ledger(LEDGER).code(1).build());
-            execute(node, 1, none -> Command.of(Operation.SET_RULE).rule("bench").fees(EmbeddedOrders.fees(Order.LEGS)).build());
+            execute(node, 1, none -> Order.rule(Order.LEGS));
             execute(node, orders, this::order);
             execute(node, 1, none -> Command.of(Operation.DAY_CUT).bookDate(date + 1).build());
         }
@@ -110,10 +100,8 @@ public final class SqlRun {
     private Command order(final long serial) {
         final long amount = 100L + random.nextInt(MOST_AMOUNT);
         paid = paid.add(BigDecimal.valueOf(amount + Order.fee(1, amount) + Order.fee(2, amount)));
-        final Order order = new Order(new UUID(serial / BATCH, serial), null, FIRST_MERCHANT + MERCHANTS + random.nextLong(CUSTOMERS),
-            FIRST_MERCHANT + random.nextLong(MERCHANTS), amount);
-        return OrderCall.pay(Order.number(order.id()), order.customer(), order.merchant(), amount).scope(order.scope()).rule("bench")
-            .build();
+        return new Order(new UUID(serial / BATCH, serial), null, FIRST_MERCHANT + MERCHANTS + random.nextLong(CUSTOMERS),
+            FIRST_MERCHANT + random.nextLong(MERCHANTS), amount).call();
     }
 
     private void execute(final EmbeddedNode node, final long count, final LongFunction<Command> commands) {
@@ -215,9 +203,5 @@ public final class SqlRun {
 
     private static double median(final double[] values) {
         return Arrays.stream(values).sorted().toArray()[values.length / 2];
-    }
-
-    private static double secondsSince(final long startNs) {
-        return (double) (System.nanoTime() - startNs) / TimeUnit.SECONDS.toNanos(1);
     }
 }

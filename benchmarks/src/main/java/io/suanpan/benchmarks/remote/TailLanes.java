@@ -51,7 +51,7 @@ public final class TailLanes implements TailRun.Track, AutoCloseable {
                 case "socket" -> keep(SocketLane.toNode(leader().tcp(), sales));
                 case "client" -> clientLane(keep(leader().connect()));
                 case "direct" -> clientLane(keep(leader().connect()).directCallbacks());
-                case "http" -> new TargetLane(keep(new HttpOrders(leader().http())), 1, sales);
+                case "http" -> new TargetLane(keep(new HttpConnections(leader().http())), 1, sales);
                 default -> otherServer(name, run);
             });
         }

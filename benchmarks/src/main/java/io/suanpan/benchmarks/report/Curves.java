@@ -10,12 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Latency against load, for each system that some runs have measured with {@code --rates}. It leaves out runs that failed. Immutable. */
+/** Latency against load, for each system that some runs have measured with {@code --rates}. It leaves out runs that failed. Lanes in
+ * turns have a plot of their own. Immutable. */
 final class Curves {
     /** File with the plot. */
     static final String FILE = "latency.svg";
 
-    private static final Pattern LOAD = Pattern.compile("((echo_)?(callers|at|first_at)_(\\d+))_p50_us");
+    private static final Pattern LOAD = Pattern.compile("(([a-z]+_)??(callers|at|first_at)_(\\d+))_p50_us");
     private static final Map<String, String> TITLES = Map.of("redis", "Redis", "postgresql", "PostgreSQL", "standalone", "Suanpan over TCP",
         "embedded", "Suanpan embedded", "cluster", "Suanpan cluster");
 
@@ -41,14 +42,24 @@ final class Curves {
     }
 
     Curves(final List<Report> runs) {
-        for (final Report run : runs.stream().filter(Report::isGood).toList()) {
+        for (final Report run : runs.stream().filter(run -> run.isGood() && (runs.size() == 1 || !run.text("scenario").equals("tail")))
+            .toList()) {
             run.members().keySet().stream().map(LOAD::matcher).filter(Matcher::matches).forEach(load -> {
-                final String system = load.group(2) == null ? TITLES.getOrDefault(run.name(), run.name())
-                    : run.number("members") > 0 ? "Aeron Cluster echo" : "bare TCP echo";
+                final String system = title(run, load.group(2) == null ? run.name() : load.group(2).replace("_", ""));
                 systems.computeIfAbsent(system, name -> new ArrayList<>())
                     .add(new Point(run, load.group(1), load.group(3), Double.parseDouble(load.group(4))));
             });
         }
+    }
+
+    /** Names a run, or a lane of it. */
+    private static String title(final Report run, final String system) {
+        final boolean isCluster = run.number("members") > 0;
+        return switch (system) {
+            case "echo" -> isCluster ? "Aeron Cluster echo" : "bare TCP echo";
+            case "socket" -> TITLES.get(isCluster ? "cluster" : "standalone");
+            default -> TITLES.getOrDefault(system, system);
+        };
     }
 
     /** A section of a summary for each system. */

@@ -65,6 +65,14 @@ public final class Gains {
         put(report.put(MAIN, main), gains);
     }
 
+    /** CPU time of each stage of the second side, in nanoseconds for one payment. */
+    public static Map<String, Double> stages(final List<List<Map<String, Double>>> readings) {
+        final Map<String, Double> stages = new LinkedHashMap<>();
+        ORDER.stream().filter(name -> !name.equals(RATE)).forEach(name -> stages.put(name, of(name, readings).own()));
+        stages.values().removeIf(ns -> ns < LEAST_NS);
+        return stages;
+    }
+
     /** Whether a valid report shows a loss of 10 % or more, and its whole spread shows a loss. */
     public static boolean isLoss(final Report report) {
         return report.isValid() && report.number(GAIN) * LOSS <= 1 && read(report, report.text(MAIN)).high() < 1;

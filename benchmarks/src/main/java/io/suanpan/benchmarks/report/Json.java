@@ -17,13 +17,7 @@ import java.util.Map;
 public final class Json {
     private Json() {}
 
-    /**
-     * Writes an object.
-     *
-     * @param members values by name
-     * @return one line
-     * @throws IOException never, in memory
-     */
+    /** Writes an object in one line. */
     public static String write(final Map<String, ?> members) throws IOException {
         return write(members, null);
     }

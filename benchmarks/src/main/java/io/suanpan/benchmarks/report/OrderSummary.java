@@ -13,7 +13,9 @@ public final class OrderSummary {
     /** Scenario in the summary's report. */
     static final String SCENARIO = "order-summary";
     /** Member with the rate of each system. */
-    static final String RATES = "rates";
+    public static final String RATES = "rates";
+    /** Scenario of a run in which the systems take turns. It has their rates too. */
+    public static final String BESIDE = "beside";
 
     private static final String ORDERS = "orders_per_s";
     private static final String HISTORY = "history_bytes_per_order";
@@ -33,6 +35,12 @@ public final class OrderSummary {
     /** Summarises runs by their names in the suite. */
     public static Report of(final List<Report> runs) {
         return new OrderSummary(runs).report(new Curves(runs));
+    }
+
+    /** Headline with the rates of some systems. */
+    public static String answer(final Map<String, Double> rates) {
+        return rates.entrySet().stream().map(rate -> rate.getKey() + " " + Unit.NONE.text(rate.getValue()))
+            .collect(Collectors.joining(", ", "Orders a second: ", ""));
     }
 
     private Report report(final Curves curves) {
@@ -58,8 +66,7 @@ public final class OrderSummary {
             line("history of a number", Unit.BYTES.text(with - without), "Bytes an order in standalone - in standalone-uuidv7: "
                 + Math.round(with) + " - " + Math.round(without) + ". A number has 25 characters on average");
         }
-        final String answer = rates.isEmpty() ? runs.size() + " runs passed their checks" : rates.entrySet().stream()
-            .map(rate -> rate.getKey() + " " + Unit.NONE.text(rate.getValue())).collect(Collectors.joining(", ", "Orders a second: ", ""));
+        final String answer = rates.isEmpty() ? runs.size() + " runs passed their checks" : answer(rates);
         return summary.put("answer", answer).put(RATES, rates).put("ratios", ratios)
             .put("sections",
                 Stream.concat(Stream.of(new TreeMap<>(Map.of("title", "Ratios", "lines", lines))), curves.sections()).toList());

@@ -288,7 +288,7 @@ public final class Report {
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
-            case "plan", OrderSummary.SCENARIO -> text("answer");
+            case "plan", OrderSummary.SCENARIO, OrderSummary.BESIDE -> text("answer");
             case Gains.SCENARIO -> Gains.headline(this);
             case "turns" -> Unit.NONE.text(number("orders_per_s")) + " orders/s with numbers: "
                 + Math.round(100 * number("share_of_uuidv7")) + " % of the rate with UUIDv7 ids";

@@ -6,10 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,12 +57,7 @@ final class ReportIndex {
     }
 
     private static String page(final Path root, final List<Results> all) {
-        final Html page = new Html("Suanpan: " + TITLE, HtmlReport.STYLE).add("h1", TITLE).add("p",
-            "The plots follow runs with the same name from suite "
-                + "to suite. Machines and settings can differ between suites, and a shared machine varies by a factor of two.");
-        final List<Results> suites = all.stream().filter(results -> !results.hasLead()).sorted(Comparator.comparing(Results::title))
-            .toList();
-        page.plots(List.of(trend("Commands a second", suites, "tps", Plots::count), trend("Latency, p99", suites, "p99_us", Plots::time)));
+        final Html page = new Html("Suanpan: " + TITLE, HtmlReport.STYLE).add("h1", TITLE);
         page.markupTable("rows", List.of("report", "result", "version", "machine"), all.stream().map(results -> {
             final String title = Html.escape(results.title());
             final boolean hasPage = Files.exists(root.resolve(results.title()).resolve(ReportFolder.PAGE));
@@ -74,20 +66,5 @@ final class ReportIndex {
                 Html.escape(results.machine()));
         }));
         return page.finish();
-    }
-
-    /** Plots one figure of the runs that were made most often. */
-    private static String trend(final String title, final List<Results> suites, final String figure, final DoubleFunction<String> text) {
-        final Map<String, List<Chart.Point>> lines = new LinkedHashMap<>();
-        for (int i = 0; i < suites.size(); i++) {
-            for (final Report run : suites.get(i).runs().stream().filter(Report::isGood).toList()) {
-                lines.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(new Chart.Point(i, run.number(figure)));
-            }
-        }
-        final Chart chart = new Chart(title);
-        lines.keySet().stream().filter(name -> lines.get(name).size() > 1).sorted(Comparator.comparingInt(name -> -lines.get(name).size()))
-            .forEach(name -> chart.add(name, lines.get(name).stream()));
-        return chart.lines("suites in order (month and day)",
-            index -> suites.get((int) index).title().replaceFirst("\\d{4}-(\\d\\d-\\d\\d).*", "$1"), text);
     }
 }

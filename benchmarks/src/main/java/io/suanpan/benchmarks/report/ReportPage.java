@@ -52,7 +52,7 @@ final class ReportPage {
         reports.forEach(report -> page.line("## " + report.name() + "\n\n```\n" + ReportText.of(report) + "```\n"));
         page.line("## Environment\n");
         environment.forEach((name, value) -> page.line("- " + name + ": " + value));
-        page.writeReading();
+        page.line("\n`report.html` has the plots, and `results.json` every figure. The manual's page *How to measure* explains them.");
         return page.text.toString();
     }
 
@@ -70,19 +70,6 @@ final class ReportPage {
 
     private static String cell(final Report report, final String column) {
         return !report.isValid() ? "INVALID" : report.number(column) == 0 ? "" : Unit.of(column).text(report.number(column));
-    }
-
-    private void writeReading() {
-        line("""
-
-            ## How to read this
-
-            - Without an offered rate, latency counts from the submission of a batch to its answer. With one, it counts from the time
-              at which each command was due, so that a pause shows in every command that it delayed.
-            - *Taken by other programs* is CPU time that this run did not get. Distrust latencies where it is above 0.1 cores.
-            - *Recovery* is the time from the end of the leader to the first acknowledgement of a command that was due after it.
-              *Silence* is the longest time without any acknowledgement. *Repeated* commands were sent again, and had been applied.
-            - `report.html` has the plots, `results.json` every figure. The `.hlog` files are HdrHistogram logs in nanoseconds.""");
     }
 
     private void line(final String content) {

@@ -9,7 +9,8 @@ import java.util.Set;
 
 /** Text of a report for people: the headline, one line for each group of conditions and figures, and the checks. */
 public final class ReportText {
-    private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks", "remarks", "gave_way", Step.STEPS,
+    private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks", "remarks", "gave_way", "answer",
+        OrderSummary.RATES, Step.STEPS,
         Repetitions.VALUES, Report.MEMORY_LOG, Gains.GAINS, Gains.GAIN, Gains.MAIN);
     private static final String PERCENTILE = "(p\\d+|max)_us";
     private static final Map<String, String> GROUPS = Map.of(PERCENTILE, "latency", "tps|accepted|declined|.*_per_s", "rate",

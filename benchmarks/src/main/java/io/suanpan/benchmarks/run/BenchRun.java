@@ -8,16 +8,19 @@ import io.suanpan.engine.log.Durability;
 import java.io.IOException;
 
 /** Benchmark run. It opens the accounts, fills the tables, warms up, measures, and then checks that all results were right. */
-public final class BenchRun {
-    private BenchRun() {}
+public final class BenchRun extends LoadRun {
+    private BenchRun(final RunSettings settings, final Progress progress) {
+        super(settings, progress, settings.scenario().toString(), settings.members() > 0 || settings.history() || settings.via() != null);
+    }
 
     /** Runs the benchmark on the calling thread, and returns its report, valid or not. */
     public static Report run(final RunSettings settings, final Target.Factory targets, final LogSource logs, final Progress progress)
         throws IOException, InterruptedException {
-        final Report report = settings.report(settings.scenario().toString());
-        final Audit audit = new Audit(report, settings.population(),
-            settings.members() > 0 || settings.history() || settings.via() != null);
-        final long sequence = runLive(settings, targets.open(settings, logs), audit, progress, report);
+        return new BenchRun(settings, progress).run(targets, logs);
+    }
+
+    private Report run(final Target.Factory targets, final LogSource logs) throws IOException, InterruptedException {
+        final long sequence = runLive(targets.open(settings, logs));
         final ReadBack back = new ReadBack();
         if (settings.durability() != Durability.MEMORY && !settings.isRival()) {
             back.run(settings, logs, progress, sequence, audit);
@@ -30,22 +33,16 @@ public final class BenchRun {
     }
 
     /** Does everything that needs the target, closes it, and returns its last sequence. Then its tables are garbage. */
-    private static long runLive(final RunSettings settings, final Target target, final Audit audit, final Progress progress,
-        final Report report) throws IOException, InterruptedException {
+    private long runLive(final Target target) throws IOException, InterruptedException {
         try (target) {
-            final Phases phases = new Phases(settings, target, audit, progress);
+            final Phases phases = begin(target);
             final Yardsticks yardsticks = new Yardsticks(settings, progress);
-            phases.openAccounts();
             phases.fillTables();
             if (settings.yardsticks()) {
                 yardsticks.measure();
             }
             phases.warmUp(report); // after the yardsticks, whose code makes the compiler begin again
-            if (settings.search() == null) {
-                report.putAll(phases.measure().figures());
-            } else {
-                phases.search(report);
-            }
+            measure(phases);
             yardsticks.measure();
             yardsticks.addTo(report);
             phases.readBooks();

@@ -4,10 +4,10 @@ import io.suanpan.benchmarks.feed.BenchTopic;
 import io.suanpan.benchmarks.feed.Curve;
 import io.suanpan.benchmarks.feed.FeedProcess;
 import io.suanpan.benchmarks.measure.MemoryLog;
+import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Unit;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -86,7 +86,7 @@ final class FeedRun {
             await(feed, end);
             final double rate = feed.sequences().rateAbove(accounts) * orders / (end - accounts);
             report.put("feed_orders_per_s", rate).put("feed_ratio", rate / Math.max(1, report.number("orders_per_s")))
-                .put("feed_cpu_ns_per_order", (double) feed.handle().info().totalCpuDuration().orElse(Duration.ZERO).toNanos() / orders)
+                .put("feed_cpu_ns_per_order", (double) ThreadTimes.cpuNs(feed.handle()) / orders)
                 .put("feed_tenth_bytes", tenthBytes).put("feed_end_bytes", memory.read());
         }
     }

@@ -11,22 +11,15 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Run of the scenario {@code orders}. It compares the books with those that its load has kept. For one use, by one thread. */
-public final class OrderRun {
-
-    private final RunSettings settings;
-    private final Progress progress;
-    private final Report report;
-    private final Audit audit;
+public final class OrderRun extends LoadRun {
     private List<OrderFlow> flows = List.of();
 
     /** Prepares a run whose settings have {@link RunSettings#orders()}. */
     public OrderRun(final RunSettings settings, final Progress progress) {
-        this.settings = settings;
-        this.progress = progress;
-        this.report = settings.report(settings.scenario().toString()).put("legs", settings.orders().legs())
+        super(settings, progress, settings.scenario().toString(), true);
+        report.put("legs", settings.orders().legs())
             .put("fees", settings.orders().byRule() ? "rule" : "legs").put("preload", settings.orders().preload())
             .put("call", settings.isRival() ? null : settings.orders().isOrderCall() ? "pay_order" : "pay");
-        this.audit = new Audit(report, settings.population(), true);
     }
 
     /**
@@ -69,9 +62,8 @@ public final class OrderRun {
     }
 
     private Phases open(final OrderTarget target) throws IOException, InterruptedException {
-        final Phases phases = new Phases(settings, target, audit, progress);
+        final Phases phases = begin(target);
         flows = phases.workloads().stream().map(OrderFlow.class::cast).toList();
-        phases.openAccounts();
         target.setFees();
         return phases;
     }
@@ -90,11 +82,7 @@ public final class OrderRun {
             final long fullBytes = memory.read();
             preload(phases);
             phases.warmUp(report);
-            if (settings.search() == null) {
-                report.putAll(phases.measure().figures());
-            } else {
-                phases.search(report);
-            }
+            measure(phases);
             if (settings.orders().hasCurve()) {
                 new LatencyCurve(settings, report).measure(phases, "", List.of(LatencyCurve.CALLERS, 1));
             } else if (settings.orders().echo()) {

@@ -23,11 +23,14 @@ public final class OrderSide {
     public static final String READ = "read";
     /** Last question. Its answer is a report with the checks of the books. */
     public static final String CHECK = "check";
+    /** Name of the postings in the totals. */
+    public static final String POSTINGS = "postings";
     /** Member of the answer to a turn: whether all is well. */
     public static final String RUNS = "runs";
 
     private final OrderRun run;
     private final OrderTarget target;
+    private final int legs;
     private final Tally tally = new Tally("turns");
     private Phases phases;
     private Standstill standstill;
@@ -38,6 +41,7 @@ public final class OrderSide {
     public OrderSide(final RunSettings settings, final OrderTarget target) {
         this.run = new OrderRun(settings, (phase, done, detail) -> {});
         this.target = target;
+        this.legs = settings.orders().legs();
     }
 
     /** Fills the nodes' memory, and says so with a first line. Then answers until the check or the end of the input, and closes them. */
@@ -47,7 +51,7 @@ public final class OrderSide {
             phases = run.fill(target);
             String line;
             try {
-                standstill = new Standstill(target.servers());
+                standstill = suspend();
                 out.println("{}");
                 for (line = in.readLine(); line != null && !line.equals(CHECK); line = in.readLine()) {
                     out.println(Json.write(line.equals(READ) ? Map.of(READ, read()) : Map.of(RUNS, turn(Double.parseDouble(line)))));
@@ -70,8 +74,13 @@ public final class OrderSide {
         }
         standstill.close();
         elapsedNs += phases.turn(seconds, tally);
-        standstill = new Standstill(target.servers());
+        standstill = suspend();
         return target.isRunning() && tally.unknownCause() == null;
+    }
+
+    /** The other process suspends an embedded node, together with its load. */
+    private Standstill suspend() throws IOException {
+        return new Standstill(target.processes().filter(process -> !process.equals(ProcessHandle.current())).toList());
     }
 
     /** The stages are those of the leader. The client is this process, so it includes the making of the load. */
@@ -88,6 +97,7 @@ public final class OrderSide {
         final long clientNs = ThreadTimes.cpuNs(ProcessHandle.current()) - ThreadTimes.compilerNs(ProcessHandle.current());
         totals.putAll(Map.of("client", clientNs, Gains.ALL, clientNs + target.serverCpuNs(), Gains.RATE, elapsedNs, Gains.COUNT,
             tally.counts().orders()));
+        totals.put(POSTINGS, tally.counts().accepted() * legs);
         return totals;
     }
 }

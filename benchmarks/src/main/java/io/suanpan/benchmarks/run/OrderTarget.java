@@ -34,9 +34,13 @@ public interface OrderTarget extends Target {
     /** Main process of each server. Any thread. */
     List<ProcessHandle> servers();
 
-    /** CPU time of all servers and of their running children, since their start. */
+    /** All servers, and their running children. */
+    default Stream<ProcessHandle> processes() {
+        return servers().stream().flatMap(server -> Stream.concat(Stream.of(server), server.descendants()));
+    }
+
+    /** CPU time of those processes, since their start. */
     default long serverCpuNs() {
-        return servers().stream().flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
-            .mapToLong(ThreadTimes::cpuNs).sum();
+        return processes().mapToLong(ThreadTimes::cpuNs).sum();
     }
 }

@@ -27,7 +27,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  * without and once with the refunds. Then it reads old pages of a statement. Before each period, the history leaves the
  * page cache.
  */
-public final class PastRun {
+public final class PastRun extends LoadRun {
     /** Refunds a second. */
     private static final int REFUNDS = 200;
 
@@ -40,21 +40,16 @@ public final class PastRun {
     private static final int PAGE_ROWS = 100;
     private static final int SIDES = PageFlags.DEBITS | PageFlags.CREDITS;
 
-    private PastRun() {}
+    /** Prepares a run whose settings have a history. */
+    public PastRun(final RunSettings settings, final Progress progress) {
+        super(settings, progress, "past", true);
+    }
 
-    /**
-     * Runs the measurement on the calling thread.
-     *
-     * @param settings settings of the engine, which needs a history, and of the new payments
-     * @param payments number of payments before the measurement; more than four times as many as fit into memory
-     */
-    public static Report run(final RunSettings settings, final long payments, final Progress progress)
-        throws IOException, InterruptedException {
-        final Report report = settings.report("past").put("payments", payments);
-        final Audit audit = new Audit(report, settings.population(), true);
+    /** Measures after a number of payments: more than four times as many as fit into memory. */
+    public Report run(final long payments) throws IOException, InterruptedException {
+        report.put("payments", payments);
         try (EngineTarget target = new EngineTarget(settings, LogSource::journal)) {
-            final Phases phases = new Phases(settings, target, audit, progress);
-            phases.openAccounts();
+            final Phases phases = begin(target);
             final int distance = (int) Math.max(1, payments / MOST_SAMPLES);
             final SampledTransfers past = new SampledTransfers(new Transfers(settings.population(), settings.ids(), settings.seed(), 1),
                 payments, distance);
@@ -63,7 +58,7 @@ public final class PastRun {
             final int old = (int) ((payments - 2L * settings.retained()) / distance);
             final Refunds workload = new Refunds(past, settings.ids(), settings.seed());
             final Tally first = new Tally("warm-up");
-            final Load early = refunds(settings, target, workload.among(Math.max(1, old / WARMUP_PART)), WARMUP_REFUNDS, first);
+            final Load early = refunds(target, workload.among(Math.max(1, old / WARMUP_PART)), WARMUP_REFUNDS, first);
             early.start();
             phases.warmUp(report);
             early.stop();
@@ -73,33 +68,32 @@ public final class PastRun {
             report.latencies("alone", phases.measure().latencies());
             HistoryFiles.makeCold(settings.historyDirectory());
             final Tally tally = new Tally("refunds");
-            final Load refunds = refunds(settings, target, workload.among(old), REFUNDS, tally);
+            final Load refunds = refunds(target, workload.among(old), REFUNDS, tally);
             refunds.start();
-            report.putAll(phases.measure().figures());
+            measure(phases);
             refunds.stop();
             audit.addLoad("refunding", refunds, tally);
             report.put("refunds", tally.accepted());
             report.latencies("refund", tally.latencies());
             phases.readBooks();
             HistoryFiles.makeCold(settings.historyDirectory());
-            readPages(target.engine(), settings.seed(), paidNs, report);
+            readPages(target.engine(), paidNs);
         }
         return report;
     }
 
     /** The driver sleeps between refunds, which adds up to a millisecond to each. Polling would disturb the other payments. */
-    private static Load refunds(final RunSettings settings, final Target target, final Workload workload, final int rate,
-        final Tally tally) {
+    private Load refunds(final Target target, final Workload workload, final int rate, final Tally tally) {
         return new Load(new LoadShape(1, 1, REFUNDS_IN_FLIGHT, 1, rate, SleepingMillisIdleStrategy::new, settings.shape().patience()),
             target, driver -> workload, tally);
     }
 
     /** Reads pages of the hot account's statement, from random times and in both directions. */
-    private static void readPages(final Suanpan engine, final long seed, final long paidNs, final Report report) {
+    private void readPages(final Suanpan engine, final long paidNs) {
         final Command first = Command.of(Operation.ACCOUNT_TRANSFERS).id(Population.HOT_ACCOUNT).rowLimit(PAGE_ROWS).flags(SIDES).build();
         final List<TransferRecord> oldest = engine.execute(first).page().transfers();
         final long from = oldest.isEmpty() ? paidNs - 1 : oldest.get(0).timestamp();
-        final SplittableRandom random = new SplittableRandom(seed);
+        final SplittableRandom random = new SplittableRandom(settings.seed());
         final Histogram latencies = new Histogram(3);
         long rows = 0;
         for (int i = 0; i < PAGES; i++) {

@@ -23,16 +23,12 @@ import org.HdrHistogram.Histogram;
  * Measures commands with and without snapshots in turn, so that disturbances affect both equally, and then a start from
  * the last snapshot. For one use, by one thread.
  */
-public final class SnapshotBench {
+public final class SnapshotBench extends LoadRun {
     private static final int ROUNDS = 2;
     private static final long REST_MS = 1_000;
     private static final double MS_PER_S = 1e3;
 
-    private final RunSettings settings;
     private final SnapshotContext snapshots;
-    private final Progress progress;
-    private final Report report;
-    private final Audit audit;
     private final SnapshotCatalog catalog;
     private final List<SnapshotOutcome> outcomes = new ArrayList<>();
     private final Histogram without = new Histogram(3);
@@ -41,29 +37,15 @@ public final class SnapshotBench {
     private double seconds;
     private long stateBytes;
 
-    /**
-     * Prepares a run.
-     *
-     * @param settings  settings of the load; its directory also receives the snapshots
-     * @param snapshots settings of the snapshots
-     * @param progress  receives the progress
-     */
+    /** Prepares a run. The directory of its settings also receives the snapshots. */
     public SnapshotBench(final RunSettings settings, final SnapshotContext snapshots, final Progress progress) {
-        this.settings = settings;
+        super(settings, progress, "snapshot", false);
         this.snapshots = snapshots;
-        this.progress = progress;
-        this.report = settings.report("snapshot").put("rate", settings.shape().rate());
-        this.audit = new Audit(report, settings.population(), false);
+        report.put("rate", settings.shape().rate());
         this.catalog = new SnapshotCatalog(settings.directory());
     }
 
-    /**
-     * Runs the measurement.
-     *
-     * @return report
-     * @throws IOException          if no snapshots can be taken
-     * @throws InterruptedException while waiting for the load
-     */
+    /** Runs the measurement. */
     public Report run() throws IOException, InterruptedException {
         final LedgerContext ledger = settings.ledger();
         runLive(ledger);
@@ -109,8 +91,7 @@ public final class SnapshotBench {
         final Snapshotter snapshotter = new Snapshotter(snapshots, catalog, ledger.parameters());
         try (snapshotter; EngineTarget target = new EngineTarget(context(snapshotter), 0)) {
             snapshotter.start(target.engine(), null);
-            final Phases phases = new Phases(settings, target, audit, progress);
-            phases.openAccounts();
+            final Phases phases = begin(target);
             phases.fillTables();
             phases.warmUp(report);
             for (int round = 0; round < ROUNDS; round++) {

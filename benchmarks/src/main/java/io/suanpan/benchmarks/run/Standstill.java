@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Suspends processes until it is closed. They also continue if this process ends in any way, so that they can end too. */
-final class Standstill implements AutoCloseable {
+public final class Standstill implements AutoCloseable {
     private static final String SCRIPT = "trap '' INT TERM HUP PIPE; kill -s STOP \"$@\"; echo; read -r line; kill -s CONT \"$@\"";
 
     private final Process shell;
 
-    Standstill(final List<ProcessHandle> processes) throws IOException {
+    public Standstill(final List<ProcessHandle> processes) throws IOException {
         shell = new ProcessBuilder(
             Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), processes.stream().map(process -> Long.toString(process.pid()))).toList())
             .redirectError(ProcessBuilder.Redirect.DISCARD).start(); // the checks report a process that has ended

@@ -25,6 +25,9 @@ public final class TailRun {
     /** CPU time of the snapshot's threads from which on a turn counts as one of a snapshot. */
     private static final long SNAPSHOT_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final double CHANGE_SECONDS = 2;
+    /** A lane is overloaded if its median call is so late in each of some turns. */
+    private static final long BEHIND_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int TRIALS = 3;
 
     private final RunSettings settings;
     private final Progress progress;
@@ -66,8 +69,8 @@ public final class TailRun {
         changeLoad(track.node());
         for (double done = 0; done < settings.warmupSeconds(); done += TURN_SECONDS * track.lanes().size()) {
             progress.onProgress("warming up", done / settings.warmupSeconds(), "");
-            for (final Lane lane : track.lanes().values()) {
-                turn(rates.get(rates.size() - 1)).run(lane);
+            for (final Map.Entry<String, Lane> lane : track.lanes().entrySet()) {
+                turn(rates.get(lane.getKey().matches("redis|postgresql") ? 0 : rates.size() - 1)).run(lane.getValue());
             }
         }
         final CompilerShare compiler = new CompilerShare(List.of(track.node()));
@@ -92,14 +95,15 @@ public final class TailRun {
     private void measure(final Track track, final int rate) throws IOException, InterruptedException {
         final Map<String, Histogram> latencies = new LinkedHashMap<>();
         final Causes causes = new Causes();
-        final List<String> own = track.ownLanes();
         final int rounds = (int) Math.ceil(settings.seconds() / TURN_SECONDS);
         final double pauses = track.metric("jvm_gc_collections_total");
         final double garbage = track.metric("jvm_memory_allocated_bytes_total");
-        double ownSeconds = 0;
+        final Map<String, Lane> lanes = keepingUp(track, rate);
+        final List<String> own = track.ownLanes().stream().filter(lanes::containsKey).toList();
+        double ownSeconds = own.size() * TURN_SECONDS;
         for (int round = 0; round < rounds; round++) {
             progress.onProgress("taking turns at " + rate, (double) round / rounds, "");
-            for (final Map.Entry<String, Lane> lane : track.lanes().entrySet()) {
+            for (final Map.Entry<String, Lane> lane : lanes.entrySet()) {
                 final ThreadTimes before = new ThreadTimes(track.node());
                 final Turn turn = turn(rate).run(lane.getValue());
                 turn.addTo(latencies.computeIfAbsent(lane.getKey(), name -> new Histogram(3)));
@@ -122,6 +126,22 @@ public final class TailRun {
                 "garbage_bytes_per_order", (track.metric("jvm_memory_allocated_bytes_total") - garbage) / (ownSeconds * rate),
                 "pauses", track.metric("jvm_gc_collections_total") - pauses, "load_seconds", ownSeconds)));
         }
+    }
+
+    /** Lanes that can take a rate. Of the others only the growth of a queue would be measured. The lowest rate has all. */
+    private Map<String, Lane> keepingUp(final Track track, final int rate) throws IOException, InterruptedException {
+        final Map<String, Lane> lanes = new LinkedHashMap<>();
+        for (final Map.Entry<String, Lane> lane : track.lanes().entrySet()) {
+            for (int trial = 0; trial < TRIALS && !lanes.containsKey(lane.getKey()); trial++) {
+                final Histogram latencies = new Histogram(3);
+                turn(rate).run(lane.getValue()).addTo(latencies);
+                if (rate == settings.orders().rates().get(0) || latencies.getValueAtPercentile(50) < BEHIND_NS) {
+                    lanes.put(lane.getKey(), lane.getValue());
+                }
+            }
+        }
+        report.put("overloaded_at_" + rate, track.lanes().keySet().stream().filter(name -> !lanes.containsKey(name)).toList());
+        return lanes;
     }
 
     private static Turn turn(final int rate) {

@@ -31,14 +31,7 @@ public final class StatementRun {
     private final int shortAccounts;
     private String fault;
 
-    /**
-     * Prepares a run.
-     *
-     * @param postings number of postings of the long account, a multiple of {@link #SHORT_POSTINGS}
-     * @param seconds  measured
-     * @param seed     seed for accounts and times
-     * @param progress receives the share of the postings that exist, 0 to 1
-     */
+    /** Prepares a run with a multiple of {@link #SHORT_POSTINGS}. The consumer receives the share of the postings that exist. */
     public StatementRun(final int postings, final double seconds, final long seed, final DoubleConsumer progress) {
         this.postings = postings;
         this.seconds = seconds;

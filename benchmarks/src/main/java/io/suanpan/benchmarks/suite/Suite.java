@@ -82,7 +82,7 @@ public enum Suite {
         standalone  --echo
         cluster     --echo --members 3
         tail           --tail echo,socket,client --rates 5000,20000
-        tail-rivals    --tail echo,socket,redis,postgresql --rates 2000
+        tail-rivals    --tail echo,socket,redis,postgresql --rates 2000,5000,20000
         tail-embedded  --tail execute,spin --embedded --durability process --rates 20000
         tail-cluster   --tail echo,socket --members 3 --rates 2000
         """),
@@ -98,6 +98,16 @@ public enum Suite {
         member                --scenario orders --seconds 30 --members 3
         """),
 
+    /** Systems of {@code --beside}. */
+    SYSTEMS("""
+        tcp
+        embedded    --embedded
+        http        --via http
+        cluster     --members 3
+        transfers   --ids uuidv7 --fees legs --legs 1
+        redis       --engine redis --sessions 8
+        postgresql  --engine postgresql --sessions 8
+        """),
     /** Clusters on this machine, and the same load on an engine alone. */
     CLUSTER("""
         process                             --durability process

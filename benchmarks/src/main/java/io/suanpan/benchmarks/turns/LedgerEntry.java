@@ -7,9 +7,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.TransferFlags;
 import java.nio.ByteBuffer;
@@ -44,9 +42,7 @@ final class LedgerEntry {
     void setRule() {
         count = 0;
         commands = 0;
-        add(List.of(Command.of(Operation.SET_RULE).rule(Order.RULE).fees(IntStream.range(1, orders.legs()).mapToObj(
-            fee -> Fee.to(Order.FEE_ACCOUNT, Population.TRANSFER_CODE + fee).withFixed(Order.FIXED_FEE).withRatePpm(Order.ratePpm(fee)))
-            .toList()).build()));
+        add(List.of(Order.rule(orders.legs())));
     }
 
     /** Becomes the commands of a load, in requests of a size. */
@@ -84,17 +80,15 @@ final class LedgerEntry {
     }
 
     private Command command(final Order order) {
-        final String number = Order.number(order.id());
         if (orders.isOrderCall()) {
-            return (order.original() != null ? OrderCall.refund(Order.number(order.original()), number)
-                : OrderCall.pay(number, order.customer(), order.merchant(), order.amount()).rule(Order.RULE)).scope(order.scope()).build();
+            return order.call();
         }
         final CommandBuilder command = order.original() != null
             ? Command.of(Operation.REFUND).reference(ReferenceIds.id(ReferenceIds.ENTRY, Order.number(order.original()), 1))
                 .amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL)
             : Command.of(Operation.PAY).rule(Order.RULE).debitAccountId(order.customer()).creditAccountId(order.merchant())
                 .amount(order.amount()).ledger(Population.LEDGER).code(Population.TRANSFER_CODE);
-        return command.merchantReference(number).build();
+        return command.merchantReference(Order.number(order.id())).build();
     }
 
     private void add(final List<Command> batch) {

@@ -1,5 +1,9 @@
 package io.suanpan.benchmarks.turns;
 
+import io.suanpan.benchmarks.report.OrderSummary;
+import io.suanpan.benchmarks.run.Standstill;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
 import io.suanpan.benchmarks.report.Gain;
 import io.suanpan.benchmarks.report.Gains;
 import io.suanpan.benchmarks.report.Report;
@@ -15,14 +19,16 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /**
- * Comparison of two nodes or clusters. Each has an {@link OrderSide} in a process of its own, which makes its load. So each side can have
- * the Java client of its build. For one use, by one thread.
+ * Comparison of nodes, clusters or other databases. Each has an {@link OrderSide} in a process of its own, which makes its load. So
+ * each side can have the Java client of its build. For one use, by one thread.
  */
 public final class NodeTurns {
     /** Long against the time of a request; short against the changes of a machine's speed, and the heartbeat timeout of members. */
     private static final double TURN_SECONDS = 0.25;
 
     private final List<Process> sides = new ArrayList<>();
+    /** Sides whose node is in their own process, so that they cannot suspend it themselves. */
+    private final Map<Process, Standstill> embedded = new HashMap<>();
     private final RunSettings settings;
     private final Progress progress;
     private boolean hasFailed;
@@ -60,13 +66,41 @@ public final class NodeTurns {
                 .toList());
     }
 
+    /**
+     * Compares the first system with all others.
+     *
+     * @param commands command lines of the sides, by the names of their systems
+     */
+    public Report compareSystems(final Map<String, List<String>> commands) throws IOException {
+        final Report report = new Report(OrderSummary.BESIDE).put("accounts", settings.population().accounts())
+            .put("retained", settings.retained());
+        final List<String> names = List.copyOf(commands.keySet());
+        final List<List<Map<String, Double>>> readings = compare(List.copyOf(commands.values()), names, report);
+        final Map<String, Double> rates = new LinkedHashMap<>();
+        for (final String name : names) {
+            final int side = names.indexOf(name);
+            final List<List<Map<String, Double>>> pair = readings.stream().map(all -> List.of(all.get(0), all.get(side))).toList();
+            final Gain rate = Gains.of(Gains.RATE, pair);
+            final Map<String, Double> stages = Gains.stages(pair);
+            rates.put(name, rate.own());
+            report.put(name + "_figures", Report.of(name, Map.of()).put("orders_per_s", rate.own())
+                .put("postings_per_s", rate.own() * Gains.of(OrderSide.POSTINGS, pair).own()).put("times_tcp", rate.times())
+                .put("low", rate.low()).put("high", rate.high()).put(Report.STAGES, stages).members());
+        }
+        return report.put(OrderSummary.RATES, rates).put("answer", OrderSummary.answer(rates));
+    }
+
     private List<List<Map<String, Double>>> compare(final List<List<String>> commands, final List<String> names, final Report report)
         throws IOException {
         try {
             progress.onProgress("filling the tables", 0, "");
             for (final List<String> command : commands) {
                 sides.add(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
-                answer(sides.get(sides.size() - 1));
+                final Process side = sides.get(sides.size() - 1);
+                answer(side);
+                if (command.contains("--embedded")) {
+                    embedded.put(side, new Standstill(List.of(side.toHandle())));
+                }
             }
             for (double done = 0; done < settings.warmupSeconds(); done += TURN_SECONDS) {
                 progress.onProgress("warming up", done / settings.warmupSeconds(), "");
@@ -89,6 +123,7 @@ public final class NodeTurns {
             }
             return readings;
         } finally {
+            CloseHelper.quietCloseAll(embedded.values());
             sides.forEach(side -> CloseHelper.quietClose(side.getOutputStream()));
             sides.forEach(side -> side.onExit().join());
         }
@@ -103,13 +138,21 @@ public final class NodeTurns {
     }
 
     private List<Map<String, Double>> read() throws IOException {
-        return List.of(ask(sides.get(0), OrderSide.READ).numbers(OrderSide.READ),
-            ask(sides.get(1), OrderSide.READ).numbers(OrderSide.READ));
+        final List<Map<String, Double>> totals = new ArrayList<>();
+        for (final Process side : sides) {
+            totals.add(ask(side, OrderSide.READ).numbers(OrderSide.READ));
+        }
+        return totals;
     }
 
-    private static Report ask(final Process side, final String line) throws IOException {
+    private Report ask(final Process side, final String line) throws IOException {
+        CloseHelper.close(embedded.get(side));
         side.outputWriter(StandardCharsets.UTF_8).append(line).append('\n').flush();
-        return answer(side);
+        final Report answer = answer(side);
+        if (embedded.containsKey(side)) {
+            embedded.put(side, new Standstill(List.of(side.toHandle())));
+        }
+        return answer;
     }
 
     private static Report answer(final Process side) throws IOException {

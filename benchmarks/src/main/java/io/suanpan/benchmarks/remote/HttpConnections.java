@@ -3,10 +3,14 @@ package io.suanpan.benchmarks.remote;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
+import io.suanpan.text.CommandWriter;
+import io.suanpan.text.JsonBytes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,16 +21,21 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /**
- * HTTP connections that stay open, each with one order at a time, as most gateways send them. It opens one whenever none is free. The
+ * HTTP connections that stay open, each with one request at a time, as most gateways send them. It opens one whenever none is free. The
  * submitting thread writes the request, and one thread reads all answers. Both do little, because they share the processor with the node.
  */
-final class HttpOrders implements Submitter, AutoCloseable {
+final class HttpConnections implements Submitter, AutoCloseable {
     private static final int BYTES = 4_096;
+    private static final String LENGTH = "\r\nContent-Length: ";
+    private static final String RESULT = "\"result\":\"";
 
     private final InetSocketAddress address;
     private final String headers;
@@ -38,15 +47,17 @@ final class HttpOrders implements Submitter, AutoCloseable {
 
     /** Connection with its buffer. The submitting thread owns it until it sets the handler, and then the reader. */
     private static final class Connection {
-        final ByteBuffer bytes = ByteBuffer.allocate(BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate(BYTES);
+        long[] amounts;
+        int operation;
         SocketChannel channel;
         volatile ResultHandler handler;
     }
 
-    HttpOrders(final InetSocketAddress address) {
+    HttpConnections(final InetSocketAddress address) {
         this.address = address;
         this.headers = " HTTP/1.1\r\nHost: " + address.getHostString() + ':' + address.getPort() + "\r\nContent-Type: application/json"
-            + HttpCaller.LENGTH;
+            + LENGTH;
         try {
             this.selector = Selector.open();
         } catch (final IOException e) {
@@ -56,16 +67,21 @@ final class HttpOrders implements Submitter, AutoCloseable {
         reader.start();
     }
 
-    /** Sends a batch of one order. */
+    /** Sends a batch of one order, or of transfers. */
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        final ByteBuffer request = ByteBuffer.wrap(request(Order.of(batch, 0)).getBytes(StandardCharsets.ISO_8859_1));
+        final int operation = CommandFrame.operation(batch.buffer(), 0);
+        final String text = operation == Operation.TRANSFER.number() ? transfers(batch) : order(Order.of(batch, 0));
+        final ByteBuffer request = ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
         Connection connection = free.poll();
         while (connection != null && !connection.channel.isOpen()) { // the node closes connections that are idle for long
             connection = free.poll();
         }
         try {
             connection = connection == null ? connect() : connection;
+            connection.operation = operation;
+            connection.amounts = new long[batch.count()];
+            Arrays.setAll(connection.amounts, index -> CommandFrame.amount(batch.buffer(), index << CommandFrame.SHIFT));
             connection.handler = handler;
             while (request.hasRemaining()) {
                 connection.channel.write(request);
@@ -85,7 +101,19 @@ final class HttpOrders implements Submitter, AutoCloseable {
         selector.wakeup();
     }
 
-    private String request(final Order order) {
+    private String transfers(final CommandBatch batch) {
+        final JsonBytes json = new JsonBytes(BYTES);
+        if (batch.count() == 1) {
+            CommandWriter.write(batch.buffer(), 0, json);
+        } else {
+            json.startArray();
+            IntStream.range(0, batch.count()).forEach(index -> CommandWriter.write(batch.buffer(), index << CommandFrame.SHIFT, json));
+            json.endArray();
+        }
+        return "POST /v1/commands" + headers + json.length() + "\r\n\r\n" + json;
+    }
+
+    private String order(final Order order) {
         final String number = "{\"number\":\"" + Order.number(order.id()) + "\",\"scope\":\"" + order.scope();
         final String body = order.original() != null ? number + "\"}" : number + "\",\"payer\":" + order.customer() + ",\"payee\":"
             + order.merchant() + ",\"amount\":" + order.amount() + ",\"rule\":\"" + Order.RULE + "\"}";
@@ -119,14 +147,19 @@ final class HttpOrders implements Submitter, AutoCloseable {
                 throw new EOFException("the node has closed the connection");
             }
             final String text = new String(connection.bytes.array(), 0, connection.bytes.position(), StandardCharsets.ISO_8859_1);
-            if (text.length() < HttpCaller.wholeLength(text) && text.length() < BYTES) {
+            if (text.length() < wholeLength(text)) {
+                connection.bytes = ByteBuffer.allocate(2 * text.length() + BYTES).put(connection.bytes.flip());
                 return;
             }
-            if (!text.startsWith("HTTP/1.1 200 ") || text.length() == BYTES) {
+            if (!text.startsWith("HTTP/1.1 200 ")) {
                 throw new IOException("the node answered: " + text);
             }
-            answers.begin(Operation.PAY.number(), 1)
-                .add(HttpCaller.code(text, text.indexOf(HttpCaller.RESULT) + HttpCaller.RESULT.length()), 0);
+            answers.begin(connection.operation, connection.amounts.length);
+            int at = 0;
+            for (final long amount : connection.amounts) {
+                at = text.indexOf(RESULT, at) + RESULT.length();
+                answers.add(ResultCode.valueOf(text.substring(at, text.indexOf('"', at)).toUpperCase(Locale.ROOT)), amount);
+            }
             connection.bytes.clear();
             connection.handler = null;
             free.add(connection);
@@ -137,5 +170,12 @@ final class HttpOrders implements Submitter, AutoCloseable {
                 handler.onUnknown(e);
             }
         }
+    }
+
+    /** Length of head and body together; the largest integer = the head is not complete. */
+    private static int wholeLength(final String text) {
+        final int body = text.indexOf("\r\n\r\n") + 4;
+        final int length = text.indexOf(LENGTH) + LENGTH.length();
+        return body < 4 ? Integer.MAX_VALUE : body + Integer.parseInt(text, length, text.indexOf("\r\n", length), 10);
     }
 }
