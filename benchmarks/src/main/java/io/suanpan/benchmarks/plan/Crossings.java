@@ -12,7 +12,7 @@ import io.suanpan.benchmarks.report.Report;
  */
 record Crossings(double rate, double nodeCost, double aloneP50Us, boolean isMeasured) {
     /** Figures of the report that {@code docs/performance.md} names. */
-    static final Crossings OURS = new Crossings(403, 9.8, 16_925, false);
+    static final Crossings OURS = new Crossings(625, 20.4, 4_866, false);
 
     /** Takes the figures of a run; null = there is none. */
     static Crossings of(final Report run) {

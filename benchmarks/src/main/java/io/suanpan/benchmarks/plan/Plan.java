@@ -110,7 +110,8 @@ public final class Plan {
     private String measured() {
         final String where = "Measured on " + calibration.source().machine() + ", which also made the load: ";
         if (capacity.steps().isEmpty()) {
-            return where + "only the highest throughput" + (calibration.port() == null ? " of the engine, without a network port" : "")
+            final boolean hasPort = calibration.port() != null || calibration.engine().hasOrders();
+            return where + "only the highest throughput" + (hasPort ? "" : " of the engine, without a network port")
                 + ". No run shows the latency at your rate.";
         }
         final double intervalUs = calibration.port().number("entry_interval_us");
