@@ -12,7 +12,7 @@ class SuiteTest {
     @ParameterizedTest
     @EnumSource
     void shouldHaveOnlyRunsThatBenchAccepts(final Suite suite) {
-        final String option = suite.name().startsWith("ORDERS") ? "--scenario=orders" : "--seed=1";
+        final String option = suite.name().matches("ORDERS.*|SYSTEMS") ? "--scenario=orders" : "--seed=1";
         suite.runs(1_000, List.of("--retained", "2000", option)).forEach((name, arguments) -> assertDoesNotThrow(() -> {
             final CommandLine line = new CommandLine(new BenchVerb()).setCaseInsensitiveEnumValuesAllowed(true);
             line.parseArgs(arguments.toArray(String[]::new));

@@ -11,7 +11,7 @@ final class SnapshotSchedule {
     /** The pause after a snapshot is this many times as long as it was. */
     private static final int REST_FACTOR = 4;
 
-    /** So many automatic snapshots have one complete one among them. */
+    /** A complete snapshot is due after the commands of so many long replays. */
     private static final int POINTS_A_SNAPSHOT = 20;
 
     private final SnapshotContext context;

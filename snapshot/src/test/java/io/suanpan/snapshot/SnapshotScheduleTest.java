@@ -69,18 +69,20 @@ class SnapshotScheduleTest {
     }
 
     @Test
-    void shouldLetOneOfTwentyBeComplete() {
+    void shouldLetOneOfThirtyBeComplete() {
         final SnapshotSchedule schedule = new SnapshotSchedule(new SnapshotContext().keepingReplayShort().takingRestartPoints()
             .everyMs(1_000), facts(7, 10), 10, 0);
-        for (int point = 1; point < 20; point++) {
-            assertNull(schedule.due(6 + point * 1_000_000L, 0, 10, point));
-            assertEquals(SnapshotTrigger.COMMANDS, schedule.due(7 + point * 1_000_000L, 0, 10, 1_000));
+        long sequence = 1_000_007;
+        for (int point = 1; point < 30; point++) {
+            assertNull(schedule.due(sequence - 1, 0, 10, point));
+            assertEquals(SnapshotTrigger.COMMANDS, schedule.due(sequence, 0, 10, 1_000));
             assertFalse(schedule.isPointEnough(), "one is due by the time");
-            assertEquals(SnapshotTrigger.COMMANDS, schedule.due(7 + point * 1_000_000L, 0, 10, point));
+            assertEquals(SnapshotTrigger.COMMANDS, schedule.due(sequence, 0, 10, point));
             assertTrue(schedule.isPointEnough());
-            schedule.onRestartPoint(7 + point * 1_000_000L, 0, point);
+            schedule.onRestartPoint(sequence, 0, point);
+            sequence += 666_666; // after a restart point, the next comes a third earlier
         }
-        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(20_000_007, 0, 10, 20));
+        assertEquals(SnapshotTrigger.COMMANDS, schedule.due(sequence, 0, 10, 30));
         assertFalse(schedule.isPointEnough());
     }
 

@@ -186,7 +186,7 @@ class HttpDoorTest {
 
     @ParameterizedTest
     @CsvSource({"/v1/accounts/9/transfers", "/v1/accounts/9/balances?limit=1", "/v1/accounts/9/balances-at?book_date=2026-11-11",
-        "/v1/accounts/9", "/v1/transfers/9", "/v1/accounts/99999999999999999999", "/v1/accounts/0", "/v1/nothing", "/"})
+        "/v1/accounts/9", "/v1/transfers/9", "/v1/accounts/99999999999999999999", "/v1/accounts/0", "/v1/nothing"})
     void shouldAnswerNotFoundToWhatIsNotThere(final String path) {
         final HttpResponse<String> response = client.get(path);
         assertEquals(404, response.statusCode());

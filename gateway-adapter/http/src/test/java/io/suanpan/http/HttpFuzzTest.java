@@ -99,7 +99,8 @@ class HttpFuzzTest {
                 path.append(PATH_PIECES.get(random.nextInt(PATH_PIECES.size())));
             }
             final String answer = client.raw("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
-            assertTrue(answer.matches("(?s)HTTP/1.1 (200|400|404|405) .*"), () -> "seed " + seed + ": " + path + " gives " + answer);
+            final String statuses = path.toString().matches("/([?#].*)?") ? "302|400" : "200|400|404|405";
+            assertTrue(answer.matches("(?s)HTTP/1.1 (" + statuses + ") .*"), () -> "seed " + seed + ": " + path + " gives " + answer);
         }
         requireWell();
     }
