@@ -57,7 +57,7 @@ class AuditServeTest {
         assertEquals(0, stopped.exitCode(), stopped.err());
         assertTrue(stopped.out().contains(": 20 postings"), stopped.out());
         final Program.Ended gone = audit("--node", "http://127.0.0.1:1");
-        assertEquals(1, gone.exitCode());
+        assertEquals(5, gone.exitCode());
         assertTrue(gone.complaint().contains("http://127.0.0.1:1 cannot be reached"), gone.err());
     }
 }

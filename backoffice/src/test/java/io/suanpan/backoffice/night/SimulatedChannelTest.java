@@ -39,6 +39,8 @@ class SimulatedChannelTest {
     private static final long PRICE = 10_000;
     private static final long PART = 1_000;
     private static final int QUIET_DAYS = 5;
+    /** A date that stays unproved for longer needs a person. */
+    private static final int TRANSIT_DAYS = 7;
 
     private final Random random = new Random(Seeds.next(getClass()));
     private final List<Sale> untouched = new ArrayList<>();
@@ -162,7 +164,8 @@ class SimulatedChannelTest {
         final NightReport report = shop.night();
         assertTrue(List.of(NightReport.Outcome.DONE, NightReport.Outcome.STOPPED).contains(report.outcome()), report::json);
         if (!slip.isEmpty()) {
-            assertEquals(State.WAITING, report.note(Shop.day(slipDay), Step.PROVED).state(), report::json);
+            final State proof = report.note(Shop.day(slipDay), Step.PROVED).state();
+            assertTrue(proof == State.WAITING || (proof == State.STOPPED && day - slipDay > TRANSIT_DAYS), report::json);
         }
         if (report.note(report.newest(), Step.PROVED).state() == State.DONE) {
             assertEquals(channel.books, ours(), report::json);
