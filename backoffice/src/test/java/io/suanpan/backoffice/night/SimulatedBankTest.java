@@ -45,7 +45,7 @@ class SimulatedBankTest {
     void shouldNeverPayMoreThanIsOwedAndNameTheRest(final Shop.Form form, @TempDir final Path home) throws IOException {
         try (Shop opened = new Shop(home, "")) {
             begin(opened, form);
-            while (day < Campaign.size(10, 31)) {
+            while (day < Campaign.size(10, 45)) {
                 trade();
                 day(random.nextInt(3) == 0);
                 if (random.nextInt(6) == 0) {

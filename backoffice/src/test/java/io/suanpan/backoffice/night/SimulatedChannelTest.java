@@ -39,7 +39,7 @@ class SimulatedChannelTest {
     private static final long PRICE = 10_000;
     private static final long PART = 1_000;
     private static final int QUIET_DAYS = 5;
-    /** A date that stays unproved for longer needs a person. */
+    /** The oldest date without a proof needs a person after so many days. */
     private static final int TRANSIT_DAYS = 7;
 
     private final Random random = new Random(Seeds.next(getClass()));
@@ -62,7 +62,7 @@ class SimulatedChannelTest {
     void shouldProveOnlyWhatTheChannelHasToo(final Format format, @TempDir final Path home) throws IOException {
         try (Shop opened = new Shop(home, "")) {
             begin(opened, format);
-            while (day < Campaign.size(8, 31)) {
+            while (day < Campaign.size(8, 45)) {
                 if (!slip.isEmpty() && oneIn(2)) {
                     mend();
                 }
@@ -164,8 +164,9 @@ class SimulatedChannelTest {
         final NightReport report = shop.night();
         assertTrue(List.of(NightReport.Outcome.DONE, NightReport.Outcome.STOPPED).contains(report.outcome()), report::json);
         if (!slip.isEmpty()) {
-            final State proof = report.note(Shop.day(slipDay), Step.PROVED).state();
-            assertTrue(proof == State.WAITING || (proof == State.STOPPED && day - slipDay > TRANSIT_DAYS), report::json);
+            final boolean isOldestOpen = !report.note(Shop.day(slipDay - 1), Step.PROVED).state().isOpen();
+            final State expected = isOldestOpen && day - 1 - slipDay > TRANSIT_DAYS ? State.STOPPED : State.WAITING;
+            assertEquals(expected, report.note(Shop.day(slipDay), Step.PROVED).state(), report::json);
         }
         if (report.note(report.newest(), Step.PROVED).state() == State.DONE) {
             assertEquals(channel.books, ours(), report::json);
