@@ -12,7 +12,7 @@ final class SnapshotSchedule {
     private static final int REST_FACTOR = 4;
 
     /** A complete snapshot is due after the commands of so many long replays. */
-    private static final int POINTS_A_SNAPSHOT = 20;
+    private static final int REPLAYS_A_SNAPSHOT = 20;
 
     private final SnapshotContext context;
     private long lastSequence;
@@ -98,7 +98,7 @@ final class SnapshotSchedule {
             return SnapshotTrigger.COMMANDS;
         }
         if (isReplayLong(sequence - pointSequence - (attached - pointAttached), nowMs)) {
-            isPointEnough = context.takesRestartPoints() && !isTime && commands < POINTS_A_SNAPSHOT * longReplay();
+            isPointEnough = context.takesRestartPoints() && !isTime && commands < REPLAYS_A_SNAPSHOT * longReplay();
             return SnapshotTrigger.COMMANDS;
         }
         return isTime ? SnapshotTrigger.TIME : null;

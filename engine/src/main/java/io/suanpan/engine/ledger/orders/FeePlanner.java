@@ -16,8 +16,8 @@ final class FeePlanner {
     private final FeeAmounts fees;
     /** Part of what each payee receives now that no fee has taken yet, by the rows of their accounts. */
     private final Side arriving = new Side();
-    /** Part of the captures of each payee that no fee has taken. */
-    private final Side earlier = new Side();
+    /** Part of all captures of each payee, also of this one, that no fee has taken. */
+    private final Side kept = new Side();
     /** As {@link #left}, for all captures together. */
     private final long[] untaken = new long[Fee.MAX_FEES + 1];
     /** Of each fee, what earlier captures have paid. */
@@ -158,30 +158,41 @@ final class FeePlanner {
         if (rest == 0) {
             return;
         }
-        earlier.count = 0;
-        long whole = 0;
-        for (int i = 0; i < order.legs.count(); i++) {
-            final Leg leg = order.legs.get(i);
-            whole += leg.role == Roles.SALE ? keep(leg.credit, leg.amount) : isOfPayees(leg.role) ? keep(leg.debit, -leg.amount) : 0;
-        }
-        for (int i = 0; i < plan.count(); i++) {
-            final Move move = plan.get(i);
-            if (move.role == Roles.SALE || isOfPayees(move.role)) {
-                whole += move.kind == Move.Kind.TRANSFER ? keep(move.debit, -move.amount) : keep(move.credit, move.amount);
-            }
-        }
+        long whole = findKept();
         rest = Math.min(rest, whole);
-        for (int i = 0; i < earlier.count; i++) {
-            final long share = FeeAmounts.proportion(earlier.amounts[i], rest, whole);
-            add(Move.Kind.TRANSFER, (int) earlier.accounts[i], fee, share);
-            whole -= earlier.amounts[i];
+        for (int i = 0; i < kept.count; i++) {
+            final long share = FeeAmounts.proportion(kept.amounts[i], rest, whole);
+            add(Move.Kind.TRANSFER, (int) kept.accounts[i], fee, share);
+            whole -= kept.amounts[i];
             rest -= share;
         }
     }
 
-    private long keep(final int payee, final long amount) {
-        earlier.add(payee, amount);
-        return amount;
+    /** Fills {@link #kept} from the order's legs and the plan so far. Returns the sum. */
+    private long findKept() {
+        kept.count = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            if (leg.role == Roles.SALE) {
+                kept.add(leg.credit, leg.amount);
+            } else if (isOfPayees(leg.role)) {
+                kept.add(leg.debit, -leg.amount);
+            }
+        }
+        for (int i = 0; i < plan.count(); i++) {
+            final Move move = plan.get(i);
+            final boolean counts = move.role == Roles.SALE || isOfPayees(move.role);
+            if (counts && move.kind == Move.Kind.TRANSFER) {
+                kept.add(move.debit, -move.amount);
+            } else if (counts) {
+                kept.add(move.credit, move.amount);
+            }
+        }
+        long sum = 0;
+        for (int i = 0; i < kept.count; i++) {
+            sum += kept.amounts[i];
+        }
+        return sum;
     }
 
     private boolean isOfPayees(final int role) {
