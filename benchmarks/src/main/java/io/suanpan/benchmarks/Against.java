@@ -143,7 +143,9 @@ final class Against {
         systems.keySet().removeIf(name -> !name.equals("tcp") && !options.beside().contains(name));
         final List<String> names = List.copyOf(systems.keySet());
         systems.forEach((name, arguments) -> arguments.addAll(0, side(names.indexOf(name), settings, List.of())));
-        Postgres.admit(settings.directory());
+        if (names.contains("postgresql")) {
+            Postgres.admit(settings.directory());
+        }
         return new NodeTurns(settings, progress).compareSystems(systems);
     }
 

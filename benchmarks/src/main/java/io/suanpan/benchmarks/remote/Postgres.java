@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,8 +21,8 @@ public final class Postgres extends RivalTarget {
     public Postgres(final Path directory) throws IOException {
         final Path data = Files.createDirectory(directory.resolve("data"));
         final File log = directory.resolve("postgresql.log").toFile();
+        admit(directory);
         if (isRoot()) {
-            admit(directory);
             Files.setOwner(data, data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         try (DatabaseProcess creation = new DatabaseProcess(PACKAGE, log,
@@ -39,9 +38,11 @@ public final class Postgres extends RivalTarget {
         ((PostgresCaller) await(process)).createTables();
     }
 
-    /** Lets the user of PostgreSQL pass through a directory. */
+    /** If PostgreSQL will run as another user, lets it pass through a directory without listing it. */
     public static void admit(final Path directory) throws IOException {
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        if (isRoot() && !directory.toFile().setExecutable(true, false)) {
+            throw new IOException("cannot let the user postgres pass through " + directory + "; name another directory with --data");
+        }
     }
 
     private static boolean isRoot() {
