@@ -1,14 +1,13 @@
 package io.suanpan.access;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.Sha256;
 import io.suanpan.engine.keys.Bounds;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
@@ -231,10 +230,6 @@ public final class KeyFile {
     }
 
     static byte[] hash(final byte[] key) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(key);
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
-        }
+        return Sha256.start().digest(key);
     }
 }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.node.Main;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.File;

@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.history.pace.Steps;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -140,13 +140,8 @@ public final class RebuiltHistory implements AutoCloseable {
     }
 
     private static void delete(final Path directory) {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (final Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
+        try {
+            FileTree.deleteIfExists(directory);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot delete " + directory, e);
         }

@@ -1,5 +1,6 @@
 package io.suanpan.migration;
 
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.ledger.DivergenceException;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
@@ -14,7 +15,6 @@ import io.suanpan.journal.ParametersMismatchException;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.queue.JournalFullException;
 import io.suanpan.standalone.config.StandaloneSettings;

@@ -1,8 +1,8 @@
 package io.suanpan.migration;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.journal.FormatOneJournal;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.standalone.compose.OpeningException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

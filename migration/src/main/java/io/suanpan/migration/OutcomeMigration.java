@@ -1,5 +1,6 @@
 package io.suanpan.migration;
 
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
@@ -23,7 +24,6 @@ import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.DirectoryLock;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.standalone.config.StandaloneSettings;

@@ -1,8 +1,8 @@
 package io.suanpan.analytics.tables;
 
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
-import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

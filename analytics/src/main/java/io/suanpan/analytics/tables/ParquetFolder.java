@@ -2,7 +2,7 @@ package io.suanpan.analytics.tables;
 
 import io.suanpan.backoffice.events.SavedReplays;
 import io.suanpan.engine.file.DurableFiles;
-import io.suanpan.journal.file.FileTree;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -85,7 +85,7 @@ public final class ParquetFolder {
     }
 
     void deleteWork() throws IOException {
-        delete(work());
+        FileTree.deleteIfExists(work());
     }
 
     /** States from which the replay goes on. */
@@ -110,7 +110,7 @@ public final class ParquetFolder {
         for (final Table table : Table.values()) {
             if (table.layout == Table.Layout.BY_LEDGER_AND_DATE) {
                 for (final Path ledger : children(root.resolve(table.text()))) {
-                    delete(ledger.resolve(partition(date)));
+                    FileTree.deleteIfExists(ledger.resolve(partition(date)));
                 }
             }
         }
@@ -205,12 +205,6 @@ public final class ParquetFolder {
             throw VerbException.failed(path + ": is missing" + CURE, null);
         }
         return path;
-    }
-
-    private static void delete(final Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            FileTree.delete(directory);
-        }
     }
 
     private static List<Path> children(final Path directory) throws IOException {

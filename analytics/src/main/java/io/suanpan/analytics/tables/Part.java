@@ -1,6 +1,6 @@
 package io.suanpan.analytics.tables;
 
-import io.suanpan.backoffice.export.Sha256;
+import io.suanpan.engine.file.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

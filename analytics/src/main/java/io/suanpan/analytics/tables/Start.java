@@ -5,8 +5,8 @@ import io.suanpan.backoffice.events.EventReplay;
 import io.suanpan.backoffice.events.SavedReplays;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.format.SnapshotException;
@@ -38,7 +38,7 @@ public record Start(ParquetFolder folder, Day after, int from) {
     EventReplay load(final JournalFiles files) {
         final long first = files.list().stream().findFirst().map(JournalFile::firstSequence).orElse(1L);
         final SavedReplays own = folder.states();
-        final SnapshotCatalog ofNode = SnapshotRange.catalog(files.directory());
+        final SnapshotCatalog ofNode = JournalChoice.snapshots(files);
         final List<CatalogEntry> saved = own.list();
         for (final CatalogEntry snapshot : Stream.concat(saved.stream(), ofNode.list().stream())
             .filter(snapshot -> snapshot.fault() == null && snapshot.sequence() >= first - 1 && follows(snapshot.header().facts()))

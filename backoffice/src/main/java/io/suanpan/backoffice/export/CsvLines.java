@@ -14,13 +14,12 @@ import java.util.regex.Pattern;
  * CSV output (RFC 4180) with a header. Lines after the postings begin with {@code #}, which most CSV readers treat as
  * comments.
  */
-final class CsvLines implements LineWriter {
+final class CsvLines extends CellLines {
     /** Start of a cell that a spreadsheet would run as a formula, also in full width or behind spaces; or the mark itself. */
     private static final Pattern FORMULA = Pattern.compile("'|\\h*[-+=@\uFF0D\uFF0B\uFF1D\uFF20]");
 
     private final CsvWriter csv;
     private final List<String> values = new ArrayList<>(PostingLine.COLUMNS.size());
-    private StringBuilder trailer;
 
     CsvLines(final OutputStream out) {
         csv = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF).build(out, StandardCharsets.UTF_8);
@@ -28,28 +27,8 @@ final class CsvLines implements LineWriter {
     }
 
     @Override
-    public void startLine() {
-        values.clear();
-        trailer = null;
-    }
-
-    @Override
-    public void startTrailer(final String name) {
-        trailer = new StringBuilder(name);
-    }
-
-    @Override
-    public void text(final String name, final String value) {
-        if (trailer == null) {
-            values.add(value);
-        } else {
-            trailer.append(' ').append(name).append('=').append(value == null ? "" : value);
-        }
-    }
-
-    @Override
-    public void escaped(final String name, final String value) {
-        text(name, value);
+    void cell(final String value) {
+        values.add(value);
     }
 
     /** Puts an apostrophe before a text that would be a formula. A reader gets the text by removing one leading apostrophe. */
@@ -74,14 +53,10 @@ final class CsvLines implements LineWriter {
     }
 
     @Override
-    public void flag(final String name, final boolean value) {
-        text(name, Boolean.toString(value));
-    }
-
-    @Override
     public void endLine() {
         if (trailer == null) {
             csv.writeRecord(values);
+            values.clear();
         } else {
             csv.writeComment(trailer.toString());
         }

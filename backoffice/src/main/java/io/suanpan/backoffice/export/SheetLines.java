@@ -8,36 +8,16 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /** Output for people, as a table in which text stays text. Totals and footer are rows with one cell. */
-final class SheetLines implements LineWriter {
+final class SheetLines extends CellLines {
     private final Sheet sheet;
-    private StringBuilder trailer;
 
     SheetLines(final SheetFormat format, final OutputStream out) throws IOException {
         sheet = format.open(out, "postings", PostingLine.COLUMNS);
     }
 
     @Override
-    public void startLine() {
-        trailer = null;
-    }
-
-    @Override
-    public void startTrailer(final String name) {
-        trailer = new StringBuilder("#").append(name);
-    }
-
-    @Override
-    public void text(final String name, final String value) {
-        if (trailer == null) {
-            sheet.text(value);
-        } else {
-            trailer.append(' ').append(name).append('=').append(value == null ? "" : value);
-        }
-    }
-
-    @Override
-    public void escaped(final String name, final String value) {
-        text(name, value);
+    void cell(final String value) {
+        sheet.text(value);
     }
 
     @Override
@@ -60,14 +40,9 @@ final class SheetLines implements LineWriter {
     }
 
     @Override
-    public void flag(final String name, final boolean value) {
-        text(name, Boolean.toString(value));
-    }
-
-    @Override
     public void endLine() throws IOException {
         if (trailer != null) {
-            sheet.text(trailer.toString());
+            sheet.text("#" + trailer);
         }
         sheet.endRow();
     }

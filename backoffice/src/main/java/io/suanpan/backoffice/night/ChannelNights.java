@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.export.Sha256;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.CarryOver;
 import io.suanpan.backoffice.reconcile.OrderNumber;
@@ -13,6 +12,7 @@ import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.Books;
 import io.suanpan.client.Account;
+import io.suanpan.engine.file.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.engine.file.DurableFiles;
-import io.suanpan.journal.file.FileTree;
+import io.suanpan.engine.file.FileTree;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -12,7 +12,6 @@ import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.StatementFormat;
 import io.suanpan.backoffice.settle.Plan;
 import io.suanpan.backoffice.settle.Section;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -218,10 +217,6 @@ public final class NightPlan {
     }
 
     private Path path(final String name) {
-        try {
-            return name.isEmpty() ? null : file.resolveSibling(name);
-        } catch (final InvalidPathException e) {
-            return null;
-        }
+        return Plan.beside(file, name);
     }
 }

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.journal.file.FileTree;
+import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.export.Sha256;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.client.spool.Spool;
+import io.suanpan.engine.file.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.suanpan.backoffice.settle;
 
 import de.siegmar.fastcsv.reader.CsvRecord;
-import io.suanpan.backoffice.export.Sha256;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.TotalRows;
 import io.suanpan.client.spool.Spool;
+import io.suanpan.engine.file.Sha256;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.settle;
+import io.suanpan.engine.file.FileTree;
 import java.util.UUID;
 
 import io.suanpan.engine.file.DurableFiles;
-import io.suanpan.journal.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

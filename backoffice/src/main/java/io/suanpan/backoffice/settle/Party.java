@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.export.Sha256;
 import io.suanpan.client.spool.Spool;
+import io.suanpan.engine.file.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

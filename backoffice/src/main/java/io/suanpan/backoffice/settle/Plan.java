@@ -319,7 +319,8 @@ public final class Plan {
         }
     }
 
-    private static Path beside(final Path file, final String name) {
+    /** Path of a name in a plan; null = it is empty, or no path. */
+    public static Path beside(final Path file, final String name) {
         try {
             return name.isEmpty() ? null : file.resolveSibling(name);
         } catch (final InvalidPathException e) {

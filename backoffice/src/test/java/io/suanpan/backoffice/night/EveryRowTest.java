@@ -15,7 +15,7 @@ import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.acts.NightNote;
-import io.suanpan.journal.file.FileTree;
+import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;

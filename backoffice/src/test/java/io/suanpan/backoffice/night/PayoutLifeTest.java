@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.settle.Decision;
 import io.suanpan.backoffice.settle.SettleException;
 import io.suanpan.engine.acts.NightNote;
-import io.suanpan.journal.file.FileTree;
+import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

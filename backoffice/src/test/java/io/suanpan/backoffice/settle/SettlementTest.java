@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
-import io.suanpan.journal.file.FileTree;
+import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.suanpan.benchmarks.reconcile;
 
 import io.suanpan.backoffice.export.PostingExport;
-import io.suanpan.backoffice.export.Sha256;
 import io.suanpan.backoffice.reconcile.MatchOutcome;
+import io.suanpan.engine.file.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -66,7 +66,7 @@ class ClientRequests {
             .ledger(CommandFrame.ledger(frames, offset)).code(CommandFrame.code(frames, offset));
     }
 
-    private static UUID id(final UnsafeBuffer frames, final int offset) {
+    static UUID id(final UnsafeBuffer frames, final int offset) {
         return new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset));
     }
 

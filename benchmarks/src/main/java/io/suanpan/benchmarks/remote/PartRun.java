@@ -51,7 +51,7 @@ abstract class PartRun {
     /** Elapsed time, and CPU times of the nodes and of this process, since its creation. */
     final class Effort {
         private final long startNs = System.nanoTime();
-        private final long nodesNs = nodes.stream().map(NodeProcess::handle).mapToLong(ThreadTimes::cpuNs).sum();
+        private final long nodesNs = nodesCpuNs();
         private final long ownNs = ThreadTimes.cpuNs(ProcessHandle.current());
 
         double seconds() {
@@ -59,7 +59,7 @@ abstract class PartRun {
         }
 
         long nodeCpuNs() {
-            return nodes.stream().map(NodeProcess::handle).mapToLong(ThreadTimes::cpuNs).sum() - nodesNs;
+            return nodesCpuNs() - nodesNs;
         }
 
         long ownCpuNs() {
@@ -130,6 +130,10 @@ abstract class PartRun {
     /** A UUID of version 7, with which the node is fastest. */
     final Command identified(final Command command) {
         return command.id(new UUID(System.currentTimeMillis() << 16 | 0x7000, Long.MIN_VALUE | ++lastId)).ledger(LEDGER).code(1);
+    }
+
+    private long nodesCpuNs() {
+        return nodes.stream().map(NodeProcess::handle).mapToLong(ThreadTimes::cpuNs).sum();
     }
 
     static double secondsSince(final long startNs) {

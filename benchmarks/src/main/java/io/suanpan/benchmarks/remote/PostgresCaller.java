@@ -82,14 +82,14 @@ final class PostgresCaller extends RivalCaller {
         final Set<Object> made = batch.count() == 1 ? payOne(batch.buffer()) : payAll(batch);
         for (int i = 0; i < batch.count(); i++) {
             final int offset = i << CommandFrame.SHIFT;
-            answers.add(made.contains(id(batch.buffer(), offset)) ? ResultCode.OK : ResultCode.EXISTS,
+            answers.add(made.contains(ClientRequests.id(batch.buffer(), offset)) ? ResultCode.OK : ResultCode.EXISTS,
                 CommandFrame.amount(batch.buffer(), offset));
         }
     }
 
     private Set<Object> payOne(final UnsafeBuffer frames) throws SQLException {
         one = one != null ? one : connection.prepareStatement("SELECT pay(?, ?, ?, ?)");
-        final UUID id = id(frames, 0);
+        final UUID id = ClientRequests.id(frames, 0);
         one.setObject(1, id);
         one.setLong(2, CommandFrame.debitAccountId(frames, 0));
         one.setLong(3, CommandFrame.creditAccountId(frames, 0));
@@ -103,7 +103,7 @@ final class PostgresCaller extends RivalCaller {
     private Set<Object> payAll(final CommandBatch batch) throws SQLException {
         final UnsafeBuffer frames = batch.buffer();
         many = many != null ? many : connection.prepareStatement("SELECT pay_all(?, ?, ?, ?)");
-        many.setArray(1, connection.createArrayOf("uuid", all(batch, offset -> id(frames, offset))));
+        many.setArray(1, connection.createArrayOf("uuid", all(batch, offset -> ClientRequests.id(frames, offset))));
         many.setArray(2, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.debitAccountId(frames, offset))));
         many.setArray(3, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.creditAccountId(frames, offset))));
         many.setArray(4, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.amount(frames, offset))));
@@ -177,10 +177,6 @@ final class PostgresCaller extends RivalCaller {
         } catch (final SQLException e) {
             throw new IOException(e);
         }
-    }
-
-    private static UUID id(final UnsafeBuffer frames, final int offset) {
-        return new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset));
     }
 
     /** One field of all commands. */

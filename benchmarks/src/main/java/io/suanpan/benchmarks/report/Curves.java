@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Latency against load, for each system that some runs have measured with {@code --rates}. It leaves out runs that failed. Lanes in
- * turns have a plot of their own. Immutable. */
+/**
+ * Latency against load, for each system that some runs have measured with {@code --rates}. It leaves out runs that failed. A run of
+ * {@code --tail} counts only if it is the only run, because its lanes have the names of a suite's other runs. Immutable.
+ */
 final class Curves {
     /** File with the plot. */
     static final String FILE = "latency.svg";

@@ -1,4 +1,4 @@
-/** Durable changes of files, for all other modules. Any thread. The engine itself writes no file. */
+/** Durable changes and hashes of files, for all other modules. Any thread. The engine itself writes no file. */
 @Internal
 package io.suanpan.engine.file;
 

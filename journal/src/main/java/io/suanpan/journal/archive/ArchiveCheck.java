@@ -1,5 +1,6 @@
 package io.suanpan.journal.archive;
 
+import io.suanpan.engine.file.Sha256;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.DocumentScanner;
@@ -9,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.HexFormat;
 import java.util.function.LongConsumer;
@@ -120,21 +120,13 @@ public record ArchiveCheck(PublicKey key) {
 
     /** Reads an archive to its end and checks its documents. */
     static Content read(final Path archive, final LongConsumer progress) {
-        final MessageDigest archiveHash = sha256();
-        final MessageDigest rawHash = sha256();
+        final MessageDigest archiveHash = Sha256.start();
+        final MessageDigest rawHash = Sha256.start();
         try {
             final RollSummary summary = RollCheck.of(new JournalFile(archive, archiveHash, rawHash), progress);
             return new Content(summary, summary.bytes() + DocumentScanner.WORD_BYTES, hex(rawHash), Files.size(archive), hex(archiveHash));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read " + archive, e);
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.suanpan.journal.archive;
 import com.github.luben.zstd.EndDirective;
 import com.github.luben.zstd.ZstdCompressCtx;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.Sha256;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.DocumentScanner;
@@ -28,8 +29,8 @@ final class ArchiveWriter {
 
     private final ArchiveSettings settings;
     private final ArchivedFile archived;
-    private final MessageDigest archiveHash = ArchiveCheck.sha256();
-    private final MessageDigest rawHash = ArchiveCheck.sha256();
+    private final MessageDigest archiveHash = Sha256.start();
+    private final MessageDigest rawHash = Sha256.start();
 
     ArchiveWriter(final ArchiveSettings settings, final ArchivedFile archived) {
         this.settings = settings;

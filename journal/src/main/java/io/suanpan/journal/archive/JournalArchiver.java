@@ -1,13 +1,13 @@
 package io.suanpan.journal.archive;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.file.LineageNote;

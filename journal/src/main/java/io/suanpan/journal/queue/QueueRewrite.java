@@ -1,9 +1,9 @@
 package io.suanpan.journal.queue;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.file.DocumentScanner;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.JournalFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,8 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.journal.JournalFiles;
+import io.suanpan.replication.member.SnapshotRange;
+import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -27,5 +29,10 @@ public final class JournalChoice {
             Verb.requireJournal(data);
         }
         return new JournalFiles(data, archives, 0);
+    }
+
+    /** Snapshots of the node that has written a journal, in any role. */
+    public static SnapshotCatalog snapshots(final JournalFiles files) {
+        return SnapshotRange.catalog(files.directory());
     }
 }

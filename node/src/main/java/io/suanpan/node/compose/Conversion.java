@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
@@ -10,7 +11,6 @@ import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.file.DirectoryLock;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.roster.RosterFile;
@@ -93,8 +93,8 @@ public final class Conversion {
                 check(written, context);
                 commit();
             }
-            delete(data.resolve(SnapshotCatalog.DIRECTORY)); // a member never deletes them, and would keep their journal
-            delete(part);
+            FileTree.deleteIfExists(data.resolve(SnapshotCatalog.DIRECTORY)); // a member never deletes them, and would keep their journal
+            FileTree.deleteIfExists(part);
         }
     }
 
@@ -144,20 +144,14 @@ public final class Conversion {
     private void clear() throws IOException {
         final Path archive = data.resolve(MemberParts.ARCHIVE);
         if (new ClusterFiles(part).exist() && !Files.exists(part.resolve(MemberParts.ARCHIVE))) {
-            delete(archive);
+            FileTree.deleteIfExists(archive);
         }
         for (final Path needed : List.of(archive, data.resolve(MemberParts.CLUSTER))) {
             if (Files.exists(needed)) {
                 throw failed("a member needs the name " + needed + ". Move that directory away", null);
             }
         }
-        delete(part);
-    }
-
-    private static void delete(final Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            FileTree.delete(directory);
-        }
+        FileTree.deleteIfExists(part);
     }
 
     /** Loads the snapshot as the member will. */

@@ -1,8 +1,8 @@
 package io.suanpan.node.warm;
 
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.http.HttpContext;
-import io.suanpan.journal.file.FileTree;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.standalone.watch.WatchedNode;
 import java.io.IOException;

@@ -1,9 +1,9 @@
-package io.suanpan.backoffice.export;
+package io.suanpan.engine.file;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Hash function of export footers and order numbers. */
+/** The JDK's SHA-256, for the contents of files. */
 public final class Sha256 {
     private Sha256() {}
 

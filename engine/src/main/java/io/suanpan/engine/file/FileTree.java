@@ -1,4 +1,4 @@
-package io.suanpan.journal.file;
+package io.suanpan.engine.file;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +16,13 @@ public final class FileTree {
             for (final Path each : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(each);
             }
+        }
+    }
+
+    /** As {@link #delete}, for a path that may be missing. */
+    public static void deleteIfExists(final Path root) throws IOException {
+        if (Files.exists(root)) {
+            delete(root);
         }
     }
 
