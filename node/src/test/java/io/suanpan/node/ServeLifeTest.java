@@ -83,7 +83,7 @@ class ServeLifeTest {
             assertEquals(1, exec.exitCode());
             assertEquals("suanpan exec: " + inUse, exec.complaint());
             final Program.Ended verify = new Program(home).run("journal", "verify", "--data", data);
-            assertEquals(1, verify.exitCode());
+            assertEquals(5, verify.exitCode());
             assertEquals("suanpan journal verify: " + inUse + ": stop it first", verify.complaint());
             assertEquals(200, node.get("/health/ready").statusCode());
         }
