@@ -10,8 +10,10 @@ import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.client.ClusterClientContext;
 import io.suanpan.replication.client.ClusterClientStatus;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -28,7 +30,7 @@ final class SimClient {
     private final CommandBatch batch = new CommandBatch(8);
     private final List<SimBatch> batches = new ArrayList<>();
     private final OrderStream orders;
-    private final List<String> disorder = new ArrayList<>();
+    private final Set<String> disorder = new LinkedHashSet<>();
     private final long idBase;
     private long nextId;
     private int lastAnswered = -1;
@@ -64,7 +66,7 @@ final class SimClient {
         return batches;
     }
 
-    List<String> disorder() {
+    Set<String> disorder() {
         return disorder;
     }
 
@@ -125,9 +127,10 @@ final class SimClient {
 
     private void submit(final CommandBatch commands, final boolean ownsItsIds) {
         final SimBatch sent = new SimBatch(this, batches.size(), step(), commands, ownsItsIds);
-        if (client.submit(commands, sent) != Submission.ACCEPTED) {
-            throw new IllegalStateException("not accepted: " + client.status().fault());
+        if (client.submit(commands, sent) == Submission.ACCEPTED) {
+            batches.add(sent);
+        } else {
+            disorder.add("not accepted: " + client.status().fault()); // the run goes on, so that the oracle judges it too
         }
-        batches.add(sent);
     }
 }

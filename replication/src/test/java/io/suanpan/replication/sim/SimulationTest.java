@@ -102,12 +102,8 @@ class SimulationTest {
 
     private static void assertNoticed(final Faults defect, final String how) {
         for (long seed = 1; seed <= MOST_SEEDS_TO_A_DEFECT; seed++) {
-            try {
-                if (new Simulation(seed, defect).run().stream().anyMatch(wrong -> wrong.contains(how))) {
-                    return;
-                }
-            } catch (final IllegalStateException e) { // a client has noticed it before the oracle could
-                assertTrue(defect.answersEarly() && e.getMessage().contains("the books "), e::toString);
+            if (new Simulation(seed, defect).run().stream().anyMatch(wrong -> wrong.contains(how))) {
+                return;
             }
         }
         throw new AssertionError("not noticed in " + MOST_SEEDS_TO_A_DEFECT + " seeds: " + how);
