@@ -3,7 +3,7 @@ package io.suanpan.engine.file;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The JDK's SHA-256, for the contents of files. */
+/** The JDK's SHA-256, without its checked exception. */
 public final class Sha256 {
     private Sha256() {}
 
