@@ -3,10 +3,12 @@ package io.suanpan.history;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceIds;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.history.references.ReferenceBlock;
 import io.suanpan.history.references.Referenced;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,18 +25,29 @@ final class DerivedSearch {
 
     /** Adds the records after a time, by their timestamps. */
     static void find(final ReferenceStore store, final String text, final long afterNs, final Map<Long, Id128> found) {
+        final Map<Id128, Long> timestamps = timestamps(store.rows(), text);
+        timestamps.forEach((id, timestamp) -> {
+            final ReferenceBlock block = timestamp > afterNs ? store.at(timestamp) : null;
+            if (block != null && block.text().equals(text)) { // a caller can send the id without the text
+                final Referenced stored = block.read(block.place());
+                // Release 5dd34a37 can have stored the wrong operation, and so a first attempt that has no row at that time. Any other
+                // stored id is right: this row can be an earlier attempt that the command has burnt, with the command's timestamp.
+                final long storedNs = timestamps.getOrDefault(stored.id(), stored.timestamp());
+                final boolean isWrong = timestamp == stored.timestamp() && storedNs != stored.timestamp();
+                new Referenced(stored.timestamp(), stored.stepNs(), stored.legs(), isWrong ? id : stored.id(), text).addTo(found);
+            }
+        });
+    }
+
+    /** Timestamps of the rows of all first attempts; 0 = it has no row, or only a tombstone, which has no reference. */
+    private static Map<Id128, Long> timestamps(final RowStore rows, final String text) {
+        final Map<Id128, Long> timestamps = new LinkedHashMap<>();
         final long[] row = new long[RecordHistory.ROW];
         for (final String operation : OPERATIONS) {
             final Id128 id = ReferenceIds.id(operation, text, 1);
-            if (store.rows().find(id.hi(), id.lo(), Long.MAX_VALUE, row) > 0 && row[RecordTable.TIMESTAMP] > afterNs) {
-                final ReferenceBlock block = store.at(row[RecordTable.TIMESTAMP]);
-                if (block != null && block.text().equals(text)) { // a caller can send the id without the text
-                    final Referenced stored = block.read(block.place());
-                    // Release 5dd34a37 can have stored a wrong operation for the id. The row has the right id.
-                    final Id128 first = stored.timestamp() == row[RecordTable.TIMESTAMP] ? id : stored.id();
-                    new Referenced(stored.timestamp(), stored.stepNs(), stored.legs(), first, text).addTo(found);
-                }
-            }
+            final boolean isFound = rows.find(id.hi(), id.lo(), Long.MAX_VALUE, row) > 0;
+            timestamps.put(id, isFound && !RecordRows.isMarked(row, 0, RecordTable.TOMBSTONE) ? row[RecordTable.TIMESTAMP] : 0);
         }
+        return timestamps;
     }
 }

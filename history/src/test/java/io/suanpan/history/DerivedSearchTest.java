@@ -9,7 +9,9 @@ import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
@@ -38,6 +40,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Order numbers that have no index of their own, because the index of ids finds their rows. */
 @Tag(Campaign.SCALED)
@@ -141,6 +145,47 @@ class DerivedSearchTest {
                 assertEquals(List.of(id(2)), history.references().find("OTHER", 10));
             }
         }
+    }
+
+    /** The reversal cancels the order. The tombstones of the order's ids have its timestamp. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 1", "false, 0", "false, 1"})
+    void shouldFindAReversalAndNotItsTombstones(final boolean isPaid, final int attempt) {
+        final CommandBuilder builder = Command.of(Operation.REVERSE).reference(id(1)).merchantReference("N-1");
+        final Command reverse = (attempt == 0 ? builder.id(7) : builder.attempt(attempt)).build();
+        try (DiskHistory history = new DiskHistory(context("history")); Suanpan suanpan = open(history, ledger())) {
+            suanpan.execute(OrderStream.opening());
+            if (isPaid) {
+                assertEquals(ResultCode.OK, suanpan.execute(payment(Operation.TRANSFER).merchantReference("N-1").build()).code());
+            }
+            assertEquals(ResultCode.OK, suanpan.execute(reverse).code());
+            assertFound(isPaid ? List.of(id(1), reverse.id()) : List.of(reverse.id()), suanpan, history);
+        }
+    }
+
+    /** Version 2 burns only the declined leg. The next attempt then burns the payment's id, with its own timestamp. */
+    @Test
+    void shouldFindTheAttemptThatFollowsADeclineOfOlderRules() {
+        final Command first = payment(Operation.TRANSFER).build();
+        final Command back = payment(Operation.TRANSFER).debitAccountId(2).creditAccountId(1).amount(5).build();
+        final Payment declined = Payment.of("N-1", 1, first, back);
+        final Payment paid = Payment.of("N-1", 2, first);
+        try (DiskHistory history = new DiskHistory(context("history"));
+            Suanpan suanpan = Suanpan.open(new SuanpanContext().history(history).ledger(ledger())
+                .state(empty -> empty.rules(RulesVersion.V2)))) {
+            suanpan.execute(OrderStream.opening());
+            assertEquals(ResultCode.EXCEEDS_CREDITS, suanpan.execute(declined.commands()).get(1).code());
+            suanpan.upgrade();
+            assertEquals(ResultCode.OK, suanpan.execute(paid.commands()).get(0).code());
+            assertFound(List.of(LegIds.leg(declined.id(), 2), paid.id()), suanpan, history);
+        }
+    }
+
+    private static void assertFound(final List<Id128> expected, final Suanpan suanpan, final DiskHistory history) {
+        assertEquals(expected, history.references().find("N-1", 10), "in memory");
+        forceRows(suanpan, history);
+        history.references().force();
+        assertEquals(expected, history.references().find("N-1", 10), "on disk");
     }
 
     /** The ledger knows an open hold, and the records in its memory, for longer than {@code keep-for}. */
