@@ -263,9 +263,11 @@ public final class NightRun {
             }
             date[0] = Collections.max(List.of(plan.firstDate(), settled.plusDays(1)));
             for (; !date[0].isAfter(last) && maySettle(each.plan(), date[0]); date[0] = date[0].plusDays(1)) {
-                final Map<Long, Long> billed = new HashMap<>();
-                for (final ChannelNights nights : channels) {
-                    nights.addChargebacks(date[0], billed);
+                final Map<LocalDate, Map<Long, Long>> billed = new HashMap<>();
+                for (final LocalDate cutoff : each.plan().cutoffs(date[0])) {
+                    for (final ChannelNights nights : channels) {
+                        nights.addChargebacks(cutoff, billed.computeIfAbsent(cutoff, day -> new HashMap<>()));
+                    }
                 }
                 each.settle(date[0], withheld, billed);
             }

@@ -113,7 +113,7 @@ final class Payouts {
     }
 
     /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. */
-    void settle(final LocalDate date, final Map<Long, Long> withheld, final Map<Long, Long> billed) throws IOException {
+    void settle(final LocalDate date, final Map<Long, Long> withheld, final Map<LocalDate, Map<Long, Long>> billed) throws IOException {
         final SettleReport settled = new Settlement(client, plan, progress).withholding(withheld).takingChargebacks(billed).run(date);
         if (settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
             report.add(Outcome.DONE, settled::print);

@@ -201,6 +201,11 @@ public final class Plan {
         return kinds;
     }
 
+    /** Last book dates whose takings are due when a date is settled, for all terms. */
+    public List<LocalDate> cutoffs(final LocalDate date) {
+        return terms().stream().map(each -> each.cycle().cutoff(date, calendar())).distinct().toList();
+    }
+
     List<Terms> terms() {
         return List.copyOf(terms.values());
     }

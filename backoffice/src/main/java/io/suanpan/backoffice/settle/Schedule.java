@@ -19,14 +19,14 @@ final class Schedule {
     final Map<Long, String> heldBack;
     /** Amounts that must stay on accounts. */
     final Map<Long, Long> withheld;
-    /** Most that each account can bear of the chargebacks which the bills of the date have, and its books lack. */
-    final Map<Long, Long> billed;
+    /** Chargebacks that the bills had by the end of a date, but the books had not: by that date and account. */
+    final Map<LocalDate, Map<Long, Long>> billed;
 
     private final Map<String, LocalDate> cutoffs = new HashMap<>();
     private final Map<String, Long> settledNs = new HashMap<>();
 
-    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Map<Long, Long> withheld, final Map<Long, Long> billed,
-        final Map<Long, String> heldBack) {
+    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Map<Long, Long> withheld,
+        final Map<LocalDate, Map<Long, Long>> billed, final Map<Long, String> heldBack) {
         this.withheld = withheld;
         this.billed = billed;
         this.heldBack = heldBack;

@@ -34,7 +34,7 @@ public final class Settlement {
     private final Outbox outbox;
     private boolean takesChangedPlan;
     private Map<Long, Long> withheld = Map.of();
-    private Map<Long, Long> billed = Map.of();
+    private Map<LocalDate, Map<Long, Long>> billed = Map.of();
 
     /** Creates a settlement. The client stays open. */
     public Settlement(final SuanpanClient client, final Plan plan, final SettleProgress progress) {
@@ -56,8 +56,8 @@ public final class Settlement {
         return this;
     }
 
-    /** Takes chargebacks that are not due yet from the payouts, up to an amount for each merchant. So no later sale covers them. */
-    public Settlement takingChargebacks(final Map<Long, Long> amounts) {
+    /** Makes chargebacks due that the books have after their bills. The amounts are by {@link Plan#cutoffs cutoff} and merchant. */
+    public Settlement takingChargebacks(final Map<LocalDate, Map<Long, Long>> amounts) {
         billed = Map.copyOf(amounts);
         return this;
     }

@@ -70,7 +70,7 @@ final class Slip {
             final long shortfall = terms.refundsFromReserve() ? -Math.max(due, free) : 0;
             released = Math.max(0, Math.min(reserveBalance(), Math.max(shortfall, reserveDue - reserve.debitsPosted())));
         }
-        final long payable = Math.max(0, Math.min(Math.min(due, free) - withheld, due - takings.billedChargebacks()) + released);
+        final long payable = Math.max(0, Math.min(Math.min(due, free) - withheld, due - takings.billedChargebacks(withheld)) + released);
         kept = Math.min(payable, terms.reserveOf(takings.lines[Line.PAYMENTS.ordinal()]));
         payout = payable - kept < terms.minimum() ? 0 : Math.min(most, payable - kept);
         return hasStatement() || (terms.setsLimit()

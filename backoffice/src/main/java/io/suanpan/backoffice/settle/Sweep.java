@@ -39,7 +39,7 @@ final class Sweep {
     private CompletableFuture<Runs.Answers> held;
 
     Sweep(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Map<Long, Long> withheld,
-        final Map<Long, Long> billed, final Portion.Pass pass) throws IOException {
+        final Map<LocalDate, Map<Long, Long>> billed, final Portion.Pass pass) throws IOException {
         this.books = books;
         this.plan = plan;
         this.schedule = new Schedule(plan, runs, date, withheld, billed,

@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Sums of one merchant's postings since its last settlement. Reads the account's statement backwards, page by page, and keeps no row.
@@ -169,9 +170,9 @@ final class Takings {
         return notDue;
     }
 
-    /** Chargebacks that are not due by their book date, but that the channel has taken already. */
-    long billedChargebacks() {
-        return Math.min(laterChargebacks, schedule.billed.getOrDefault(account, 0L));
+    /** Chargebacks that are due by the dates of their bills, and that the books have later, or lack: those are withheld. */
+    long billedChargebacks(final long withheld) {
+        return Math.min(laterChargebacks + withheld, schedule.billed.getOrDefault(cutoff, Map.of()).getOrDefault(account, 0L));
     }
 
     /**

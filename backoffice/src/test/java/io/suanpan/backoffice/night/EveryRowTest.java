@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nights with a bill that has more than payments, after a sale of 10.00 that has earned us 1.00. */
@@ -83,6 +84,38 @@ class EveryRowTest {
         shop.cut();
         night(2, "ch_3,,charge,50.00,0", "re_1,ch_2,refund,-1.00,0");
         assertEquals(List.of(List.of(), 900 + 1_700 + 4_900L), List.of(shop.items(), shop.held()));
+    }
+
+    /** The chargeback is in the bill of the second day, and in the books of the third. The first day is a Monday. */
+    @ParameterizedTest
+    @CsvSource({"T+1, 2600 7600 7600", "T+2, 900 2600 7600", "T+3, 0 900 2600", "weekly wednesday, 2600 2600 2600"})
+    void shouldTakeAChargebackWithTheSalesOfItsBill(final String cycle, final String expected) throws IOException {
+        shop.terms("terms.default.cycle = \"" + cycle + '"');
+        shop.plan(PLAN + DISPUTES);
+        night(0, SALE);
+        shop.send(OrderCommand.pay("ch_2", Shop.CHANNEL, Shop.MERCHANT, 2_000));
+        shop.cut();
+        shop.send(OrderCommand.pay("ch_3", Shop.CHANNEL, Shop.MERCHANT, 5_000));
+        night(1, "ch_2,,charge,20.00,0", "dp_2,ch_2,dispute,-3.00,0");
+        final long first = shop.held();
+        shop.cut();
+        night(2, "ch_3,,charge,50.00,0");
+        final long second = shop.held();
+        shop.cut();
+        night(3);
+        assertEquals(expected, first + " " + second + " " + shop.held());
+    }
+
+    /** The sale of the first day is no order, so the night cannot book its chargeback. */
+    @Test
+    void shouldTakeBothAChargebackThatItBooksAndOneThatItCannot() throws IOException {
+        shop.plan(PLAN + DISPUTES);
+        night(0, SALE);
+        shop.send(OrderCommand.pay("ch_2", Shop.CHANNEL, Shop.MERCHANT, 2_000));
+        shop.cut();
+        shop.send(OrderCommand.pay("ch_3", Shop.CHANNEL, Shop.MERCHANT, 5_000));
+        night(1, "ch_2,,charge,20.00,0", "dp_2,ch_2,dispute,-3.00,0", "dp_1,ch_1,dispute,-2.00,0");
+        assertEquals(900 + 1_500, shop.held(), shop.items()::toString);
     }
 
     @Test

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Campaign.SCALED)
 class SimulatedChannelTest {
     private static final List<Long> MERCHANTS = List.of(12_001L, 22_001L, 32_001L);
+    private static final List<String> CYCLES = List.of("T+0", "T+2", "T+3");
     private static final long CAPITAL = 3001;
     private static final long PRICE = 10_000;
     private static final long PART = 1_000;
@@ -95,7 +96,9 @@ class SimulatedChannelTest {
         MERCHANTS.forEach(shop::account);
         shop.move(Shop.BANK, CAPITAL, 100_000 * PRICE, 1);
         bank.deposit(100_000 * PRICE);
-        shop.merchants(MERCHANTS.stream().map(merchant -> merchant + ",Shop," + merchant + ",default,").toArray(String[]::new));
+        shop.terms(MERCHANTS.stream().map(merchant -> "terms.of" + merchant + ".cycle = \"" + CYCLES.get(MERCHANTS.indexOf(merchant)) + '"')
+            .collect(Collectors.joining("\n")));
+        shop.merchants(MERCHANTS.stream().map(merchant -> merchant + ",Shop," + merchant + ",of" + merchant + ",").toArray(String[]::new));
         shop.write("map.conf", format.map);
         shop.plan(Shop.SETTLES + Shop.PROVES + "channels.pay { key = user_data_128, stop-above = 0, format = "
             + format.name().toLowerCase(Locale.ROOT) + ", book { from = " + Shop.FIRST + ", disputes = true, failed-refunds = true } }");
