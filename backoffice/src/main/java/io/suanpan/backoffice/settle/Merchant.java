@@ -7,8 +7,4 @@ package io.suanpan.backoffice.settle;
  * @param reserveAccount account of its rolling reserve; 0 = none
  * @param fault          reason why the row is not valid, and then only the account counts, or is 0; null = it is valid
  */
-record Merchant(long account, long reserveAccount, Terms terms, Party party, Address address, String fault) {
-    Merchant(final long account, final long reserveAccount, final Terms terms, final Party party) {
-        this(account, reserveAccount, terms, party, Address.NONE, null);
-    }
-}
+record Merchant(long account, long reserveAccount, Terms terms, Party party, Address address, String fault) {}

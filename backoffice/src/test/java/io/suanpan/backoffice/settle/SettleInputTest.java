@@ -145,7 +145,8 @@ class SettleInputTest {
             final int most = round == 0 ? 20_000 : 200; // more than a buffer takes
             final List<Merchant> merchants = random.longs(3, Long.MAX_VALUE).distinct().limit(random.nextInt(most / 4, most))
                 .mapToObj(
-                    id -> new Merchant(id, 0, plan.terms().get(0), new Party("S" + PIECES.get(random.nextInt(2)) + "茶", "00" + id, "")))
+                    id -> new Merchant(id, 0, plan.terms().get(0), new Party("S" + PIECES.get(random.nextInt(2)) + "茶", "00" + id, ""),
+                        Address.NONE, null))
                 .toList();
             final Function<Merchant, String> row = merchant -> merchant.account() + ",\"" + merchant.party().name().replace("\"", "\"\"")
                 + "\","

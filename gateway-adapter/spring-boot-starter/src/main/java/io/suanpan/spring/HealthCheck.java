@@ -14,10 +14,6 @@ final class HealthCheck {
     final String status;
     final Map<String, Object> details = new HashMap<>();
 
-    HealthCheck(final SuanpanClient client, final Counters counters) {
-        this(new Ledgers().add(client, counters));
-    }
-
     /**
      * Asks the ledgers. Stuck rows do not change the status: stopping the application would not help them. Neither does the fault of one
      * cluster among several, because the other owners can still pay.

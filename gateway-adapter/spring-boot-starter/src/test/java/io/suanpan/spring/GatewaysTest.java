@@ -56,7 +56,7 @@ class GatewaysTest extends WalletFixture {
         spring.refresh();
         assertEquals(99, spring.getBean(WalletOperations.class).debit("A", user, Amount.minor(1)).balance());
         network.losesAnswer = () -> true;
-        assertEquals("DOWN", new HealthCheck(network.client, counters).status);
+        assertEquals("DOWN", new HealthCheck(new Ledgers().add(network.client, counters)).status);
     }
 
     @Test

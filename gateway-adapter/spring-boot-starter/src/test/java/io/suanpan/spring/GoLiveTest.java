@@ -61,7 +61,7 @@ class GoLiveTest extends GoLiveFixture {
         });
         wallets.freeze("W", user, Amount.minor(10));
         wallets.refund("R1", "订单", user, share(shop, 5));
-        assertEquals("UP", new HealthCheck(network.client, first.spring().getBean(Counters.class)).status);
+        assertEquals("UP", new HealthCheck(new Ledgers().add(network.client, first.spring().getBean(Counters.class))).status);
         network.losesAnswer = () -> false;
         assertTrue(refusal("ledger").contains("not imported"));
         assertTrue(first.goLive().importBalances().isClean());

@@ -121,7 +121,7 @@ class OutboxTest extends WalletFixture {
             .contains("the books are foreign"));
         assertThrows(OutcomeUnknownException.class, this::sweep);
         assertEquals("500.00", jdbc.queryForObject("SELECT balance FROM wallet", String.class));
-        assertEquals("DOWN", new HealthCheck(network.client, counters).status);
+        assertEquals("DOWN", new HealthCheck(new Ledgers().add(network.client, counters)).status);
     }
 
     @Test

@@ -99,7 +99,7 @@ class SecuredClusterTest {
                 () -> assertNoStart("cannot be trusted", MEMBERS.get(0).tcp().replace("127.0.0.1", "localhost"), key, certificate),
                 () -> assertNoStart("to the TCP port", MEMBERS.get(0).http(), key, certificate), () -> {
                     try (SuanpanClient reader = SuanpanClient.at(all.split(",")).key(readKey).tls(Path.of(certificate)).connect()) {
-                        assertEquals("DOWN", new HealthCheck(reader, new Counters()).status);
+                        assertEquals("DOWN", new HealthCheck(new Ledgers().add(reader, new Counters())).status);
                     }
                 });
             payWhileTheLeaderDies(spring.getBean(WalletOperations.class), pool);

@@ -2,9 +2,7 @@ package io.suanpan.backoffice.reconcile.bill;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.suanpan.backoffice.input.BadInputException;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Formats of bills. */
 public enum BillFormat {
@@ -28,17 +26,6 @@ public enum BillFormat {
     UNIONPAY,
     /** Any CSV file, with a column map. */
     CSV;
-
-    /**
-     * Finds a format by its name, in any letter case.
-     *
-     * @throws BadInputException if there is none
-     */
-    public static BillFormat of(final String name) {
-        return Stream.of(values()).filter(format -> format.text().equalsIgnoreCase(name)).findFirst()
-            .orElseThrow(() -> new BadInputException("format: must be one of "
-                + String.join(", ", Stream.of(values()).map(BillFormat::text).toList()) + "; is " + BadInputException.quote(name)));
-    }
 
     /** Settings of a ready map; empty = there is none of that name. */
     static Config ready(final String name) {

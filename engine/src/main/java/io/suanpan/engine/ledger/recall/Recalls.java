@@ -69,7 +69,7 @@ public final class Recalls {
         followed = results;
     }
 
-    /** Sets where {@link #find} searches. */
+    /** Sets where {@link #findNeeded} searches. */
     public void history(final RecordHistory value) {
         history = value;
     }
@@ -200,7 +200,7 @@ public final class Recalls {
     }
 
     /**
-     * Whether a command with an id can need a {@code recall} soon. Together with {@link #upTo} and {@link #find}, this lets
+     * Whether a command with an id can need a {@code recall} soon. Together with {@link #upTo} and {@link #findNeeded}, this lets
      * the ledger's own thread do what a standalone node does before it submits a batch. The answers depend only on the
      * ledger's state: they are the same on all members of a cluster.
      */
@@ -232,23 +232,17 @@ public final class Recalls {
         return !forgets && sparesYoungLegs() && history.written() >= books.retention.lastPast(FURTHER + FIRST_LEG_AFTER);
     }
 
-    /** Last record that a {@code recall} names if {@link #find} was asked for all ids that may need it. */
+    /** Last record that a {@code recall} names if {@link #findNeeded} was asked for all ids that may need it. */
     public long upTo() {
         return books.retention.lastPast(FURTHER);
     }
 
     /**
-     * Finds the record of an id in memory, or else in the history. Reads the disk.
+     * Finds the record of an id in memory, or else in the history. Reads the disk. Only right after {@link #mayBeNeeded} was true for it.
      *
      * @param row receives the record
      * @return false = the id is new
      */
-    public boolean find(final long idLo, final long idHi, final long[] row) {
-        asked = books.recordBooks.find(idLo, idHi);
-        return findNeeded(idLo, idHi, row);
-    }
-
-    /** As {@link #find}, without a second search of the memory. Only right after {@link #mayBeNeeded} was true for the id. */
     public boolean findNeeded(final long idLo, final long idHi, final long[] row) {
         final int known = asked;
         lastWords = row;
