@@ -65,7 +65,7 @@ public final class HistoryContext extends Context<HistoryContext> {
      * @param value bytes; the memory is allocated as the history grows
      */
     public HistoryContext filterBytes(final long value) {
-        filterBytes = checked("filter_bytes", value);
+        filterBytes = notNegative("filter_bytes", value);
         return this;
     }
 
@@ -75,7 +75,7 @@ public final class HistoryContext extends Context<HistoryContext> {
 
     /** Sets the native memory in which RocksDB keeps blocks that it has read, in bytes. It also decides {@link #bufferBytes}. */
     public HistoryContext cacheBytes(final long value) {
-        cacheBytes = checked("cache_bytes", value);
+        cacheBytes = notNegative("cache_bytes", value);
         return this;
     }
 
@@ -95,7 +95,7 @@ public final class HistoryContext extends Context<HistoryContext> {
      * @param value milliseconds; 0 = no limit
      */
     public HistoryContext keepForMs(final long value) {
-        keepForMs = checked("keep_for_ms", value);
+        keepForMs = notNegative("keep_for_ms", value);
         return this;
     }
 
@@ -146,12 +146,5 @@ public final class HistoryContext extends Context<HistoryContext> {
 
     Consumer<String> damageListener() {
         return damageListener;
-    }
-
-    private static long checked(final String name, final long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException(name + ": must not be negative, is " + value);
-        }
-        return value;
     }
 }

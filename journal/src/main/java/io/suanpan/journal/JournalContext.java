@@ -178,10 +178,7 @@ public final class JournalContext extends Context<JournalContext> {
      * @param value bytes; 0 = pages are not touched
      */
     public JournalContext touchBytes(final int value) {
-        if (value < 0) {
-            throw new IllegalArgumentException("touch_bytes: must not be negative, is " + value);
-        }
-        touchBytes = value;
+        touchBytes = (int) notNegative("touch_bytes", value);
         return this;
     }
 
@@ -191,10 +188,7 @@ public final class JournalContext extends Context<JournalContext> {
      * @param value bytes, at least four blocks; 0 = the kernel decides
      */
     public JournalContext cachedBytes(final long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException("cached_bytes: must not be negative, is " + value);
-        }
-        cachedBytes = value;
+        cachedBytes = notNegative("cached_bytes", value);
         return this;
     }
 

@@ -287,11 +287,4 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     Runnable whenTaken() {
         return whenTaken;
     }
-
-    private static long notNegative(final String name, final long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException(name + ": must not be negative, is " + value);
-        }
-        return value;
-    }
 }

@@ -4,7 +4,6 @@ import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
-import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.ring.ResultHandler;
@@ -96,11 +95,6 @@ public final class EchoCluster implements Target {
     @Override
     public boolean isRunning() {
         return isConnected;
-    }
-
-    @Override
-    public State state() {
-        return new State(0, 0, 0);
     }
 
     @Override

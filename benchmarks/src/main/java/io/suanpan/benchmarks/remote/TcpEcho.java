@@ -4,7 +4,6 @@ import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.Target;
-import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultBatch;
@@ -78,11 +77,6 @@ public final class TcpEcho implements Target {
     @Override
     public boolean isRunning() {
         return shared.socket.isOpen();
-    }
-
-    @Override
-    public State state() {
-        return new State(0, 0, 0);
     }
 
     @Override

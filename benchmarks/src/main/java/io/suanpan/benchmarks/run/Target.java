@@ -31,7 +31,9 @@ public interface Target extends Submitter, AutoCloseable {
     boolean isRunning();
 
     /** Reads its progress. */
-    State state() throws IOException;
+    default State state() throws IOException {
+        return new State(0, 0, 0);
+    }
 
     /** Entrance for the clients of the warm-up and the measurement. All other phases use the target itself. */
     default Submitter clients(final LoadShape shape) {

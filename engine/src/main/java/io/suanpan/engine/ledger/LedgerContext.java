@@ -214,10 +214,7 @@ public final class LedgerContext extends Context<LedgerContext> {
      * @param value sequence from {@link DivergenceException#sequence()}; 0 = none
      */
     public LedgerContext toleratedDivergence(final long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException("tolerated_divergence: must not be negative, is " + value);
-        }
-        toleratedDivergence = value;
+        toleratedDivergence = notNegative("tolerated_divergence", value);
         return this;
     }
 

@@ -35,4 +35,13 @@ public abstract class Context<T extends Context<T>> implements Cloneable {
     protected T self() {
         return (T) this;
     }
+
+    /** Returns the value of a setting, or throws an {@link IllegalArgumentException} with its name. */
+    @Internal
+    protected static long notNegative(final String name, final long value) {
+        if (value < 0) {
+            throw new IllegalArgumentException(name + ": must not be negative, is " + value);
+        }
+        return value;
+    }
 }

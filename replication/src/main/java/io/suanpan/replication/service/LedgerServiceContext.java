@@ -88,10 +88,7 @@ public final class LedgerServiceContext extends HostContext<LedgerServiceContext
      * @param value nanoseconds of the cluster's time, the same on every node; 0 = never
      */
     public LedgerServiceContext checkpointIntervalNs(final long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException("checkpoint_interval: must not be negative, is " + value);
-        }
-        checkpointIntervalNs = value;
+        checkpointIntervalNs = notNegative("checkpoint_interval", value);
         return this;
     }
 

@@ -23,10 +23,7 @@ public final class UpkeepContext extends Context<UpkeepContext> {
      * @param value commands since the last snapshot; 0 = never
      */
     public UpkeepContext everyCommands(final long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException("every_commands: must not be negative, is " + value);
-        }
-        everyCommands = value;
+        everyCommands = notNegative("every_commands", value);
         return this;
     }
 
