@@ -69,7 +69,7 @@ final class ChannelNights {
         return new Backlog(books, directory, channel.account(), next.equals(channel.firstDate()) ? null : file(next.minusDays(1)));
     }
 
-    /** Adds each chargeback that a reconciled date has left open to all merchants of its order. A later date may have booked it. */
+    /** Sums the chargebacks that were open at the end of a date, booked later or not. Each counts for all merchants of its order. */
     void addChargebacks(final LocalDate date, final Map<Long, Long> amounts) throws IOException {
         if (date.isBefore(channel.firstDate()) || !date.isBefore(next)) {
             return;

@@ -201,7 +201,7 @@ public final class Plan {
         return kinds;
     }
 
-    /** Last book dates whose takings are due when a date is settled, for all terms. */
+    /** Cutoffs of all cycles in the settlement of a date. A cutoff is the last book date whose takings are due. */
     public List<LocalDate> cutoffs(final LocalDate date) {
         return terms().stream().map(each -> each.cycle().cutoff(date, calendar())).distinct().toList();
     }

@@ -19,7 +19,7 @@ final class Schedule {
     final Map<Long, String> heldBack;
     /** Amounts that must stay on accounts. */
     final Map<Long, Long> withheld;
-    /** Chargebacks that the bills had by the end of a date, but the books had not: by that date and account. */
+    /** Sums of chargebacks, by cutoff and account. At that cutoff, the bills had them and the books did not. */
     final Map<LocalDate, Map<Long, Long>> billed;
 
     private final Map<String, LocalDate> cutoffs = new HashMap<>();

@@ -56,7 +56,7 @@ public final class Settlement {
         return this;
     }
 
-    /** Makes chargebacks due that the books have after their bills. The amounts are by {@link Plan#cutoffs cutoff} and merchant. */
+    /** Deducts chargebacks that were open at a {@linkplain Plan#cutoffs cutoff}. The amounts are by cutoff and merchant. */
     public Settlement takingChargebacks(final Map<LocalDate, Map<Long, Long>> amounts) {
         billed = Map.copyOf(amounts);
         return this;

@@ -170,7 +170,7 @@ final class Takings {
         return notDue;
     }
 
-    /** Chargebacks that are due by the dates of their bills, and that the books have later, or lack: those are withheld. */
+    /** Sum of the chargebacks that were open at the cutoff. Only those count that are booked later, or are still withheld. */
     long billedChargebacks(final long withheld) {
         return Math.min(laterChargebacks + withheld, schedule.billed.getOrDefault(cutoff, Map.of()).getOrDefault(account, 0L));
     }

@@ -200,8 +200,8 @@ public final class Recalls {
     }
 
     /**
-     * Whether a command with an id can need a {@code recall} soon. Together with {@link #upTo} and {@link #findNeeded}, this lets
-     * the ledger's own thread do what a standalone node does before it submits a batch. The answers depend only on the
+     * Returns true if a command with an id can need a {@code recall} soon. With {@link #upTo} and {@link #findNeeded}, the
+     * ledger's own thread can then do what a standalone node does before it submits a batch. The answers depend only on the
      * ledger's state: they are the same on all members of a cluster.
      */
     public boolean mayBeNeeded(final long idLo, final long idHi) {
@@ -238,7 +238,7 @@ public final class Recalls {
     }
 
     /**
-     * Finds the record of an id in memory, or else in the history. Reads the disk. Only right after {@link #mayBeNeeded} was true for it.
+     * Finds the record of an id in memory, or else on disk. Call it only right after {@link #mayBeNeeded} was true for that id.
      *
      * @param row receives the record
      * @return false = the id is new
