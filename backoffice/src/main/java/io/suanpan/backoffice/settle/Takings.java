@@ -245,7 +245,8 @@ final class Takings {
         final LocalDate date = row.bookDate() == null ? LocalDate.EPOCH : row.bookDate();
         if (cutoff == null ? row.timestampNs() >= cursorNs : date.isAfter(cutoff)) {
             notDue += change(row);
-            laterChargebacks -= change(row) < 0 && schedule.plan.codes().line(row, change(row)) == Line.CHARGEBACKS ? change(row) : 0;
+            final Line line = schedule.plan.codes().line(row, change(row)); // a person can book a chargeback with any code
+            laterChargebacks += line == Line.CHARGEBACKS || line == Line.OTHER ? Math.max(0, -change(row)) : 0;
             cursorNs = Math.min(cursorNs, row.timestampNs());
         } else if (previous == null && date.isBefore(schedule.plan.start())) {
             isDone = true;

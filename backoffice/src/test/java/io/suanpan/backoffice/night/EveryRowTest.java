@@ -128,6 +128,21 @@ class EveryRowTest {
         assertEquals(List.of(List.of("carried 1 only_ours 50.00/"), 600L), List.of(shop.items(), shop.held()));
     }
 
+    /** The plan does not know the code 99, so the statement has that posting as "other". */
+    @ParameterizedTest
+    @ValueSource(ints = {60, 99})
+    void shouldLetNoLaterSaleCoverAChargebackThatAPersonHasBookedAndCleared(final int code) throws IOException {
+        shop.terms("terms.default.cycle = \"T+2\"");
+        night(0, SALE, "dp_1,ch_1,dispute,-3.00,0");
+        shop.move(Shop.MERCHANT, Shop.SUSPENSE, 300, code);
+        final String item = shop.open().get(0).get(0);
+        shop.night(run -> run.clearing(List.of(item)));
+        shop.send(OrderCommand.pay("ch_2", Shop.CHANNEL, Shop.MERCHANT, 2_000));
+        shop.cut();
+        night(1, "ch_2,,charge,20.00,0");
+        assertEquals(600, shop.held());
+    }
+
     @Test
     void shouldSettleNothingWhileNobodyKnowsWhoBearsAChargeback() throws IOException {
         assertTrue(night(0, SALE, "dp_1,,dispute,-0.01,0").json().contains("no single merchant"));
