@@ -45,7 +45,7 @@ final class BenchOptions {
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
         "--cluster", "--together", "--ipc", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
-        "--reconcile", "--settle", "--import", "--crossing", "--sql", "--micro");
+        "--night", "--reconcile", "--settle", "--import", "--crossing", "--sql", "--micro");
 
     @Option(names = "--scenario", paramLabel = "SCENARIO", defaultValue = "transfer",
         description = "Commands to send: transfer (default), orders (to a real node), hold-capture or double11.")
@@ -211,7 +211,7 @@ final class BenchOptions {
             NOT_FOR_ORDERS.forEach(option -> require(!line.hasMatchedOption(option), option,
                 "is not possible with --scenario orders; put settings of its nodes into --config"));
         } else {
-            orders.checkUnused();
+            orders.checkUnused(line.hasMatchedOption("--night"));
         }
     }
 
@@ -267,6 +267,10 @@ final class BenchOptions {
             shared.addAll(List.of("--data", data.toString()));
         }
         return shared;
+    }
+
+    Path program() {
+        return orders.program();
     }
 
     boolean hasTail() {

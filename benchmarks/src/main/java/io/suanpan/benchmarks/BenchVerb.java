@@ -9,6 +9,7 @@ import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
 import io.suanpan.benchmarks.remote.CrossingRun;
+import io.suanpan.benchmarks.remote.DayRun;
 import io.suanpan.benchmarks.remote.EmbeddedOrders;
 import io.suanpan.benchmarks.remote.ImportRun;
 import io.suanpan.benchmarks.remote.NodeTarget;
@@ -227,7 +228,7 @@ public final class BenchVerb extends Verb {
 
     private int runOnce() throws IOException, InterruptedException {
         final ProgressLine progress = new ProgressLine(err(), Terminal.of(spec).errInteractive());
-        if (options.hasTail() || options.age() > 0 || !options.beside().isEmpty()) {
+        if (options.hasTail() || options.age() > 0 || parts.closed != null || !options.beside().isEmpty()) {
             report.onceByDefault();
         }
         final Report result = report.repeat() == 1 && !needsJvmOfLoad() ? run(progress).put("version", BuildInfo.load().version())
@@ -265,6 +266,10 @@ public final class BenchVerb extends Verb {
     }
 
     private Report runOn(final Path directory, final Progress progress) throws IOException, InterruptedException {
+        if (parts.closed != null) {
+            return new DayRun(parts.closed, options.program(), (int) options.rate, directory, progress)
+                .run(options.warmup(0), options.seconds);
+        }
         if (parts.rows != null) {
             return new ReconcileRun(parts.rows, directory, task -> progress.onProgress(task, 0, "")).run();
         }

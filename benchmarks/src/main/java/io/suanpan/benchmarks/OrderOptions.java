@@ -90,12 +90,17 @@ final class OrderOptions {
         description = "With --feed: also measures a feed to this broker, and a bare producer of the same bytes, in temporary topics.")
     private String kafka;
 
-    void checkUnused() {
+    /** Launcher of the build that is measured; null = this build. */
+    Path program() {
+        return program == null ? null : ReportOptions.launcher("--program", program);
+    }
+
+    void checkUnused(final boolean takesProgram) {
         require(age == 0 && numbers == null, "--age and --numbers", "need --scenario orders");
         require(!feed && kafka == null, "--feed and --kafka", "need --scenario orders");
         require(!turns && beside.isEmpty(), turns ? "--turns" : "--beside", "needs --scenario orders");
         require(rates.isEmpty() && lanes.isEmpty() && !embedded, "--rates, --tail and --embedded", "need --scenario orders");
-        require(preload == 0 && !echo && Stream.of(fees, call, durability, config, program).allMatch(Objects::isNull),
+        require(preload == 0 && !echo && Stream.of(fees, call, durability, config, takesProgram ? null : program).allMatch(Objects::isNull),
             "--fees, --call, --preload, --cluster-durability, --echo, --config and --program", "need --scenario orders");
     }
 
@@ -126,7 +131,7 @@ final class OrderOptions {
             "sends pay_order; remove --call, --ids, --fees, --echo, --turns and --feed. The lane other and --program need each other");
         return new OrderSettings(legs, byRule, isOrderCall, preload, durability == null ? "cluster+disk" : durability, echo,
             rates.isEmpty() && !lanes.isEmpty() ? List.of(TAIL_RATE) : rates.stream().sorted().distinct().toList(),
-            program == null ? null : ReportOptions.launcher("--program", program), config, feed, kafka, List.copyOf(lanes),
+            program(), config, feed, kafka, List.copyOf(lanes),
             numbers(isOrderCall));
     }
 

@@ -12,6 +12,7 @@ final class PartOptions {
     private static final int MOST_ROWS = 100_000_000;
     private static final int MOST_MERCHANTS = 10_000_000;
     private static final int MOST_WALLETS = 10_000_000;
+    private static final long MOST_CLOSED = 2_000_000_000L;
     private static final long MOST_PAST = 10_000_000_000L;
 
     @Option(names = "--statements", hidden = true,
@@ -27,6 +28,11 @@ final class PartOptions {
         description = "Makes N payments, and then measures refunds of those that are only on disk, 200 a second, and the payments "
             + "beside them. Uses the options of a run, with --history; --rate is that of the payments.")
     Long past;
+
+    @Option(names = "--night", paramLabel = "ORDERS", hidden = true,
+        description = "Pays a day of so many orders, and closes it with suanpan night after it has left the node's memory. Compares "
+            + "the latency of payments with and without the night. Uses --rate (default 200), --warmup, --seconds, --program and --data.")
+    Long closed;
 
     @Option(names = "--reconcile", paramLabel = "ROWS", hidden = true,
         description = "Reconciles an export with a bill of ROWS rows each. Uses --data.")
@@ -63,7 +69,7 @@ final class PartOptions {
     /** Whether one of the parts is measured. */
     boolean isAny() {
         return statements || past != null || rows != null || merchants != null || wallets != null || queried != null || micro != null
-            || coordinator != null;
+            || coordinator != null || closed != null;
     }
 
     /** Checks the options. Most payments of {@code --past} must leave the memory. */
@@ -75,6 +81,7 @@ final class PartOptions {
             "must be more than 4 times --retained, and at most " + MOST_PAST);
         require((coordinator == null) == (seata == null), "--crossing and --seata", "each needs the other");
         require(coordinator == null || coordinator.matches("\\S+:[0-9]{1,5}"), "--crossing", "must be HOST:PORT of Seata's coordinator");
+        require(closed == null || (closed >= 2 && closed <= MOST_CLOSED), "--night", "must be 2 to " + MOST_CLOSED);
         require(rows == null || (rows >= 1 && rows <= MOST_ROWS), "--reconcile", "must be 1 to " + MOST_ROWS);
         require(queried == null || (queried >= 1 && queried <= MOST_PAST), "--sql", "must be 1 to " + MOST_PAST);
         require(wallets == null || (wallets >= 1 && wallets <= MOST_WALLETS), "--import", "must be 1 to " + MOST_WALLETS);

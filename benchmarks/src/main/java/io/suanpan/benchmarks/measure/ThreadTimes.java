@@ -46,6 +46,13 @@ public final class ThreadTimes {
         return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 
+    /** CPU time of all children of this process that have ended. Linux counts it in hundredths of a second. */
+    public static long endedChildrenNs() throws IOException {
+        final String stat = Files.readString(Path.of("/proc/self/stat"));
+        final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) * 10_000_000;
+    }
+
     /** CPU time of the JIT compiler of a process. */
     public static long compilerNs(final ProcessHandle process) {
         return new ThreadTimes(process).total().getOrDefault("compiler", 0L);

@@ -11,6 +11,7 @@ import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
+import io.suanpan.client.Request;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -75,9 +76,14 @@ abstract class PartRun {
 
     /** Starts a node with some members of the section {@code ledger}. The caller awaits it, and closes it. */
     final NodeProcess start(final String name, final String sizes) throws IOException {
+        return start(JavaCommand.shipped(), name, "ledger { " + sizes + " }");
+    }
+
+    /** Starts a node of any build, with any settings. */
+    final NodeProcess start(final List<String> program, final String name, final String more) throws IOException {
         final String settings = String.join("\n", "node.data = " + OrderNodes.quoted(directory.resolve(name).toAbsolutePath()),
-            "ledger { " + sizes + " }", "http.port = 0", "tcp.port = 0", "snapshot.at-shutdown = false");
-        nodes.add(new NodeProcess(JavaCommand.shipped(), Files.writeString(directory.resolve(name + ".conf"), settings), null));
+            more, "http.port = 0", "tcp.port = 0", "snapshot.at-shutdown = false");
+        nodes.add(new NodeProcess(program, Files.writeString(directory.resolve(name + ".conf"), settings), null));
         return nodes.get(nodes.size() - 1);
     }
 
@@ -105,7 +111,7 @@ abstract class PartRun {
     }
 
     /** Sends commands in batches, and returns the seconds that this took. */
-    final double send(final String phase, final long count, final LongFunction<Command> commands) throws IOException {
+    final double send(final String phase, final long count, final LongFunction<Request<Outcome>> commands) throws IOException {
         final long startNs = System.nanoTime();
         final Queue<CompletableFuture<List<Outcome>>> open = new ArrayDeque<>();
         for (long sent = 0; sent < count || !open.isEmpty();) {

@@ -28,7 +28,7 @@ public final class SettleRun extends PartRun {
     private static final long BANK = 2;
     private static final long CONTROL = 3;
     private static final long FEES = 4;
-    private static final long FIRST_MERCHANT = 10;
+    private static final long FIRST_MERCHANT = SaleDay.FIRST_MERCHANT;
     private static final long FEE = 30;
     private static final int LEAST_RETAINED = 1 << 18;
     /** Records that stay in memory: those of one day, and both its payouts. */
@@ -51,12 +51,7 @@ public final class SettleRun extends PartRun {
     }
 
     private Plan writePlan() throws IOException {
-        try (Writer list = Files.newBufferedWriter(directory.resolve("merchants.csv"))) {
-            list.write("account,name,bank_account,bank\n");
-            for (long account = FIRST_MERCHANT; account < FIRST_MERCHANT + merchants; account++) {
-                list.write(account + ",Shop " + account + "," + (6_222_020_000_000_000L + account) + ",102100099996\n");
-            }
-        }
+        SaleDay.writeMerchants(directory, merchants);
         return Plan.read(Files.writeString(directory.resolve("plan.conf"), String.format(Locale.ROOT, """
             ledger = %d, bank-account = %d, control-account = %d, merchants = merchants.csv, output = payouts
             terms.default { cycle = "T+0", minimum = 100 }

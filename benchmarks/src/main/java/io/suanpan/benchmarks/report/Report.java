@@ -272,6 +272,8 @@ public final class Report {
                 + (number("legs") > 1 && !hasOrders() ? " (legs of payments)" : "");
         }
         return switch (text("scenario")) {
+            case "night" -> "a day of " + Unit.NONE.text(number("orders")) + " orders closed in " + Unit.SECONDS.text(number("seconds"))
+                + ", with " + Unit.MICROSECONDS.text(number("night_cpu_ns_per_order") / MICRO) + " of CPU time for an order";
             case "reconcile" -> Unit.NONE.text(number("tps")) + " rows/s reconciled";
             case "sql" -> String.format(Locale.ROOT, "%s postings/s to Parquet: %.1f times as fast as CSV, in %.0f %% of its bytes; totals "
                 + "%.1f times as fast as PostgreSQL", Unit.NONE.text(number("tps")), number("times_csv"),

@@ -44,6 +44,12 @@ public final class JavaCommand {
         return withFirst(List.of(), arguments);
     }
 
+    /** Returns the launcher that has started this JVM, which gives each verb its own options; without one, {@link #shipped}. */
+    public static List<String> launched() {
+        final String launcher = System.getProperty("suanpan.launcher");
+        return launcher == null ? shipped() : List.of(launcher);
+    }
+
     /** As {@link #shipped}, with jars whose classes replace those of this build. */
     public static List<String> withFirst(final List<Path> jars, final String... arguments) {
         final List<String> command = new ArrayList<>();
