@@ -1,0 +1,98 @@
+package io.suanpan.engine.ledger.books;
+
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.Reversed;
+import java.util.Locale;
+
+/**
+ * Meaning of a posting or a hold in its order. Reconciliation, settlement and exports all take it from here. The protocol has the
+ * positions of the constants.
+ */
+public enum PostingRole {
+    /** No call on an order has made it, so only its code tells its meaning. */
+    NONE,
+    /** From a payer to a payee. Also the hold for that, its raise and its release. */
+    SALE,
+    /** Gives back a sale, also in a cancellation. */
+    REFUND,
+    /** Undoes a refund. */
+    FAILED_REFUND,
+    /** A dispute takes it from a payee, or gives it again. */
+    CHARGEBACK,
+    /** Fee of the order's rule. */
+    FEE,
+    /** Gives back a fee. */
+    FEE_RETURN,
+    /** Takes a fee again, because its refund has failed. */
+    FAILED_FEE_RETURN,
+    /** Fee of a dispute, or its return. */
+    DISPUTE_FEE,
+    /** Gives the receiver of a fee what it lacks for a refund, or takes that back. */
+    COVER,
+    /** Gives back what an {@code entry} has passed on, or undoes that. Only its code tells a fee from a share. */
+    PASSED_ON;
+
+    private static final PostingRole[] ALL = values();
+    private static final int REFUND_KIND = Operation.REFUND.number();
+    private static final int REVERSE_KIND = Operation.REVERSE.number();
+
+    private final String text = name().toLowerCase(Locale.ROOT);
+
+    /**
+     * Decides the meaning of a posting.
+     *
+     * @param role   see {@link Roles}
+     * @param step   null = no call on an order has made it
+     * @param isBack whether it is a refund, or the reversal of a posting
+     */
+    public static PostingRole of(final int role, final OrderEvent.Kind step, final boolean isBack) {
+        if (step == null || role == Roles.NONE) {
+            return NONE;
+        }
+        if (role == Roles.DISPUTE_FEE || role == Roles.COVER) {
+            return role == Roles.COVER ? COVER : DISPUTE_FEE;
+        }
+        if (step == OrderEvent.Kind.DISPUTE || step == OrderEvent.Kind.DISPUTE_WON || step == OrderEvent.Kind.DISPUTE_LOST) {
+            return CHARGEBACK;
+        }
+        if (role == Roles.PASSED_ON) {
+            return PASSED_ON;
+        }
+        if (step == OrderEvent.Kind.REFUND_FAILED) {
+            return role == Roles.SALE ? FAILED_REFUND : FAILED_FEE_RETURN;
+        }
+        if (isBack) {
+            return role == Roles.SALE ? REFUND : FEE_RETURN;
+        }
+        return role == Roles.SALE ? SALE : FEE;
+    }
+
+    /** The same for a record of any table. */
+    public static PostingRole of(final RecordTable records, final int at) {
+        final int step = OrderMarks.step(records, at);
+        return step == 0 ? NONE : of(records.role(at), OrderEvent.Kind.ofNumber(step),
+            records.kind(at) == REFUND_KIND || (records.kind(at) == REVERSE_KIND && records.status(at) == Reversed.POSTING.number()));
+    }
+
+    /** The same for a row of an earlier release, which has only its step. The fee of a rule then looks like a part of the sale. */
+    public static PostingRole ofStep(final OrderEvent.Kind step, final boolean isBack) {
+        final boolean isDisputeFee = step == OrderEvent.Kind.DISPUTE_FEE || (step == OrderEvent.Kind.DISPUTE && !isBack);
+        return of(isDisputeFee ? Roles.DISPUTE_FEE : Roles.SALE, step, isBack);
+    }
+
+    /** Finds a role by its position. One of a later build is {@link #NONE}. */
+    public static PostingRole ofNumber(final int number) {
+        return number < ALL.length ? ALL[number] : NONE;
+    }
+
+    /** Returns true if the failure of a refund has made it. */
+    public boolean undoesRefund() {
+        return this == FAILED_REFUND || this == FAILED_FEE_RETURN;
+    }
+
+    /** The name in files. */
+    public String text() {
+        return text;
+    }
+}
