@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public record BankEntry(String account, String currency, long amount, boolean hasAmount, boolean booked, boolean reversal, LocalDate date,
     String endToEndId, String reference, String bankReference, String batchId, long line, Mark mark) {
-    private static final Pattern INTEREST = Pattern.compile("(?i)\\binterest\\b|利息|结息");
+    static final Pattern INTEREST = Pattern.compile("(?i)\\binterest\\b|利息|结息");
 
     /** Kind of a movement, by the bank's code. */
     public enum Mark {

@@ -19,7 +19,8 @@ final class CamtEntry {
     private static final String NOT_PROVIDED = "NOTPROVIDED";
     private static final List<String> AMOUNTS = List.of("Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/CntrValAmt/Amt", "AmtDtls/InstdAmt/Amt");
     private static final Set<String> FIELDS = Set.of("Amt", "CdtDbtInd", "RvslInd", "Sts", "BookgDt", "AcctSvcrRef", "NtryRef", "Chrgs",
-        "BkTxCd");
+        "BkTxCd", "AddtlNtryInf");
+    private static final Set<String> REPEATED = Set.of("Chrgs", "BkTxCd", "AddtlNtryInf");
     /** Families and subfamilies of ISO 20022 for charges, commissions and fees, and SWIFT's type among a bank's own codes. */
     private static final Pattern CHARGE = Pattern.compile("CHRG|COMM|FEES|[NF]?CHG(\\W.*)?");
     private static final List<String> CODES = List.of("Domn/Fmly/SubFmlyCd", "Domn/Fmly/Cd", "Prtry/Cd");
@@ -53,7 +54,7 @@ final class CamtEntry {
                 readDetails();
             } else if (!FIELDS.contains(name)) {
                 xml.skip();
-            } else if (fields.put(name, xml.element()) != null && !name.equals("Chrgs") && !name.equals("BkTxCd")) {
+            } else if (fields.put(name, xml.element()) != null && !REPEATED.contains(name)) {
                 throw xml.bad("Ntry: has " + name + " twice");
             }
         }
@@ -151,7 +152,8 @@ final class CamtEntry {
         if (codes.stream().anyMatch(CHARGE.asMatchPredicate())) {
             return BankEntry.Mark.CHARGE;
         }
-        return codes.contains("INTR") ? BankEntry.Mark.INTEREST : BankEntry.Mark.NONE;
+        return codes.contains("INTR") || (transaction == null && BankEntry.INTEREST.matcher(text("AddtlNtryInf")).find())
+            ? BankEntry.Mark.INTEREST : BankEntry.Mark.NONE;
     }
 
     long amount() {

@@ -58,6 +58,8 @@ final class Mt940File {
     /** Null = no statement is open. */
     private Balance opening;
     private boolean isOnPage;
+    /** Whether blanks fill its lines, as that of its balance shows. Otherwise a blank at the end of a line is a part of the text. */
+    private boolean isPadded;
     private long balance;
     private long entries;
     /** Line that waits for its details; null = none. */
@@ -108,7 +110,8 @@ final class Mt940File {
 
     private void onField(final String tag, final String value) {
         if (tag.equals("86") || tag.equals("NS")) {
-            details.append(details.isEmpty() ? "" : " ").append(value.replace("\n", ""));
+            details.append(details.isEmpty() ? "" : " ").append(
+                value.lines().map(part -> isPadded ? part.stripTrailing() : part).collect(Collectors.joining()));
             return;
         }
         if (entry != null) {
@@ -119,7 +122,10 @@ final class Mt940File {
         switch (tag) {
             case "20" -> id = first;
             case "25", "25P" -> account = first.replace(" ", "");
-            case "60F", "60M" -> onOpening(balance(first), tag.equals("60F"));
+            case "60F", "60M" -> {
+                isPadded = value.endsWith(" ") || value.endsWith("\t");
+                onOpening(balance(first), tag.equals("60F"));
+            }
             case "61" -> onLine(value.strip());
             case "62F", "62M" -> onClosing(balance(first), tag.equals("62F"));
             default -> {}

@@ -62,6 +62,18 @@ class CamtFileTest {
         assertTrue(message.contains(expected), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"INTR, INT, '', true", "OTHR, TRF, Credit interest, true", "OTHR, TRF, Pinterest, false", "CHRG, CHG, '', false"})
+    void shouldKnowInterestInBothFormats(final String code, final String type, final String text, final boolean isInterest)
+        throws IOException {
+        read(STATEMENT.replace("<RvslInd>true</RvslInd><Sts>BOOK</Sts>", "<Sts>BOOK</Sts><BkTxCd><Domn><Cd>ACMT</Cd><Fmly><Cd>MCOP</Cd>"
+            + "<SubFmlyCd>" + code + "</SubFmlyCd></Fmly></Domn></BkTxCd><AddtlNtryInf>" + text + "</AddtlNtryInf>"));
+        BankFiles.USUAL.read(Files.writeString(home.resolve("statement.sta"),
+            ":20:1\n:25:7\n:60F:C261123EUR0,\n:61:261124C4,N" + type + "NONREF\n:86:" + text + "\n:62F:C261124EUR4,\n-\n"), entries::add);
+
+        assertEquals(List.of(false, false, isInterest, false, isInterest), entries.stream().map(BankEntry::isInterest).toList());
+    }
+
     private List<BankStatement> read(final String xml) throws IOException {
         return CamtFile.read(Files.writeString(home.resolve("statement.xml"), xml), entries::add);
     }

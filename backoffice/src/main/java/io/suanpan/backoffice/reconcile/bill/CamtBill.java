@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A bank's statement or notification as the bill of one account: credits are payments, and debits are refunds. */
 final class CamtBill implements Bill {
-    private static final int MOST_NUMBER = 64;
+    private static final int MOST_NUMBER = 100;
 
     private final String currency;
     private final boolean byReference;

@@ -84,6 +84,18 @@ class AlipayBillTest extends BillContract {
         assertRefused(text + text.lines().toList().get(5) + "\r\n", "line 14: there is a row after the end of the list");
     }
 
+    @Test
+    void shouldNeedNoTotalOfAKindWithoutRows() throws IOException {
+        final Path file = directory.resolve("bill.csv");
+        final String sales = BillWriter.bill().alipayPayment("A1", "100.00", "-0.60").alipay();
+        final String refunds = BillWriter.bill().alipayRefund("A1", "R1", "-50.00").alipay();
+
+        assertEquals(1, read(BillWriter.write(file, sales.replaceAll("#退款合计.*\\R", "")), new ArrayList<>()).rows());
+        assertEquals(1, read(BillWriter.write(file, refunds.replaceAll("#交易合计.*\\R", "")), new ArrayList<>()).rows());
+        assertRefusedWhole(file, sales.replaceAll("#交易合计.*\\R", ""), "交易合计");
+        assertRefusedWhole(file, BillWriter.bill().alipay().replaceAll("#..合计.*\\R", ""), "交易合计");
+    }
+
     private void assertRefusedWhole(final Path file, final String text, final String missing) throws IOException {
         assertRefusedAs(Files.write(file, text.getBytes(BillWriter.GBK)), "the bill is incomplete: there is no " + missing + " at its end"
             + "; download it again");

@@ -291,6 +291,20 @@ class OrdinaryBillsTest {
     }
 
     @Test
+    void shouldKeepTheLongestOrderNumberOfABank() throws IOException {
+        final String number = "N".repeat(100);
+        assertEquals(number + " 100; null; 0", read(BillFormat.MT940, null, "EUR",
+            ":20:1\n:25:7\n:60F:C261123EUR0,\n:61:261124C1,NTRFNONREF\n:86:" + number + "\n:62F:C261124EUR1,\n-\n"));
+    }
+
+    @Test
+    void shouldJoinTheLinesOfMt940WithoutTheirPadding() throws IOException {
+        final String text = ":20:1\n:25:7\n:60F:C261123EUR0,\n:61:261124C1,NTRFNONREF\n:86:EREF+A-\n17\n:62F:C261124EUR1,\n-\n";
+        assertEquals("A-17 100; null; 0", read(BillFormat.MT940, null, "EUR", text.replace("\n", "   \n")));
+        assertEquals("A 17 100; null; 0", read(BillFormat.MT940, null, "EUR", text.replace("A-", "A ")));
+    }
+
+    @Test
     void shouldCompareUnionPaysSummaryWithItsBill() throws IOException {
         final String bill = Sample.UNIONPAY.line(new Sample.Movement(Kind.PAYMENT, 500, "A"));
         final String summary = "交易类型  交易笔数  交易金额  清算金额\n消费  %1$s  %2$s  %2$s\n合  计  %1$s  %2$s  %2$s\n";
