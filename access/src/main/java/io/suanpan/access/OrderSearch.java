@@ -2,15 +2,12 @@ package io.suanpan.access;
 
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.ring.ResultHandler;
-import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -157,29 +154,7 @@ final class OrderSearch {
     }
 
     private ResultBatch read(final List<Command> reads, final boolean isOfKey) {
-        final CommandBatch batch = CommandBatch.onHeap(reads.stream().mapToInt(Command::frames).sum() + key.bounds().frames());
-        reads.forEach(read -> read.encode(batch));
-        batch.references(reads);
-        if (isOfKey) {
-            key.sign(batch);
-        }
-        final CompletableFuture<ResultBatch> answer = new CompletableFuture<>();
-        final Submission submission = node.read(batch, new ResultHandler() {
-            @Override
-            public void onResults(final ResultBatch results) {
-                answer.complete(results.copy());
-            }
-
-            @Override
-            public void onUnknown(final Throwable cause) {
-                answer.completeExceptionally(new IllegalStateException("the node has stopped", cause));
-            }
-        });
-        if (submission != Submission.ACCEPTED) {
-            throw submission == Submission.OVERLOADED ? new OrderList.Refused(ResultCode.PAGES_EXHAUSTED)
-                : new IllegalStateException("the node takes no read: " + submission);
-        }
-        final ResultBatch results = answer.join();
+        final ResultBatch results = AwaitedReads.read(node, isOfKey ? key : null, reads, OrderList.Refused::new);
         sequence = Math.max(sequence, results.sequence(results.count() - 1));
         return results;
     }

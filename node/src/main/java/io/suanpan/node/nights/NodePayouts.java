@@ -1,6 +1,7 @@
 package io.suanpan.node.nights;
 
 import io.suanpan.access.AccessKey;
+import io.suanpan.access.AwaitedReads;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -8,7 +9,6 @@ import io.suanpan.backoffice.settle.stored.PayoutView;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PageFlags;
@@ -16,8 +16,6 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
-import io.suanpan.engine.ring.ResultHandler;
-import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.wire.OrderFrames;
@@ -28,7 +26,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -120,27 +117,7 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
 
     /** Null as key = the node reads for itself. */
     private ResultBatch read(final AccessKey key, final List<Command> reads) {
-        final CommandBatch batch = CommandBatch.onHeap(reads.size() + (key == null ? 0 : key.bounds().frames()));
-        reads.forEach(read -> read.encode(batch));
-        if (key != null) {
-            key.sign(batch);
-        }
-        final CompletableFuture<ResultBatch> answer = new CompletableFuture<>();
-        final Submission submission = node.read(batch, new ResultHandler() {
-            @Override
-            public void onResults(final ResultBatch results) {
-                answer.complete(results.copy());
-            }
-
-            @Override
-            public void onUnknown(final Throwable cause) {
-                answer.completeExceptionally(cause);
-            }
-        });
-        if (submission != Submission.ACCEPTED) {
-            throw new Refused(ResultCode.PAGES_EXHAUSTED);
-        }
-        return answer.join();
+        return AwaitedReads.read(node, key, reads, Refused::new);
     }
 
     private static Transfer copy(final TransferResultDecoder record) {
