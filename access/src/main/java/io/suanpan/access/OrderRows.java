@@ -137,15 +137,17 @@ final class OrderRows {
     /** Reads the statement backwards, until it has enough records for a page. */
     private Part scan(final long fromNs, final long toNs, final int reads) {
         final List<Row> rows = new ArrayList<>();
+        final StateSieve sieve = new StateSieve(list, node);
         long nextNs = toNs;
         for (int read = 0; read < reads && rows.size() < list.limit(); read++) {
             final RowPage page = page(fromNs, nextNs, ROWS_A_READ);
+            sieve.onPage(page);
             for (int i = 0; i < page.count(); i++) {
                 final TransferResultDecoder row = page.transfer(i);
                 if (row.bookDate() < list.fromDate()) {
                     return new Part(rows, 0);
                 }
-                if (isWanted(row)) {
+                if (isWanted(row) && sieve.mayMatch(row)) {
                     rows.add(Row.of(row));
                 }
                 nextNs = row.recordTimestamp() - 1;

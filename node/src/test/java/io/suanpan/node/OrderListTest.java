@@ -181,6 +181,28 @@ class OrderListTest {
     }
 
     @Test
+    void shouldFindTheHoldAndTheDisputeOfAnotherPayeeBehindManyOrders() {
+        IntStream.rangeClosed(21, 23).forEach(id -> client.execute(Command.openAccount(id).ledger(156).code(1)));
+        succeed(OrderCommand.pay("HALF", 2).payer(21, 2).payee(22, 1).payee(23, 1).authorize(0),
+            OrderCommand.capture("HALF", "C").payee(22),
+            OrderCommand.pay("THEIRS", 2).payer(21, 2).payee(22, 1).payee(23, 1), OrderCommand.dispute("THEIRS", "D").payee(23));
+        IntStream.range(0, 3).forEach(part -> client.execute(sales(part, false)));
+        assertEquals("THEIRS", client.execute(OrderList.of(22).state(OrderState.DISPUTED)).orders().get(0).number());
+        IntStream.range(3, 6).forEach(part -> client.execute(sales(part, true)));
+        assertEquals("HALF", client.execute(OrderList.of(22).state(OrderState.AUTHORIZED)).orders().get(0).number());
+        assertEquals(List.of("THEIRS"), overHttp("all", "account_id=22&state=disputed"));
+    }
+
+    private static Batch sales(final int part, final boolean areHeld) {
+        final Batch batch = new Batch();
+        for (int i = 0; i < 700; i++) {
+            final OrderCommand sale = OrderCommand.pay(part + "P" + i, 21, 22, 1);
+            batch.add(areHeld ? sale.authorize(0) : sale).add(OrderCommand.capture(part + "P" + i, "C"));
+        }
+        return batch;
+    }
+
+    @Test
     void shouldShowWholeOrdersAsDescribed() {
         final OrderRecord order = overTcp("shop", OrderList.of(2)).get(0);
         assertEquals(List.of(SHOP, 100L, 0L, 2), List.of(order.scope(), order.disputed(), order.kept(), order.timeline().size()));

@@ -1,5 +1,6 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.engine.sbe.PostingResultEncoder;
@@ -24,6 +25,9 @@ public final class ResultFrame {
     public static final int LEGS_OMITTED = 4;
     /** Mark: the command was a dry run. */
     public static final int DRY_RUN = 8;
+    /** Mark of a row: the posting is a part of a sale, and no dispute has marked it. */
+    @Internal
+    public static final int UNDISPUTED = 16;
     /** Value of an {@code available} that is not there: the account has no guard, or no amount was declined. */
     public static final long NONE = Long.MIN_VALUE;
 

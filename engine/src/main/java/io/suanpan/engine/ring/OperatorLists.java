@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -154,6 +155,19 @@ public final class OperatorLists {
     @Internal
     public List<long[]> newestHolds(final long accountId, final long toNs, final int most) {
         return search(new HoldSearch(ordinal(accountId), bounds).newestFirst(), row -> {}, new Place(Long.MAX_VALUE - toNs, -1), most - 1);
+    }
+
+    /** Passes on the high half of the id of each live hold. */
+    @Internal
+    public void holdIds(final LongConsumer receiver) {
+        final HoldSearch search = new HoldSearch(0, bounds);
+        boolean goesOn = true;
+        while (goesOn) {
+            goesOn = read(search::run);
+            for (int i = 0; i < search.count(); i++) {
+                receiver.accept(search.row(i)[HoldSearch.ID_HI]);
+            }
+        }
     }
 
     /** Rank of the opening of an account, from 1; 0 = there is none. */

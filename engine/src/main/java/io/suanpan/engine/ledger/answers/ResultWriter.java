@@ -13,6 +13,7 @@ import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.sbe.AccountResultEncoder;
@@ -223,7 +224,9 @@ public final class ResultWriter {
         final long[] words = records.words;
         final int at = records.at(record);
         final int rule = RecordRows.rule(words, at);
+        final boolean isSale = records.isPosting(at) && (records.role(at) == Roles.SALE || rule != FeeRules.NONE);
         transferRow
+            .putByte(TransferResultEncoder.marksEncodingOffset(), isSale && !records.isDisputed(at) ? ResultFrame.UNDISPUTED : 0)
             .putLong(TransferResultEncoder.idLoEncodingOffset(), words[at + RecordTable.ID_LO])
             .putLong(TransferResultEncoder.idHiEncodingOffset(), words[at + RecordTable.ID_HI])
             .putLong(TransferResultEncoder.amountEncodingOffset(), words[at + RecordTable.AMOUNT])
