@@ -101,8 +101,6 @@ export interface OfStep extends OfOrder, Change {
     attempt?: number;
     /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
     amount?: Integer;
-    /** True = the channel has already given the money back, so the refund can overdraw. */
-    by_channel?: boolean;
     /** The only payer that the step concerns. The default is all. */
     payer?: Integer;
     /** The only payee that the step concerns. The default is all. */
@@ -256,48 +254,32 @@ export interface PayOrder extends OfOrder, Change {
     metadata?: {[key: string]: string};
 }
 
-export interface CaptureOrder extends OfOrder, Change {
-    order_number: string;
-    /** 2 after the first attempt was declined, and so on. */
-    attempt?: number;
-    /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
-    amount?: Integer;
+export interface CaptureOrder extends OfStep {
     /** False = the rest stays reserved. */
     final?: boolean;
-    /** The only payer that the step concerns. The default is all. */
-    payer?: Integer;
-    /** The only payee that the step concerns. The default is all. */
-    payee?: Integer;
-    /** Texts of the caller about an order or a step. */
-    metadata?: {[key: string]: string};
 }
 
 export interface RefundOrder extends OfStep {
     /** With none, no fees go back. The default is proportional. */
     fees?: "proportional" | "none";
+    /** True = the channel has already given the money back, so the refund can overdraw. */
+    by_channel?: boolean;
+    /** In place of payee. Their amounts add up to the amount. */
+    payees?: Party[];
 }
 
 export interface CancelOrder extends OfOrder, Change {
+    /** Needed only after the channel has failed a cancellation: the next_attempt of the answer. */
+    attempt?: number;
 }
 
-export interface DisputeOrder extends OfOrder, Change {
-    order_number: string;
-    /** 2 after the first attempt was declined, and so on. */
-    attempt?: number;
-    /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
-    amount?: Integer;
+export interface DisputeOrder extends OfStep {
     /** Fee of a dispute. */
     fee?: Integer;
     /** Account that receives the fee. The default is that of the first fee of the order's rule. */
     fee_account?: Integer;
     /** True = the channel has taken the amount, even if it was refunded. */
     despite_refunds?: boolean;
-    /** The only payer that the step concerns. The default is all. */
-    payer?: Integer;
-    /** The only payee that the step concerns. The default is all. */
-    payee?: Integer;
-    /** Texts of the caller about an order or a step. */
-    metadata?: {[key: string]: string};
 }
 
 export interface CloseDispute extends OfOrder, Change {

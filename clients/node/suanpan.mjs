@@ -49,8 +49,8 @@ const CHARGES = ["pay_order", "capture_order", "raise_order"];
 const ENDED = new Map([["expired", "hold_expired"], ["cancelled", "order_cancelled"], ["declined", "authorization_failed"]]);
 
 // Members that change the meaning of a command if they get lost.
-const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "timeout_s", "whole"];
-const DECISIVE_OF_ORDERS = [...DECISIVE, "capture", "code", "fee", "fee_account", "metadata", "scope", "payer", "payee",
+const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "whole"];
+const DECISIVE_OF_ORDERS = [...DECISIVE, "capture", "code", "fee", "fee_account", "metadata", "scope", "timeout_s", "payer", "payee",
     "by_channel", "despite_refunds", "return_fee", "round"];
 
 const SEEN = /^[0-9a-f]{1,16}-[0-9]{1,19}-[0-9]{1,19}$/;
@@ -427,10 +427,7 @@ export class Client {
 
     constructor(addresses, options = {}) {
         const {key, deadlineMs: wantedMs = 10_000, seen = "0-0-0"} = options;
-        const fault = faultOfOptions(options, "key", "deadlineMs", "seen");
-        if (fault) { // a program can pass all its settings
-            process.emitWarning(`suanpan: ${fault}`);
-        }
+        unknownOptions(options, "key", "deadlineMs", "seen").forEach(([, fault]) => warn(fault));
         const all = [addresses].flat();
         for (const address of all.length ? all : [""]) {
             if (!/^https?:\/\/[^/?#@]+$/.test(address)) {
@@ -581,6 +578,9 @@ export class Client {
             throw new TypeError("metadata: must be a plain object; JSON would leave out the entries of a Map");
         }
         requireOwn(members, ON_ORDER.has(op) ? DECISIVE_OF_ORDERS : DECISIVE);
+        if (op === "refund_order") {
+            requireOwn(members, ["payees"]);
+        }
         const id = "id" in members || "reference" in members || !WITH_ID.has(op) ? {} : {id: newId()};
         const text = JSON.stringify({op, ...id, ...members}, exactly);
         if (text.length > LONGEST_COMMAND) {
@@ -617,26 +617,47 @@ function exactly(name, value) {
     return value;
 }
 
-/** @type {(options: any, ...names: string[]) => string | undefined} */
-function faultOfOptions(options, ...names) {
-    const isPlain = typeof options === "object" && options !== null && !(Symbol.iterator in options);
-    const unknown = isPlain ? Object.keys(options).find(name => !names.includes(name)) : "options";
-    return unknown && `${unknown}: is not understood; the options are {${names.join(", ")}}`;
+const warnings = new Set();
+
+/** Warns once of each fault. */
+function warn(fault) {
+    if (!warnings.has(fault)) {
+        warnings.add(fault);
+        process.emitWarning(`suanpan: ${fault}`);
+    }
 }
 
-/** @type {(options: any, ...names: string[]) => void} */
+/** @type {(options: any, ...names: string[]) => string[][]} */
+function unknownOptions(options, ...names) {
+    const isPlain = typeof options === "object" && options !== null && !(Symbol.iterator in options);
+    return (isPlain ? Object.keys(options).filter(name => !names.includes(name)) : ["options"])
+        .map(name => [name, `${name}: is not understood; the options are {${names.join(", ")}}`]);
+}
+
+/**
+ * Refuses an option whose loss would change the answer: a known one in another spelling or form. Warns of all others.
+ * @type {(options: any, ...names: string[]) => void}
+ */
 function requireOptions(options, ...names) {
-    const fault = faultOfOptions(options, ...names);
-    if (fault) {
-        throw new TypeError(fault);
+    const letters = name => name.toLowerCase().replace(/[^a-z]/g, "");
+    for (const [name, fault] of unknownOptions(options, ...names)) {
+        const isMisspelt = options[name] && names.some(known => letters(known) === letters(name) && options[known] === undefined);
+        if (isMisspelt || options === true || (typeof options === "string" && options) || (options instanceof Map && options.size)) {
+            throw new TypeError(fault);
+        }
+        warn(fault);
     }
 }
 
 /** Refuses a member that JSON would leave out, such as the getter of a class. */
 function requireOwn(members, decisive = DECISIVE) {
-    const hidden = decisive.find(name => name in members && !Object.prototype.propertyIsEnumerable.call(members, name));
+    const isHidden = name => name in members && !Object.prototype.propertyIsEnumerable.call(members, name);
+    const hidden = decisive.find(isHidden);
     if (hidden) {
         throw new TypeError(`${hidden}: must be an own, enumerable property`);
+    }
+    if (isHidden("timeout_s") && members.timeout_s) {
+        warn("timeout_s: is not sent, so a hold never expires; it must be an own, enumerable property");
     }
 }
 

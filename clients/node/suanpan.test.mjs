@@ -96,6 +96,11 @@ test("the life of an order", async () => {
     assert.deepEqual([read.captured, read.fee, read.payees, read.metadata, read.timeline[0].amount],
         [amount, 0n, [{account: String(shop), amount}], metadata, amount]);
     assert.equal(await client.order("1"), null);
+    const warned = new Promise(resolve => process.once("warning", resolve));
+    assert.equal((await client.order("1", {scope, traceId: 7})).captured, amount);
+    assert.match((await warned).message, /traceId: is not understood/);
+    assert.ok((await all(client.statement(shop, {limit: 5, newest_first: false}))).length);
+    assert.equal((await client.execute("lookup_account", {__proto__: {timeout_s: 5}, id: shop})).reason, "ok");
     await assert.rejects(client.order("1", {Scope: scope}), /Scope: is not understood/);
     await assert.rejects(all(client.orders(shop, {from_date: "2026-01-01"})), /from_date: .*fromDate/);
     await assert.rejects(all(client.orders(shop, "paid")), /options: /);

@@ -25,5 +25,5 @@ def call(op: str, **members: Any) -> str:
 for line in sys.stdin:
     try:
         print(call(**json.loads(line)), flush=True)
-    except TimeoutError as fault:
+    except PermissionError as fault:
         print("error", fault, flush=True)

@@ -194,8 +194,6 @@ class OfStep(_OfStep, total=False):
     """2 after the first attempt was declined, and so on."""
     amount: int
     """In the smallest unit of the currency. Where it can be left out, it is then all that remains."""
-    by_channel: bool
-    """True = the channel has already given the money back, so the refund can overdraw."""
     payer: int
     """The only payer that the step concerns. The default is all."""
     payee: int
@@ -360,55 +358,32 @@ class PayOrder(_PayOrder, total=False):
     """Texts of the caller about an order or a step."""
 
 
-class _CaptureOrder(OfOrder, Change):
-    order_number: str
-
-
-class CaptureOrder(_CaptureOrder, total=False):
-    attempt: int
-    """2 after the first attempt was declined, and so on."""
-    amount: int
-    """In the smallest unit of the currency. Where it can be left out, it is then all that remains."""
+class CaptureOrder(OfStep, total=False):
     final: bool
     """False = the rest stays reserved."""
-    payer: int
-    """The only payer that the step concerns. The default is all."""
-    payee: int
-    """The only payee that the step concerns. The default is all."""
-    metadata: Dict[str, str]
-    """Texts of the caller about an order or a step."""
 
 
 class RefundOrder(OfStep, total=False):
     fees: Literal["proportional", "none"]
     """With none, no fees go back. The default is proportional."""
+    by_channel: bool
+    """True = the channel has already given the money back, so the refund can overdraw."""
+    payees: List[Party]
+    """In place of payee. Their amounts add up to the amount."""
 
 
-class CancelOrder(OfOrder, Change):
-    pass
-
-
-class _DisputeOrder(OfOrder, Change):
-    order_number: str
-
-
-class DisputeOrder(_DisputeOrder, total=False):
+class CancelOrder(OfOrder, Change, total=False):
     attempt: int
-    """2 after the first attempt was declined, and so on."""
-    amount: int
-    """In the smallest unit of the currency. Where it can be left out, it is then all that remains."""
+    """Needed only after the channel has failed a cancellation: the next_attempt of the answer."""
+
+
+class DisputeOrder(OfStep, total=False):
     fee: int
     """Fee of a dispute."""
     fee_account: int
     """Account that receives the fee. The default is that of the first fee of the order's rule."""
     despite_refunds: bool
     """True = the channel has taken the amount, even if it was refunded."""
-    payer: int
-    """The only payer that the step concerns. The default is all."""
-    payee: int
-    """The only payee that the step concerns. The default is all."""
-    metadata: Dict[str, str]
-    """Texts of the caller about an order or a step."""
 
 
 class _CloseDispute(OfOrder, Change):
@@ -704,6 +679,14 @@ _TRUST_S = 0.3
 _T = TypeVar("_T")
 
 
+class _Forbidden(PermissionError, TimeoutError):
+    """The key may not read it. Programs that catch only a TimeoutError for each failed read get it too."""
+
+
+def _unread(read: Outcome) -> OSError:
+    return _Forbidden(read.text) if read.reason == "out_of_bounds" else TimeoutError(read.text)
+
+
 class _Call:
     """One command or read, from the caller to its outcome. Only the client's thread changes it."""
 
@@ -717,10 +700,10 @@ class _Call:
         self.future: Future[Outcome] = Future()
         self.future.set_running_or_notify_cancel()  # nobody can cancel a payment that is on its way
 
-    def end(self, outcome: Union[Outcome, ValueError]) -> None:
+    def end(self, outcome: Union[Outcome, Exception]) -> None:
         if self.deadline:
             self.deadline.cancel()
-        if isinstance(outcome, ValueError):
+        if isinstance(outcome, Exception):
             self.future.set_exception(outcome)
         else:
             self.future.set_result(outcome)
@@ -1109,7 +1092,9 @@ class _Sender:
         if is_for_one and ("index" in problem or len(calls) == 1):
             culprit = calls.pop(problem.get("index", 0))
             detail = re.sub(r"^command \d+ of the array: ", "", str(problem.get("detail", status)))
-            if not culprit.future.done():
+            if status in (401, 403) and not culprit.text and not culprit.future.done():
+                culprit.end(_Forbidden(detail))
+            elif not culprit.future.done():
                 culprit.end(ValueError(detail) if status in (400, 404) and not culprit.was_lost else Outcome(
                     Status.UNKNOWN if culprit.was_lost else Status.NOT_APPLIED, None, detail, culprit.id))
         elif is_for_one:
@@ -1333,7 +1318,7 @@ class Client:
         """
         read = self.lookup_order(number=number) if scope is None else self.lookup_order(number=number, scope=scope)
         if read.reason not in ("ok", "not_found"):
-            raise TimeoutError(read.text)
+            raise _unread(read)
         return read.order
 
     def orders(self, account_id: int, state: Optional[str] = None, from_date: Union[str, date, None] = None,
@@ -1348,18 +1333,18 @@ class Client:
         while query:
             page = self._submit(self._reads, _Call(f"/v1/orders?{urlencode(query)}", "", "")).result()
             if not page.answer:
-                raise TimeoutError(page.text)
+                raise _unread(page)
             yield from page.answer["orders"]
             query = {**first, "next": page.answer["next"]} if "next" in page.answer else {}
 
     def account(self, account_id: int) -> Optional[Account]:
         """Reads an account, with every payment that was answered before. None = there is no such account.
 
-        Raises a TimeoutError if no node shows it, also if the key may not read it.
+        Raises a TimeoutError if no node shows it, and a PermissionError if the key may not read it.
         """
         read = self.execute("lookup_account", id=account_id)
         if read.reason not in ("ok", "not_found"):
-            raise TimeoutError(read.text)
+            raise _unread(read)
         is_found = read.answer["result"] == "ok"
         return {**read.answer, "id": _number(read.answer["id"])} if is_found else None  # type: ignore[return-value]
 
@@ -1374,7 +1359,7 @@ class Client:
             path = f"/v1/accounts/{account}/transfers?{urlencode(query)}"
             page = self._submit(self._reads, _Call(path, "", "")).result()
             if not page.answer:
-                raise TimeoutError(page.text)
+                raise _unread(page)
             yield from page.answer["transfers"]
             query = {"next": page.answer["next"]} if "next" in page.answer else {}
 
@@ -1386,7 +1371,7 @@ class Client:
         query = urlencode({"reference": _sendable("reference", reference), "min_sequence": self._commands.sequence})
         found = self._submit(self._reads, _Call(f"/v1/transfers?{query}", "", "")).result()
         if not found.answer:
-            raise TimeoutError(found.text)
+            raise _unread(found)
         return found.answer["transfers"]  # type: ignore[no-any-return]
 
     def execute(self, op: str, **members: Any) -> Outcome:

@@ -109,6 +109,13 @@ async function refundAndCancel(page) {
   await click('Cancel this order');
   await confirm('will give back 3.50 CNY');
   await see('Never: the order is cancelled.', payday());
+  await send(node, { op: 'fail_refund', order_number: 'SLIP', number: 'SLIP', scope: 's' });
+  await page.reload();
+  await click('Cancel this order');
+  await page.locator('dialog .primary').click();
+  await see('Not done');
+  await confirm('will give back 3.50 CNY');
+  await see('Never: the order is cancelled.', payday());
 }
 
 async function closeTheDay() {

@@ -68,7 +68,8 @@ public final class Shoppers {
             ofParties(OrderCall.capture(held, "1").amount(300).notFinal(), note), OrderCall.refund(held, "R").amount(200),
             OrderCall.capture(held, "2").amount(200).payee(5).notFinal(), OrderCall.failRefund(held, "R").attempt(1).metadata(note),
             OrderCall.refund(held, "S").amount(200), OrderCall.capture(held, "3").amount(450).payee(4).notFinal(),
-            OrderCall.failRefund(held, "S"), OrderCall.pay(paid, 1, 4, 1_000).rule(RULE), OrderCall.cancel(paid),
+            OrderCall.failRefund(held, "S"), OrderCall.refund(held, "U").payees(List.of(new Party(5, 20), new Party(4, 30))),
+            OrderCall.pay(paid, 1, 4, 1_000).rule(RULE), OrderCall.cancel(paid).attempt(1),
             OrderCall.failRefund(paid, paid), OrderCall.refund(paid, "R").amount(100),
             ofParties(OrderCall.dispute(paid, "D").amount(1_007).despiteRefunds().fee(15, 6), note),
             ofParties(OrderCall.refund(paid, "S").amount(50).keepFees().byChannel(), note), OrderCall.loseDispute(paid, "D"),
@@ -113,7 +114,7 @@ public final class Shoppers {
             case 7, 8 -> OrderCall.dispute(number, "D").amount(part()).fee(random.nextInt(2) * 15L, 6);
             case 9 -> OrderCall.winDispute(number, "D");
             case 10 -> OrderCall.loseDispute(number, "D");
-            case 11 -> oneIn(2) ? OrderCall.cancel(number) : payment(number).metadata(Map.of("k", "茶".repeat(50)));
+            case 11 -> oneIn(2) ? OrderCall.cancel(number).attempt(attempt()) : payment(number).metadata(Map.of("k", "茶".repeat(50)));
             case 12, 13, 14 -> payment(number).authorize(random.nextInt(mostTimeoutS + 1));
             case 18 -> OrderCall.fail(number);
             case 19, 20 -> OrderCall.failRefund(number, step);

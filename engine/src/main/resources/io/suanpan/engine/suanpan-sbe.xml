@@ -443,10 +443,11 @@
         <field name="state" id="25" type="uint8" offset="144" description="OrderState"/>
         <field name="postings" id="26" type="uint8" offset="145" description="Number of postings that this call has made"/>
         <field name="events" id="27" type="uint16" offset="146" description="Of lookup_order: all events, also those without a row"/>
-        <field name="legPosition" id="28" type="int32" offset="148" description="Number of the first row"/>
+        <field name="legPosition" id="28" type="int32" offset="148" description="Number of the first row. Without rows: bits 0 to 31 of otherFees"/>
         <field name="ruleVersion" id="29" type="uint32" offset="152"/>
         <field name="nextAttempt" id="31" type="uint16" offset="156" description="Attempt that is judged anew; 0: none"/>
         <field name="bound" id="32" type="uint8" offset="158" description="As in PostingResult"/>
+        <field name="otherFeesHi" id="33" type="uint8" offset="159" description="Bits 32 to 39 of otherFees: returned fees on top, and standing fees of disputes"/>
         <field name="feeRefunded" id="30" type="int64" offset="160"/>
     </sbe:message>
 

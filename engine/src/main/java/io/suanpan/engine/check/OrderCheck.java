@@ -143,6 +143,9 @@ final class OrderCheck {
         if ((CommandFrame.flags(buffer, command) & OrderFrames.HAS_PARTIES) == 0) {
             return offset;
         }
+        if (isStep) {
+            return Field.STEP_PAYEE.lo(buffer, command) == 0 ? endOfSide(OrderFrames.PAYEE, buffer, command, offset, end) : -1;
+        }
         final int payees = endOfSide(OrderFrames.PAYER, buffer, command, offset, end);
         return payees < 0 ? -1 : endOfSide(OrderFrames.PAYEE, buffer, command, payees, end);
     }

@@ -65,7 +65,11 @@ public final class VersionCheck {
             || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))) {
             return false;
         }
-        if (operation == Operation.REFUND_ORDER && Field.BY_CHANNEL.lo(buffer, offset) != 0) {
+        if (operation == Operation.REFUND_ORDER && Field.PAYEES.lo(buffer, offset) != 0) {
+            return rules.has(RuleChange.REFUND_IN_SHARES);
+        }
+        if ((operation == Operation.REFUND_ORDER && Field.BY_CHANNEL.lo(buffer, offset) != 0)
+            || (operation == Operation.CANCEL_ORDER && Field.CANCEL_ATTEMPT.lo(buffer, offset) != 0)) {
             return rules.has(RuleChange.ALL_FACTS);
         }
         if (rules.has(RuleChange.LEGS_AND_FEES)) {

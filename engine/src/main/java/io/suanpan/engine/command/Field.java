@@ -153,6 +153,8 @@ public enum Field {
     NEW_TIMEOUT_S(TIMEOUT_S, FieldType.U32),
     /** True = the channel has already given the money back, so the refund can overdraw. */
     BY_CHANNEL(FieldType.IF_TRUE, OrderFrames.BY_CHANNEL),
+    /** Needed only after the channel has failed a cancellation: the next_attempt of the answer. */
+    CANCEL_ATTEMPT(ATTEMPT, FieldType.U16, OrderFrames.ATTEMPT),
     /** Time of a script's clock. */
     AT_NS(FieldType.CLOCK),
     /** Last record up to which the history was read. */

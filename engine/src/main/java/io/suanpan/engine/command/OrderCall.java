@@ -197,6 +197,14 @@ public final class OrderCall {
         return this;
     }
 
+    /** Lets a refund take a share from each of up to ten payees. Its amount is their sum. */
+    public OrderCall payees(final List<Party> shares) {
+        require(operation == Operation.REFUND_ORDER, Field.PAYEES, "only a refund names them like this");
+        payees = List.copyOf(shares);
+        flags |= OrderFrames.HAS_PARTIES;
+        return amount(sum(shares, Field.PAYEES));
+    }
+
     /** Lets a raised order expire a number of unsigned seconds from now. */
     public OrderCall timeout(final int timeoutS) {
         require(operation == Operation.RAISE_ORDER, Field.TIMEOUT_S, "only a raise has it; a payment has authorize");

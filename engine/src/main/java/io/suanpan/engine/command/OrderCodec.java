@@ -129,7 +129,7 @@ public final class OrderCodec {
         final ByteBuffer metadata = ByteBuffer.allocate(rows.count() == 0 ? 0 : OrderFrames.METADATA_BYTES);
         final UnsafeBuffer buffer = rows.buffer();
         String rule = "";
-        long kept = 0;
+        long kept = keptWithoutRows(order);
         for (int i = 0; i < rows.count(); i++) {
             final int body = rows.offset(i) + FrameMemory.HEADER;
             switch (ResultFrame.templateId(buffer, rows.offset(i))) {
@@ -156,6 +156,12 @@ public final class OrderCodec {
         return Stream.concat(metadata.keySet().stream(), metadata.values().stream()).flatMapToInt(String::codePoints)
             .noneMatch(c -> Character.isISOControl(c) || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE))
             && bytes(metadata).length <= OrderFrames.METADATA_BYTES;
+    }
+
+    private static long keptWithoutRows(final OrderResultDecoder order) {
+        final long high = order.buffer().getByte(order.offset() - FrameMemory.HEADER + OrderFrames.OTHER_FEES_HI) & 0xFFL;
+        return order.net() - order.refunded() - order.disputed() - order.chargedBack() + order.feeRefunded()
+            - (high << Integer.SIZE | Integer.toUnsignedLong(order.legPosition()));
     }
 
     private static byte[] bytes(final Map<String, String> metadata) {

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Order as it is after a call. Amounts are in minor units. Only {@code lookup_order} fills the components from {@code rule} on.
+ * Order as it is after a call. Amounts are in minor units. Only {@code lookup_order} fills the components from {@code rule} to
+ * {@code eventsOmitted}.
  *
  * @param state         present state
  * @param attempt       attempt that was made, or the last one that was declined; 0 = none has arrived

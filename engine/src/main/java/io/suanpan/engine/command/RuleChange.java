@@ -90,12 +90,17 @@ public enum RuleChange {
     FEES_FOLLOW_SUMS(6, "a refund between two captures leaves an order with wrong fees"),
     /** A channel can refund, fail a cancellation, and dispute fees on top. No freeze or guard stops an outcome. */
     ALL_FACTS(6, "a refund by the channel, a failed cancellation, a chargeback with a fee on top or a won dispute can be refused"),
-    /** A {@code refund} returns no fee for what a dispute or a refund without fees has taken. Later captures are disputed too. */
+    /**
+     * A {@code refund} returns no fee for what a dispute or a refund without fees has taken. Later captures are disputed too. No command
+     * with an id returns fees that several captures share.
+     */
     REFUND_HEEDS_ORDER(6, "refund can return the fees of a disputed order, and nothing to its payer"),
     /** Only a key that may use {@code return_fee} gives back the fee of a dispute. */
     DISPUTE_FEE_NEEDS_RIGHT(6, "any confined key can take back the fee of a dispute"),
-    /** A hold with a number keeps the book date of its expiry. A smaller capture from before version 4 counts as its hold's only one. */
-    WHOLE_LOOKUPS(6, "an expiry has no book date, and an order that version 3 has captured in part cannot be read");
+    /** A refund can name the share of each payee. */
+    REFUND_IN_SHARES(6, null),
+    /** A hold with a number keeps the book date of its expiry. */
+    DATED_EXPIRY(6, "an expiry has no book date");
 
     private final int since;
     private final String fault;

@@ -3,6 +3,7 @@ package io.suanpan.engine.wire;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.MetadataExtensionEncoder;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
+import io.suanpan.engine.sbe.OrderResultEncoder;
 import io.suanpan.engine.sbe.PartyExtensionEncoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -54,6 +55,10 @@ public final class OrderFrames {
     private static final int RECORD_FLAGS = FrameMemory.HEADER + TransferResultDecoder.flagsEncodingOffset();
     private static final int PAYMENT = 1;
     private static final int AUTHORIZATION = 2;
+
+    /** Offsets in an {@code OrderResult} of the two parts of {@code otherFees}. */
+    public static final int OTHER_FEES_LO = FrameMemory.HEADER + OrderResultEncoder.legPositionEncodingOffset();
+    public static final int OTHER_FEES_HI = FrameMemory.HEADER + OrderResultEncoder.boundEncodingOffset() + 1;
 
     private OrderFrames() {}
 

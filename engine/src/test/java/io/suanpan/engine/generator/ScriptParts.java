@@ -79,7 +79,8 @@ enum ScriptParts {
             + table("WITH_ID", Stream.concat(Stream.of("entry"), operations(one -> one.layout() == Operation.Layout.TRANSFER)))
             + table("ON_ORDER", operations(one -> one.layout() == Operation.Layout.ORDER))
             + table("WITH_ATTEMPTS",
-                operations(one -> Fields.of(one).has(Field.ATTEMPT) && !Fields.of(one).list().contains(Field.FAILED_ATTEMPT)))
+                operations(one -> Fields.of(one).has(Field.ATTEMPT) && !Fields.of(one).list().contains(Field.FAILED_ATTEMPT)
+                    && one != Operation.CANCEL_ORDER))
             + table("ORDER_INTEGERS", Stream.of(OrderRecord.class.getRecordComponents())
                 .filter(member -> member.getType() == long.class && type(member).equals(pick("int", "bigint")))
                 .map(member -> snake(member.getName())));
@@ -102,7 +103,7 @@ enum ScriptParts {
             shape("OfOriginal", Operation.REFUND, "(?!fees).*"), shape("OfAccount", Operation.FREEZE, "account_id"),
             shape("OfDate", Operation.DAY_CUT, "book_date"), shape("OfRule", Operation.SET_RULE, "rule"),
             shape("Subject", Operation.LOOKUP_NAME, ".*"), shape("OfOrder", Operation.LOOKUP_ORDER, ".*"),
-            shape("OfStep", Operation.REFUND_ORDER, "(?!fees).*"));
+            shape("OfStep", Operation.REFUND_ORDER, "(?!fees|by_channel|payees).*"));
         final Map<String, Shape> shapes = new LinkedHashMap<>();
         bases.forEach(base -> shapes.put(base.name(), base.extending(bases)));
         OPERATIONS.forEach(operation -> shapes.put(name(operation), shape(name(operation), operation, ".*").extending(bases)));

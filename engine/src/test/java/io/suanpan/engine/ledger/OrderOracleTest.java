@@ -3,11 +3,15 @@ package io.suanpan.engine.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Coverage;
 import io.suanpan.engine.stream.OrderStream;
@@ -76,6 +80,35 @@ class OrderOracleTest {
 
         assertEquals(ResultCode.OK, oracle.apply(OrderCall.failRefund("A", "A")).code());
         assertEquals(7, oracle.apply(OrderCall.read("B")).order().timeline().get(1).bookDate());
+        oracle.requireSameState();
+    }
+
+    @Test
+    void shouldRefundTheNamedSharesOnce() {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        oracle.apply(OrderCall.pay("A", List.of(new Party(1, 100)), List.of(new Party(2, 90), new Party(3, 10))));
+        assertEquals(List.of(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, ResultCode.OK, ResultCode.EXISTS, ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
+            Stream.of(11, 9, 9, 8).map(share -> List.of(new Party(3, share), new Party(2, 20 - share)))
+                .map(shares -> oracle.apply(OrderCall.refund("A", "R").payees(shares)).code()).toList());
+        assertEquals(1, oracle.apply(OrderCall.refund("A", "S").payee(3)).amount());
+        assertEquals(99, oracle.apply(OrderCall.failRefund("A", "R")).order().kept());
+        oracle.requireSameState();
+    }
+
+    @Test
+    void shouldLetNoCommandWithAnIdReturnTheFixedFeeOfSeveralCaptures() {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        for (final int fixed : List.of(0, 10)) {
+            final String name = "fixed" + fixed;
+            final Fee fee = Fee.to(3, 2).withRatePpm(20_000).withFixed(fixed);
+            oracle.apply(List.of(Command.of(Operation.SET_RULE).rule(name).fees(List.of(fee)).build()));
+            oracle.apply(OrderCall.pay(name, 1, 2, 200).rule(name).authorize(0));
+            final Id128 first = oracle.apply(OrderCall.capture(name, "1").amount(100).notFinal()).id();
+            final Id128 last = oracle.apply(OrderCall.capture(name, "2")).id();
+            oracle.apply(List.of(Command.of(Operation.REVERSE).id(fixed + 1L).reference(last).build(),
+                Command.of(Operation.REFUND).id(fixed + 2L).reference(first).amount(100).flags(TransferFlags.PROPORTIONAL).build()))
+                .forEach(result -> assertEquals(fixed == 0 ? ResultCode.OK : ResultCode.BELONGS_TO_ORDER, result.code()));
+        }
         oracle.requireSameState();
     }
 

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderTerms;
@@ -87,7 +88,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     /** Content of the note with its terms; null = it has none. */
     CommandBuilder terms() {
         final long[] terms = !isAttemptToPay()
-            ? new long[] {call.debitAccountId(), call.order().stepPayee(), Integer.toUnsignedLong(call.timeoutS()), dueNs, 0, 0, 0}
+            ? new long[] {call.debitAccountId(), call.order().stepPayee(), Integer.toUnsignedLong(call.timeoutS()), dueNs, 0, 0,
+                call.order().payees().stream().mapToLong(share -> LegIds.leg(new Id128(share.account(), share.amount()), 0).lo()).sum()}
             : isDone() ? new long[0]
             : new long[] {asked().debit(), asked().credit(), 0, 0, Integer.toUnsignedLong(ledger), asked().code(), 0};
         return Arrays.stream(terms).anyMatch(word -> word != 0) ? words(LongBuffer.wrap(terms)).code(256) : null;

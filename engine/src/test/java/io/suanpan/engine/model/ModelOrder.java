@@ -169,7 +169,7 @@ final class ModelOrder {
         if (capture == null || capture.hasFlag(TransferFlags.NOT_FINAL) || first.has(ModelRecord.PARTLY_CAPTURED)
             || first.status() == HoldStatus.HELD
             || (state.hasOlderRecords() && capture.content().amount() < number.captured(first)
-                && (state.rules() < 6 || capture.has(ModelRecord.TOOK_ALL)))) {
+                && capture.has(ModelRecord.TOOK_ALL))) {
             return false;
         }
         postings.addAll(withRoles(capture.rule() == 0 ? List.of(capture) : legs(capture.id())));
@@ -263,6 +263,10 @@ final class ModelOrder {
     ModelNote cancellation() {
         final ModelNote last = events.isEmpty() ? null : events.get(events.size() - 1);
         return last != null && last.isDone(Kind.CANCELLATION) ? last : null;
+    }
+
+    ModelNote failedCancellation() {
+        return events.stream().filter(note -> note.isDone(Kind.CANCELLATION) && hasEnded(note)).reduce(null, (earlier, later) -> later);
     }
 
     /** Last attempt of the refund that a call names, also one of {@code refund}; null = there is none. */

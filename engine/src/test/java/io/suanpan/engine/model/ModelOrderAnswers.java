@@ -47,6 +47,9 @@ final class ModelOrderAnswers {
             case REFUND_ORDER -> order.lastRefund(call);
             case FAIL_REFUND -> order.lastAttemptToRefund(call.order().stepNumber());
             case CLOSE_DISPUTE -> null;
+            case CANCEL_ORDER ->
+                code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? order.failedCancellation()
+                    : order.opening();
             default -> order.opening();
         };
         if (order.number().state().rules() < 5 || order.needsIds() || order.state() == OrderState.CANCELLED) {
@@ -84,7 +87,8 @@ final class ModelOrderAnswers {
             order.disputed(), order.takenByDisputes() - order.disputed(), rule == null ? 0 : rule.number(),
             isRead && rule != null ? rule.name() : "", isRead ? payers : List.of(), isRead ? payees : List.of(),
             isRead ? order.metadata() : Map.of(), timeline,
-            isRead ? order.events().size() + order.expiries().size() - timeline.size() : 0, isRead ? kept : 0, nextAttempt);
+            isRead ? order.events().size() + order.expiries().size() - timeline.size() : 0,
+            isRead ? kept : Math.max(kept, net - order.refunded() - order.takenByDisputes() + returned - (1L << 40) + 1), nextAttempt);
     }
 
     private static List<OrderEvent> timeline(final ModelOrder order) {

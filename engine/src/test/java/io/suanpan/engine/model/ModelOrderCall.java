@@ -91,11 +91,12 @@ final class ModelOrderCall {
             return refuse(ofState == ResultCode.ORDER_CANCELLED ? ofState : ResultCode.ORDER_NEEDS_IDS);
         }
         final int next = last == null ? 1 : last.event().attempt() + 1;
-        if (hasAttempts() && attempt < next) {
+        final boolean isCounted = hasAttempts() || kind() == Kind.CANCELLATION;
+        if (isCounted && attempt < next) {
             final ResultCode failure = isPayment ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
             return ModelOrderAnswers.of(stamped, order, last.isDone() ? failure : last.event().result(), last, true);
         }
-        if (hasAttempts() && attempt > next) {
+        if (isCounted && attempt > next) {
             return refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
         }
         final ResultCode wrong = ofState == null || ofState == ResultCode.EXCEEDS_ORIGINAL_AMOUNT ? plan() : ofState;
@@ -112,7 +113,7 @@ final class ModelOrderCall {
     private ModelNote last() {
         return switch (command.operation()) {
             case PAY_ORDER -> order.opening();
-            case CANCEL_ORDER -> order.cancellation();
+            case CANCEL_ORDER -> order.cancellation() == null ? order.failedCancellation() : order.cancellation();
             case REFUND_ORDER -> order.lastRefund(command);
             case CLOSE_DISPUTE, FAIL_ORDER, FAIL_REFUND -> subject() == null ? null : order.end(subject());
             default -> order.last(terms.stepNumber(), kind());
@@ -160,7 +161,8 @@ final class ModelOrderCall {
             when(kind() != first.event().kind()
                 || ((command.flags() ^ first.call().flags()) & ~(kind() == Kind.REFUND ? OrderFrames.BY_CHANNEL : 0)) != 0,
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
-            when(!isSameAmount || terms.fee() != first.event().fee(), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
+            when(!isSameAmount || terms.fee() != first.event().fee()
+                || !shares(terms.payees()).equals(shares(first.call().order().payees())), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
             when(command.debitAccountId() != first.call().debitAccountId(), ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID),
             when(command.creditAccountId() != first.call().creditAccountId() || terms.stepPayee() != first.call().order().stepPayee(),
                 ResultCode.EXISTS_WITH_DIFFERENT_CREDIT_ACCOUNT_ID),
@@ -184,6 +186,7 @@ final class ModelOrderCall {
             case REFUND_ORDER, DISPUTE_ORDER -> planReturn(planner);
             case CLOSE_DISPUTE -> planClose();
             default -> {
+                attempt = 1;
                 amount = order.left() + order.reserved();
                 moves = planner.cancel(order);
                 yield null;
@@ -262,6 +265,16 @@ final class ModelOrderCall {
     }
 
     private ResultCode planReturn(final ModelOrderMoves planner) {
+        for (final Party share : terms.payees()) {
+            if (!accounts(order.parties(ModelMove::credit, false)).contains(share.account())) {
+                return ResultCode.PARTY_NOT_FOUND;
+            }
+            final long left = order.postings().stream().filter(leg -> leg.isNamedBy(command) && leg.credit() == share.account())
+                .mapToLong(leg -> leg.target().refundable()).sum();
+            if (share.amount() > left) {
+                return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, left);
+            }
+        }
         final long most = new ModelFacts(order).most(command);
         amount = command.amount() == CommandFrame.ALL ? new ModelFacts(order).all(command) : amount;
         if (amount > most || amount == 0) {
@@ -319,7 +332,7 @@ final class ModelOrderCall {
     /** Bisects, and tries the figure of the account and the amount above it first. */
     private void searchAvailable() {
         if (figures == null || declined.code() == ResultCode.EXCEEDS_VELOCITY_COUNT || amount == 0 || !hasAttempts()
-            || !terms.payers().isEmpty()) {
+            || !terms.payees().isEmpty()) {
             return;
         }
         final long guess = figures.available();

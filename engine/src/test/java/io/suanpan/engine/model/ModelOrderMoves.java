@@ -111,7 +111,9 @@ final class ModelOrderMoves {
     List<ModelMove> refund(final ModelOrder order, final Command call, final long amount) {
         final ModelFacts facts = new ModelFacts(order);
         final long ofLeft = Math.min(amount, facts.all(call));
-        final ModelRefund refund = new ModelRefund(order.postings(), rule, ofLeft, leg -> leg.isNamedBy(call));
+        final List<Party> shares = call.order().payees();
+        final ModelRefund refund = new ModelRefund(order.postings(), rule, shares.isEmpty() ? ofLeft : 0, leg -> leg.isNamedBy(call));
+        shares.forEach(share -> refund.take(share.amount(), leg -> leg.isNamedBy(call) && leg.credit() == share.account()));
         final List<ModelMove> sales = order.postings().stream().filter(leg -> amount > ofLeft && leg.isNamedBy(call)).toList();
         final Iterator<Long> beyond = ModelMove
             .divide(amount - ofLeft, sales.stream().map(leg -> facts.unrefunded(leg) - refund.due(leg)).toList()).iterator();
@@ -119,7 +121,7 @@ final class ModelOrderMoves {
         final boolean withFees = (call.flags() & OrderFrames.KEEP_FEES) == 0;
         final boolean hasParts = Stream
             .concat(Stream.of(call), order.events().stream().filter(note -> note.isDone() && !note.isAttemptToPay()).map(ModelNote::call))
-            .anyMatch(step -> step.debitAccountId() != 0 || step.order().stepPayee() != 0);
+            .anyMatch(step -> step.debitAccountId() != 0 || step.order().stepPayee() != 0 || !step.order().payees().isEmpty());
         if (withFees && state.rules() >= 6 && order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1) {
             final List<Long> changes = changes(order, 0, amount);
             for (int number = 1; number <= fees.size(); number++) {
@@ -138,6 +140,8 @@ final class ModelOrderMoves {
             refund.returnWhatLacks();
         }
         order.postings().stream().filter(leg -> refund.due(leg) > 0).forEach(leg -> moves.add(leg.back(Operation.REFUND, refund.due(leg))));
+        final List<Long> named = shares.stream().map(Party::account).toList();
+        moves.sort(Comparator.comparingInt(move -> move.isSale() ? named.indexOf(move.debit()) : 0));
         cover();
         return moves;
     }

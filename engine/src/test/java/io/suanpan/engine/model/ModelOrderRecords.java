@@ -10,6 +10,7 @@ import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -70,6 +71,11 @@ final class ModelOrderRecords {
             order.postings().stream().filter(ModelMove::isSale)
                 .forEach(leg -> change(leg.target().id(), sale -> sale.marked(ModelRecord.DISPUTED, taken > 0)));
         }
+        if ((note.isDone(Kind.CAPTURE) && sharesFees())
+            || (state.rules() >= 6 && note.isDone(Kind.REFUND) && note.has(OrderFrames.KEEP_FEES) && order.first().role() == 0)) {
+            order.postings().stream().filter(ModelMove::isSale)
+                .forEach(leg -> change(leg.target().id(), sale -> sale.marked(ModelRecord.ORDER_FEES, true)));
+        }
         new ModelNetChecks(state, moves).count();
         if (kind == Kind.CANCELLATION) {
             follow(order.declinedPayments());
@@ -84,6 +90,11 @@ final class ModelOrderRecords {
         }
         text(text(note.call().order().metadata()), 257, first);
         post(note.event().id(), moves, kind, timeoutS);
+    }
+
+    private boolean sharesFees() {
+        return state.rules() >= 6 && !order.postings().isEmpty() && order.rule() != null
+            && order.rule().fees().stream().anyMatch(fee -> fee.fixed() != 0 || fee.min() != 0 || fee.max() != 0 || !fee.bands().isEmpty());
     }
 
     private void follow(final List<ModelRecord> declines) {
@@ -117,6 +128,7 @@ final class ModelOrderRecords {
             final int marks = move.role() << ModelRecord.ROLE_SHIFT
                 | (move.role() == ModelMove.DISPUTE_FEE && call.command().operation() == Operation.CLOSE_DISPUTE ? Kind.DISPUTE_FEE : step)
                     .number() << ModelRecord.STEP_SHIFT
+                | (step == Kind.CAPTURE && move.isSale() && sharesFees() ? ModelRecord.ORDER_FEES : 0)
                 | (state.rules() >= 6 && step == Kind.CAPTURE && move.isSale() && order.takenByDisputes() > 0 ? ModelRecord.DISPUTED : 0);
             move(move, timeoutS);
             switch (move.kind()) {

@@ -59,6 +59,8 @@ record ModelRecord(
     static final int PARTLY_CAPTURED = 4;
     /** Place among the marks of the role in an order. */
     static final int ROLE_SHIFT = 8;
+    /** Its order has withheld fees, or has several captures that share them. */
+    static final int ORDER_FEES = 1 << 15;
     /** A dispute of its order is open or lost. */
     static final int DISPUTED = 1 << 16;
     /** Place among the marks of the kind of its order's event. */
@@ -97,7 +99,11 @@ record ModelRecord(
 
     /** Role in an order; 0 = no call on an order has made it. */
     int role() {
-        return marks >> ROLE_SHIFT & 0xFF;
+        return marks >> ROLE_SHIFT & 0x7F;
+    }
+
+    boolean sharesFees() {
+        return has(ORDER_FEES) && role() != 0;
     }
 
     /** Scope that a payment or authorization has left in it; empty = none. */

@@ -27,6 +27,10 @@ final class ModelRefund {
         this.rule = rule;
         legs = postings.stream().filter(leg -> leg.isSale() || (leg.isFee() && (rule == null || !rule.keeps(leg.role() - ModelMove.SALE))))
             .toList();
+        take(amount, isNamed);
+    }
+
+    void take(final long amount, final Predicate<ModelMove> isNamed) {
         final List<ModelMove> sales = legs.stream().filter(isNamed).toList();
         final Iterator<Long> parts = ModelMove.divide(amount, sales.stream().map(leg -> leg.target().refundable()).toList()).iterator();
         sales.forEach(leg -> due.put(leg, parts.next()));

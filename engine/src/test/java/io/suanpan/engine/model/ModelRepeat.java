@@ -32,6 +32,19 @@ final class ModelRepeat {
 
     private ModelRepeat() {}
 
+    /** Record with the id of a command. If a reversal has taken the id of a refund's number, that refund of the order counts. */
+    static ModelRecord first(final Stamped stamped, final ModelState state) {
+        final Command repeat = stamped.command();
+        final ModelRecord record = state.records().known(repeat.id(), stamped.timestamp());
+        if (state.rules() < 6 || repeat.operation() != Operation.REFUND || !stamped.has(TransferFlags.HAS_REFERENCE) || record == null
+            || record.kind() != Operation.REVERSE || record.isContentless()) {
+            return record;
+        }
+        final ModelRecord step = state.records().known(ModelNumber.refundId(repeat.reference(), repeat.id()), stamped.timestamp());
+        return step != null && step.kind() == Operation.REFUND && step.marks() >> ModelRecord.STEP_SHIFT == OrderEvent.Kind.REFUND.number()
+            ? step : record;
+    }
+
     static ResultCode compare(final Command repeat, final ModelAccount account) {
         final Command opening = account.opening();
         if (repeat.flags() != account.flags()) {

@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.TransferFlags;
 
 /** Rules of {@code refund} and {@code reverse}, after those of the id. */
 final class ModelReturns {
@@ -49,6 +50,9 @@ final class ModelReturns {
         if (!original.isPosting()) {
             return stamped.decline(ResultCode.ORIGINAL_NOT_REFUNDABLE);
         }
+        if (original.sharesFees() && stamped.has(TransferFlags.PROPORTIONAL)) {
+            return stamped.decline(ResultCode.BELONGS_TO_ORDER);
+        }
         final long asked = stamped.command().amount();
         if (asked == CommandFrame.ALL && isTakenByDisputes(original)) {
             return stamped.decline(ResultCode.ORDER_DISPUTED);
@@ -68,7 +72,8 @@ final class ModelReturns {
     }
 
     private Result reverse(final Stamped stamped, final ModelRecord original) {
-        if (original != null && (original.isNote() || (original.kind() == Operation.HOLD && original.role() != 0))) {
+        if (original != null
+            && (original.isNote() || original.sharesFees() || (original.kind() == Operation.HOLD && original.role() != 0))) {
             return stamped.decline(ResultCode.BELONGS_TO_ORDER);
         }
         if (original != null && original.has(ModelRecord.DISPUTED)) {

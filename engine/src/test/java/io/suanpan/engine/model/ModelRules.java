@@ -95,7 +95,7 @@ final class ModelRules {
         if (command.operation().layout() != Operation.Layout.TRANSFER) {
             return null;
         }
-        final ModelRecord record = state.records().known(command.id(), stamped.timestamp());
+        final ModelRecord record = ModelRepeat.first(stamped, state);
         if (record == null) {
             return null;
         }

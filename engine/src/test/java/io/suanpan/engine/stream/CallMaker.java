@@ -55,6 +55,9 @@ final class CallMaker {
             run.set(0, build(name, pay(name.number()).authorize(random.nextInt(3))));
             parcels(name, run);
         }
+        if (hasAllFacts && name.scope().isEmpty() && stream.chance(8)) {
+            refundInBothForms(name.number(), run);
+        }
         for (int steps = random.nextInt(hasFacts ? 5 : 3) + (isNew ? 0 : 1); steps > 0; steps--) {
             run.add(name.scope().isEmpty() && stream.chance(30) ? withId(name.number()) : build(name, step(name.number())));
         }
@@ -75,6 +78,26 @@ final class CallMaker {
         }
     }
 
+    /** Refunds as the starter does, and repeats that as its releases do. */
+    private void refundInBothForms(final String number, final List<Command> run) {
+        final String step = stepNumber(number);
+        final long amount = 1 + stream.amount(500);
+        run.add(Command.of(Operation.REVERSE).id(ReferenceIds.id("refund", step, 1)).reference(stream.ownId()).flags(TransferFlags.LINKED)
+            .build());
+        run.add(OrderCall.refund(number, step).amount(amount).keepFees().build());
+        run.add(Command.of(Operation.REFUND).reference(ReferenceIds.id(ReferenceIds.ENTRY, number, 1)).merchantReference(step)
+            .amount(amount + random.nextInt(2)).build());
+    }
+
+    private OrderCall refundInShares(final String number, final String step) {
+        final List<Party> shares = List.of(new Party(3, 1 + stream.amount(200)), new Party(4 + random.nextInt(2), 1 + stream.amount(200)));
+        final OrderCall call = OrderCall.refund(number, step).payees(shares.subList(0, 1 + random.nextInt(2)));
+        sometimes(20, call::keepFees);
+        sometimes(20, call::byChannel);
+        sometimes(20, () -> call.payer(1));
+        return withMetadata(call);
+    }
+
     /** Lets the channel answer a call, so that most facts find their subject. */
     private void follow(final Name name, final Command last, final List<Command> run) {
         final String step = last.order() == null ? "" : last.order().stepNumber();
@@ -84,7 +107,8 @@ final class CallMaker {
             case DISPUTE_ORDER -> List.of(OrderCall.winDispute(name.number(), step).amount(1 + stream.amount(500)).returnFee(),
                 OrderCall.loseDispute(name.number(), step).round(2));
             case CANCEL_ORDER ->
-                hasAllFacts ? List.of(OrderCall.failRefund(name.number(), name.number()), OrderCall.cancel(name.number())) : List.of();
+                hasAllFacts ? List.of(OrderCall.failRefund(name.number(), name.number()),
+                    OrderCall.cancel(name.number()).attempt(1 + random.nextInt(3))) : List.of();
             case RAISE_ORDER ->
                 hasAllFacts ? List.of(OrderCall.fail(name.number()), pay(name.number()).authorize(0).attempt(2)) : List.of();
             default -> List.of();
@@ -122,6 +146,9 @@ final class CallMaker {
             return withParties(kind < 50 ? OrderCall.refund(number, step).amount(1 + stream.amount(3_000)).byChannel()
                 : kind < 75 ? OrderCall.dispute(number, step).amount(1 + random.nextInt(30))
                 : OrderCall.raise(number, step, 500).attempt(2));
+        }
+        if (hasAllFacts && stream.chance(8)) {
+            return refundInShares(number, step);
         }
         if (hasFacts && stream.chance(30)) {
             return withMetadata(fact(number, step));

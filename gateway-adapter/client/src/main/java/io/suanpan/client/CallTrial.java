@@ -51,6 +51,6 @@ final class CallTrial extends Request<Outcome> {
 
     private static long balance(final Answer answer, final int index) {
         final Account account = new Account(answer.frame(index));
-        return account.creditsPosted() - account.debitsPosted();
+        return account.creditsPosted() - account.debitsPosted() - account.debitsPending();
     }
 }

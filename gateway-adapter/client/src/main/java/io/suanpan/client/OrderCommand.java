@@ -10,11 +10,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Command on an order, which the ledger knows by its scope and number. Sent again, it is applied only once.
@@ -148,8 +152,7 @@ public final class OrderCommand extends Request<Outcome> {
 
     /** Sets the amount, in place of all that is reserved or left. */
     public OrderCommand amount(final long value) {
-        final long least = operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER || operation == Operation.RAISE_ORDER
-            ? 0 : 1;
+        final long least = isCharge() ? 0 : 1;
         require(Member.AMOUNT);
         amount = Layout.inRange("amount", value, least, Long.MAX_VALUE);
         return this;
@@ -160,8 +163,12 @@ public final class OrderCommand extends Request<Outcome> {
         return party("payers", payers, Layout.PAYER, account, share);
     }
 
-    /** Adds one of up to 10 payees of a split payment. */
+    /** Adds one of up to 10 payees of a split payment, or of a refund. The shares add up to the {@link #amount}. */
     public OrderCommand payee(final long account, final long share) {
+        if (operation == Operation.REFUND_ORDER && !isSplit()) {
+            payees = new ArrayList<>();
+            flag(Layout.HAS_PARTIES);
+        }
         return party("payees", payees, Layout.PAYEE, account, share);
     }
 
@@ -322,6 +329,68 @@ public final class OrderCommand extends Request<Outcome> {
         return scope;
     }
 
+    /** Returns true if a lack of money can decline it. */
+    @Internal
+    public boolean needsMoney() {
+        return operation == Operation.PAY_ORDER || operation == Operation.RAISE_ORDER || isCancellation()
+            || (operation == Operation.REFUND_ORDER && (flags & Layout.BY_CHANNEL) == 0);
+    }
+
+    /** Returns true if it reserves or takes the money of payers. */
+    @Internal
+    public boolean isCharge() {
+        return operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER || operation == Operation.RAISE_ORDER;
+    }
+
+    /** Returns true after {@link #dryRun}. */
+    @Internal
+    public boolean isDryRun() {
+        return (flags & Layout.DRY_RUN) != 0;
+    }
+
+    /** Its attempt, from 1. */
+    @Internal
+    public int attemptNumber() {
+        return Math.max(1, attempt);
+    }
+
+    /** Payers that it names. */
+    @Internal
+    public LongStream payerIds() {
+        return payer != 0 ? LongStream.of(payer) : payers.stream().mapToLong(party -> party.getLong(Layout.PARTY_ACCOUNT_ID));
+    }
+
+    /** Whole call in ASCII, with commas between its fields. Databases keep this text, so fields can only be added at its end. */
+    @Internal
+    public String encode() {
+        return Stream.of(operation.name(), CallTexts.of(number), CallTexts.of(stepNumber), CallTexts.of(scope), flags, (int) code,
+            (int) attempt, timeoutS, payer, payee, stepPayee, amount, ruleKey, fee, CallTexts.of(metadata), CallTexts.of(payers),
+            CallTexts.of(payees)).map(Object::toString).collect(Collectors.joining(","));
+    }
+
+    /** Reads the text of {@link #encode}. */
+    @Internal
+    public static OrderCommand decode(final String text) {
+        final Iterator<String> fields = Arrays.asList(text.split(",", -1)).iterator();
+        final OrderCommand call = new OrderCommand(Operation.valueOf(fields.next()), CallTexts.text(fields.next()));
+        call.stepNumber = CallTexts.text(fields.next());
+        call.scope = CallTexts.text(fields.next());
+        call.flags = Short.parseShort(fields.next());
+        call.code = (char) Integer.parseInt(fields.next());
+        call.attempt = (char) Integer.parseInt(fields.next());
+        call.timeoutS = Integer.parseInt(fields.next());
+        call.payer = Long.parseLong(fields.next());
+        call.payee = Long.parseLong(fields.next());
+        call.stepPayee = Long.parseLong(fields.next());
+        call.amount = Long.parseLong(fields.next());
+        call.ruleKey = Long.parseLong(fields.next());
+        call.fee = Long.parseLong(fields.next());
+        call.metadata = CallTexts.frames(fields.next());
+        call.payers = CallTexts.frames(fields.next());
+        call.payees = CallTexts.frames(fields.next());
+        return call;
+    }
+
     /** Returns true for {@link #cancel}. */
     @Internal
     public boolean isCancellation() {
@@ -345,8 +414,10 @@ public final class OrderCommand extends Request<Outcome> {
 
     @Override
     void write(final Message message) {
-        if (isSplit()) {
+        if (isSplit() && stepNumber == null) {
             requireSum("payers", payers);
+        }
+        if (isSplit()) {
             requireSum("payees", payees);
         }
         final int at = message.add(operation);
@@ -371,8 +442,7 @@ public final class OrderCommand extends Request<Outcome> {
 
     @Override
     Outcome read(final Answer answer, final int first, final boolean wasLost) {
-        final boolean charges = operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER
-            || operation == Operation.RAISE_ORDER;
+        final boolean charges = isCharge();
         return Outcome.ofOrder(answer, first, wasLost,
             charges || operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER, charges);
     }
@@ -405,7 +475,7 @@ public final class OrderCommand extends Request<Outcome> {
     }
 
     private OrderCommand party(final String name, final List<ByteBuffer> parties, final int side, final long account, final long share) {
-        if (!isSplit() || parties.size() == Layout.MOST_PARTIES) {
+        if (!isSplit() || (stepNumber != null && side == Layout.PAYER) || parties.size() == Layout.MOST_PARTIES) {
             throw new IllegalArgumentException(name + ": only pay(number, amount) has them, and at most " + Layout.MOST_PARTIES);
         }
         parties.add(Operation.extension(Layout.OF_PARTY).putInt(Layout.PARTY_SIDE, side)

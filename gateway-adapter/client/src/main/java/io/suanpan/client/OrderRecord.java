@@ -79,9 +79,10 @@ public final class OrderRecord {
         return frame.getChar(Layout.ORDER_NEXT_ATTEMPT);
     }
 
-    /** Amount that the payees keep, after fees, refunds and disputes. It can be negative. Only a read has it. */
+    /** Amount that the payees keep, after fees, refunds and disputes. It can be negative. */
     public long kept() {
-        return rows(Layout.OF_ORDER_TERMS_ROW).findFirst().map(row -> row.getLong(Layout.TERMS_KEPT)).orElse(0L);
+        return rows(Layout.OF_ORDER_TERMS_ROW).findFirst().map(row -> row.getLong(Layout.TERMS_KEPT))
+            .orElseGet(() -> net() - refunded() - disputed() - chargedBack() + feeRefunded() - otherFees());
     }
 
     /** Present state. */
@@ -220,6 +221,11 @@ public final class OrderRecord {
     /** Number of older events that the timeline leaves out. */
     public int eventsOmitted() {
         return frame.getChar(Layout.ORDER_EVENTS) - timeline().size();
+    }
+
+    /** Returned fees on top, and the fees of disputes. Only an answer without rows has them. */
+    private long otherFees() {
+        return (frame.get(Layout.OTHER_FEES_HI) & 0xFFL) << Integer.SIZE | Integer.toUnsignedLong(frame.getInt(Layout.OTHER_FEES_LO));
     }
 
     private Map<Long, Long> parties(final int side) {

@@ -83,13 +83,14 @@ final class OrderMembers {
             "must be at least 1, unless the raise has a timeout_s");
         require(members.lo(Field.TIMEOUT_S) == 0 || isZero(Field.CAPTURE) || isRaise, Field.TIMEOUT_S,
             "only an authorization can expire; add \"capture\":false, or leave it out");
+        require(!members.has(Field.PAYEES) || members.has(Field.AMOUNT), Field.AMOUNT, "is missing; it is the sum of payees");
         final boolean isPayment = operation == Operation.PAY_ORDER;
         final String number = members.text(Field.NUMBER);
         final String ofOrder = members.text(Field.ORDER_NUMBER);
         return new OrderTerms(Objects.requireNonNullElse(members.text(Field.SCOPE), ""), ofOrder == null ? number : ofOrder,
             ofOrder == null ? "" : number, (int) (members.lo(Field.ATTEMPT) | members.lo(Field.ROUND)),
             isPayment ? concludeSide(Field.PAYER, Field.PAYERS, payers) : List.of(),
-            isPayment ? concludeSide(Field.PAYEE, Field.PAYEES, payees) : List.of(),
+            isPayment || members.has(Field.PAYEES) ? concludeSide(Field.PAYEE, Field.PAYEES, payees) : List.of(),
             members.lo(Field.FEE), members.has(Field.METADATA) ? metadata : Map.of(), isPayment ? 0 : members.lo(Field.PAYEE));
     }
 

@@ -31,6 +31,8 @@ final class OrderWriter {
         writeNumbers(terms, out);
         if (!terms.payers().isEmpty()) {
             writeParties(Field.PAYERS, terms.payers(), out);
+        }
+        if (!terms.payees().isEmpty()) {
             writeParties(Field.PAYEES, terms.payees(), out);
         }
         if (!terms.metadata().isEmpty()) {

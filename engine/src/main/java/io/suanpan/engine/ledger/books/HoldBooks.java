@@ -100,7 +100,7 @@ public final class HoldBooks {
         leave(slot);
         dequeue(slot);
         final long total = holds.words[at + TOTAL];
-        final boolean isDated = status == HoldStatus.EXPIRED && rules.has(RuleChange.WHOLE_LOOKUPS);
+        final boolean isDated = status == HoldStatus.EXPIRED && rules.has(RuleChange.DATED_EXPIRY);
         recordBooks.endHold(slot, status, isDated ? records.expiredWord(records.at(holds.record(slot)), total, bookDate) : total,
             holds.captured(slot) != 0 && rules.has(RuleChange.NUMBERS_ARE_ORDERS));
         note(slot);

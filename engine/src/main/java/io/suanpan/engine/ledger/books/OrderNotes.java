@@ -29,6 +29,7 @@ public final class OrderNotes {
     public static final int DUE_NS = RecordTable.USER_DATA_128_LO;
     public static final int LEDGER = RecordTable.USER_DATA_128_HI;
     public static final int CODE = RecordTable.USER_DATA_64;
+    public static final int SHARES = RecordTable.USER_DATA_32_TIMEOUT;
 
     private OrderNotes() {}
 

@@ -145,12 +145,12 @@ public final class RecordBooks {
         addUse(record, amount);
     }
 
-    /** Notes whether a dispute of a posting's order is open or lost. */
-    public void markDisputed(final int record, final boolean isDisputed) {
+    /** Sets or clears a bit by which a posting tells of its order, such as {@link RecordTable#DISPUTED_BIT}. */
+    public void mark(final int record, final long bit, final boolean isSet) {
         final int at = records.at(record);
         noteRow(record);
         digest.leave(StateDigest.record(records.words, at));
-        records.words[at + KIND] = (records.words[at + KIND] & ~RecordTable.DISPUTED_BIT) | (isDisputed ? RecordTable.DISPUTED_BIT : 0);
+        records.words[at + KIND] = (records.words[at + KIND] & ~bit) | (isSet ? bit : 0);
         markChanged(record);
         digest.enter(StateDigest.record(records.words, at));
     }

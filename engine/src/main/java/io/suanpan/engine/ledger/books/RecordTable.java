@@ -97,6 +97,8 @@ public final class RecordTable {
 
     /** Bit of {@link #KIND} of a posting: a dispute of its order is open or lost. */
     public static final long DISPUTED_BIT = 1L << 56;
+    /** Bit of {@link #KIND} of a posting: its legs alone do not tell its fees. See {@link #hasWithheldFees} and {@link #sharesFees}. */
+    public static final long ORDER_FEES_BIT = 1L << 55;
 
     /** Bit of {@link #KIND}: the record has changed since it was inserted. No part of the digest. */
     static final long CHANGED_BIT = 1L << 46;
@@ -326,7 +328,7 @@ public final class RecordTable {
 
     /** Role of a posting that a call on an order has made, see {@link Roles}. It has the place of a plain hold's over-capture. */
     public int role(final int at) {
-        return kind(at) == HOLD && !isHoldOfOrder(at) ? Roles.NONE : (int) (words[at + KIND] >>> OVERCAPTURE_SHIFT) & 0xFF;
+        return kind(at) == HOLD && !isHoldOfOrder(at) ? Roles.NONE : (int) (words[at + KIND] >>> OVERCAPTURE_SHIFT) & 0x7F;
     }
 
     public boolean isHoldOfOrder(final int at) {
@@ -335,6 +337,16 @@ public final class RecordTable {
 
     public boolean isDisputed(final int at) {
         return isPosting(at) && (words[at + KIND] & DISPUTED_BIT) != 0;
+    }
+
+    /** Whether a command with an id has made a posting, and a call has given back some of its order without the fees. */
+    public boolean hasWithheldFees(final int at) {
+        return isPosting(at) && (words[at + KIND] & ORDER_FEES_BIT) != 0 && role(at) == Roles.NONE;
+    }
+
+    /** Whether a posting is one of several captures, among which the fees are not divided in proportion. */
+    public boolean sharesFees(final int at) {
+        return isPosting(at) && (words[at + KIND] & ORDER_FEES_BIT) != 0 && role(at) != Roles.NONE;
     }
 
     /** Low half of the id that a record refers to. */

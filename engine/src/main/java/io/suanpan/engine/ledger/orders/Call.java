@@ -41,7 +41,7 @@ final class Call {
     long ruleKey;
     /** Timeout of the holds that it makes or raises; 0 = none. */
     int timeoutS;
-    /** Attempt that a failure names; 0 = it is left out. */
+    /** Attempt that a failure or a cancellation names; 0 = it is left out. */
     int namedAttempt;
     boolean hasAccountTwice;
     private FrameWindow source;
@@ -65,6 +65,7 @@ final class Call {
         author = KeyFrames.author(buffer, offset);
         step.begin(kind(CommandFrame.flags(buffer, offset)));
         if (step.kind == OrderEvent.Kind.CANCELLATION) {
+            namedAttempt = operation == Operation.CANCEL_ORDER ? (int) Field.CANCEL_ATTEMPT.lo(buffer, offset) : 0;
             return;
         }
         step.flags = CommandFrame.flags(buffer, offset) & ~TransferFlags.DRY_RUN;
@@ -123,14 +124,19 @@ final class Call {
         step.timeoutS = CommandFrame.timeoutS(buffer, offset);
         timeoutS = 0;
         namedAttempt = (int) Field.FAILED_ATTEMPT.lo(buffer, offset);
+        payees.count = 0;
         int bytes = 0;
         for (int i = number + 1; OrderCodec.extendsSame(frames, i, index); i++) {
             if (Extension.METADATA.isAt(buffer, frames.offset(i))) {
                 bytes += readText(buffer, frames.offset(i), step.metadata, bytes);
+            } else if (Extension.PARTY.isAt(buffer, frames.offset(i))) {
+                payees.add(FrameMemory.getLong(buffer, frames.offset(i), OrderFrames.ACCOUNT),
+                    FrameMemory.getLong(buffer, frames.offset(i), OrderFrames.SHARE));
             } else {
                 readText(buffer, frames.offset(i), step.number, 0);
             }
         }
+        step.shares = payees.hash();
     }
 
     private void readPayment(final FrameWindow frames, final int index) {

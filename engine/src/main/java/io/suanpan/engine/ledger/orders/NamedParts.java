@@ -48,6 +48,17 @@ final class NamedParts {
         return sum;
     }
 
+    /** Gives only the parts of one payee a weight, and leaves what is due. Returns the sum. */
+    long weighLeftOf(final long payee) {
+        long sum = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            leg.weight = has(leg) && accounts.rows[leg.credit] == payee ? Math.max(0, leg.left) : 0;
+            sum += leg.weight;
+        }
+        return sum;
+    }
+
     /** First posting; null = there is none. */
     Leg firstPosting() {
         for (int i = 0; i < order.legs.count(); i++) {

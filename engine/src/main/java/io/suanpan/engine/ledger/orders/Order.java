@@ -217,6 +217,16 @@ final class Order {
         return stepCount > 0 && steps[stepCount - 1].kind == OrderEvent.Kind.CANCELLATION ? steps[stepCount - 1] : null;
     }
 
+    /** Last cancellation whose refund the channel has failed; null = there is none. */
+    Step failedCancellation() {
+        for (int i = stepCount - 1; i >= 0; i--) {
+            if (steps[i].kind == OrderEvent.Kind.CANCELLATION && steps[i].end != null) {
+                return steps[i];
+            }
+        }
+        return null;
+    }
+
     /** Amount of the last attempt, with its raises. */
     long amount() {
         long amount = opening == null ? 0 : opening.amount;
@@ -372,7 +382,7 @@ final class Order {
     }
 
     private void tally(final Step step) {
-        hasNamedParty |= (step.payer | step.payee) != 0;
+        hasNamedParty |= step.namesParty();
         switch (step.kind) {
             case REFUND -> refundedWithoutFees += withoutFees(step);
             case REFUND_FAILED -> refundedWithoutFees -= withoutFees(fail(OrderEvent.Kind.REFUND, step));

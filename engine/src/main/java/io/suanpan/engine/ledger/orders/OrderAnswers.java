@@ -25,6 +25,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Writes the state of an order as a result, and its timeline as rows. Writes every byte, because the memory is reused. */
 final class OrderAnswers {
     private static final int MOST_EVENTS = 200;
+    /** A result has only 40 bits for them. */
+    private static final long MOST_OTHER_FEES = (1L << 40) - 1;
     private static final int MOST_PARTIES = 2 * OrderFrames.MOST_PARTIES;
     private static final int PART = ReferenceFrames.MAX_BYTES;
 
@@ -71,14 +73,21 @@ final class OrderAnswers {
         long fee = 0;
         long onTop = 0;
         long kept = 0;
+        long otherFees = 0;
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             if (isFee(leg)) {
                 fee += leg.amount;
                 kept += leg.left;
                 onTop += isOnTop(leg) ? leg.amount : 0;
+                otherFees += isOnTop(leg) ? leg.amount - leg.left : 0;
+            } else if (leg.role == Roles.DISPUTE_FEE) {
+                otherFees += leg.left;
             }
         }
+        otherFees = Math.min(otherFees, MOST_OTHER_FEES);
+        answer.legPosition((int) otherFees);
+        results.putByte(result + OrderFrames.OTHER_FEES_HI, (byte) (otherFees >>> Integer.SIZE));
         return answer.fee(fee).net(order.captured() - (fee - onTop)).feeRefunded(fee - kept);
     }
 

@@ -356,7 +356,7 @@ final class OrderReader implements NamedRecords.Visitor {
 
     /** Older rules left no mark of a capture before the final one. There was one if that took all, and less than was held. */
     private boolean isOnlyCapture() {
-        final boolean hasFreedRest = (records.marks(at) & RecordTable.TOOK_ALL) == 0 && books.rules().has(RuleChange.WHOLE_LOOKUPS);
+        final boolean hasFreedRest = (records.marks(at) & RecordTable.TOOK_ALL) == 0;
         return onlyCaptureFrom >= 0 && (records.flags(at) & TransferFlags.NOT_FINAL) == 0
             && (hasFreedRest || records.words[at + RecordTable.AMOUNT] >= onlyCaptureFrom);
     }

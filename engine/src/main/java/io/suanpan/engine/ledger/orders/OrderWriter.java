@@ -17,10 +17,12 @@ import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.Releases;
 import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.VelocityRules;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
 
 /**
@@ -144,11 +146,32 @@ final class OrderWriter {
         }
         final long taken = takenByCall();
         final boolean endsAll = taken < 0 && order.disputed + order.chargedBack + taken == 0;
-        for (int i = 0; (taken > 0 || endsAll) && i < order.legs.count(); i++) {
+        if (taken > 0 || endsAll) {
+            markSale(RecordTable.DISPUTED_BIT, taken > 0);
+        }
+        if (tiesFeesToOrder()) {
+            markSale(RecordTable.ORDER_FEES_BIT, true);
+        }
+    }
+
+    private void markSale(final long bit, final boolean isSet) {
+        for (int i = 0; i < order.legs.count(); i++) {
             if (order.legs.get(i).role == Roles.SALE) {
-                books.recordBooks.markDisputed(order.legs.get(i).record, taken > 0);
+                books.recordBooks.mark(order.legs.get(i).record, bit, isSet);
             }
         }
+    }
+
+    /** Returns true if, after this call, a command with an id would return wrong fees by the legs of one posting. */
+    private boolean tiesFeesToOrder() {
+        if (!call.step.isDone() || order.legs.count() == 0 || !books.rules().has(RuleChange.REFUND_HEEDS_ORDER)) {
+            return false;
+        }
+        return switch (call.step.kind) {
+            case CAPTURE -> order.rule != FeeRules.NONE && !FeeAmounts.hasOnlyRates(books.feeRules, order.rule);
+            case REFUND -> call.has(OrderFrames.KEEP_FEES) && records.role(records.at(order.legs.get(0).record)) == Roles.NONE;
+            default -> false;
+        };
     }
 
     /** Amount by which the call changes what disputes have taken. */
@@ -259,6 +282,9 @@ final class OrderWriter {
         if ((order.disputed | order.chargedBack) != 0 && move.role == Roles.SALE && records.isPosting(at)
             && books.rules().has(RuleChange.REFUND_HEEDS_ORDER)) {
             words[at + RecordTable.KIND] |= RecordTable.DISPUTED_BIT;
+        }
+        if (move.role == Roles.SALE && call.step.kind == OrderEvent.Kind.CAPTURE && tiesFeesToOrder()) {
+            words[at + RecordTable.KIND] |= RecordTable.ORDER_FEES_BIT;
         }
         final boolean isFeeOfOutcome = move.role == Roles.DISPUTE_FEE && call.step.isOutcome();
         OrderMarks.put(records, at, isFeeOfOutcome ? OrderEvent.Kind.DISPUTE_FEE : call.step.kind, call.scope);

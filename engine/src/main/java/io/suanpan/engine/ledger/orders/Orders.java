@@ -247,15 +247,20 @@ public final class Orders {
         if (order.needsIds || !writer.areNotesFree()) {
             return ResultCode.ORDER_NEEDS_IDS;
         }
-        if (!hasAttempts()) {
-            return null;
+        if (isCancellation) {
+            return judgeAttempt(order.failedCancellation(), Math.max(1, call.namedAttempt));
         }
+        return hasAttempts() ? judgeAttempt(last, call.step.attempt) : null;
+    }
+
+    /** Null = an attempt follows the last one, which has ended or is null. */
+    private ResultCode judgeAttempt(final Step last, final int attempt) {
         final int ended = last == null ? 0 : last.attempt;
-        if (call.step.attempt <= ended) {
+        if (attempt <= ended) {
             repeated = last;
-            return !last.isDone() ? last.result : isPayment ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
+            return !last.isDone() ? last.result : last.isAttemptToPay() ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
         }
-        return call.step.attempt > ended + 1 ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : null;
+        return attempt > ended + 1 ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : null;
     }
 
     /** Last event that the call asks for again; null = there is none. */
@@ -358,7 +363,9 @@ public final class Orders {
             return 0;
         }
         final Step last = switch (call.step.kind) {
-            case CANCELLATION, AUTHORIZATION_FAILED -> order.opening; // a read counts as a cancellation
+            case AUTHORIZATION_FAILED -> order.opening;
+            case CANCELLATION -> code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED
+                ? order.failedCancellation() : order.opening; // a read counts as a cancellation
             case REFUND_FAILED -> order.findRefund(call.step.number);
             default -> last();
         };

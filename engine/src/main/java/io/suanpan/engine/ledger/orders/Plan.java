@@ -136,7 +136,11 @@ final class Plan {
 
     /** Adds what is due of some postings. The sale comes first, because such moves are made last to first. */
     void giveBack(final Move.Kind kind, final Legs legs) {
-        for (int role = Roles.SALE; role <= Roles.DISPUTE_FEE; role++) {
+        giveBack(kind, legs, Roles.SALE);
+    }
+
+    void giveBack(final Move.Kind kind, final Legs legs, final int firstRole) {
+        for (int role = firstRole; role <= Roles.DISPUTE_FEE; role++) {
             for (int i = 0; i < legs.count(); i++) {
                 if (legs.get(i).role == role && legs.get(i).due > 0) {
                     add(kind, legs.get(i), legs.get(i).due);

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.orders;
 
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Payment;
 
 /** Payers or payees of an order, each account once, with their shares. Reused. */
@@ -18,6 +19,15 @@ final class Side {
         accounts[count] = account;
         amounts[count++] = amount;
         return true;
+    }
+
+    /** Hash of the accounts and their shares, in any order; 0 for none. */
+    long hash() {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += LegIds.legLo(accounts[i], amounts[i], 0);
+        }
+        return sum;
     }
 
     /** Place of an account; -1 = it has none. */

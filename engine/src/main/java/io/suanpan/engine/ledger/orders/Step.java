@@ -38,6 +38,8 @@ final class Step {
     /** The only payer and payee that a step concerns, or the first ones of a declined attempt; 0 = none. */
     long payer;
     long payee;
+    /** Hash of the shares that a refund has named, for the comparison of a repeat; 0 = none. */
+    long shares;
     /** Timeout that a raise has named, and the time at which its order expires because of the raise; 0 = none. */
     int timeoutS;
     long dueNs;
@@ -68,6 +70,7 @@ final class Step {
         bookDate = 0;
         payer = 0;
         payee = 0;
+        shares = 0;
         timeoutS = 0;
         dueNs = 0;
         ledger = 0;
@@ -103,9 +106,13 @@ final class Step {
         return kind == OrderEvent.Kind.DISPUTE_WON ? amount : 0;
     }
 
+    boolean namesParty() {
+        return (payer | payee | shares) != 0;
+    }
+
     /** Returns true if it needs a note with terms. */
     boolean hasTerms() {
-        return (payer | payee | timeoutS | dueNs) != 0;
+        return (payer | payee | shares | timeoutS | dueNs) != 0;
     }
 
     /** Reads the record of a payment, a hold or a refund. */
@@ -139,6 +146,7 @@ final class Step {
     void readTerms(final long[] words, final int at) {
         payer = words[at + OrderNotes.PAYER];
         payee = words[at + OrderNotes.PAYEE];
+        shares = words[at + OrderNotes.SHARES];
         timeoutS = (int) words[at + OrderNotes.TIMEOUT_S];
         dueNs = words[at + OrderNotes.DUE_NS];
         ledger = (int) words[at + OrderNotes.LEDGER];
@@ -165,6 +173,7 @@ final class Step {
         words[at + RecordTable.TERMS] = RecordTable.terms(0, OrderNotes.TERMS, 0);
         words[at + OrderNotes.PAYER] = payer;
         words[at + OrderNotes.PAYEE] = payee;
+        words[at + OrderNotes.SHARES] = shares;
         words[at + OrderNotes.TIMEOUT_S] = Integer.toUnsignedLong(timeoutS);
         words[at + OrderNotes.DUE_NS] = dueNs;
         words[at + OrderNotes.LEDGER] = Integer.toUnsignedLong(ledger);

@@ -48,7 +48,7 @@ final class StepRules {
         if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
-        if ((step.asked != first.asked && step.asked != first.amount) || step.fee != first.fee) {
+        if ((step.asked != first.asked && step.asked != first.amount) || step.fee != first.fee || step.shares != first.shares) {
             return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
         }
         if (step.payer != first.payer) {
@@ -120,6 +120,9 @@ final class StepRules {
         if (code != ResultCode.OK) {
             return code;
         }
+        if (call.has(OrderFrames.HAS_PARTIES)) {
+            return refundShares();
+        }
         final long left = parts.weighLeft(order.legs);
         step.amount = step.asked == CommandFrame.ALL ? left : step.asked;
         final boolean isFact = call.has(OrderFrames.BY_CHANNEL);
@@ -158,6 +161,37 @@ final class StepRules {
         return ResultCode.OK;
     }
 
+    /** The postings of the sale follow the order of the shares, as a chain of {@code refund} would. So such a chain can repeat them. */
+    private ResultCode refundShares() {
+        final Side shares = call.payees;
+        parts.weighLeft(order.legs);
+        for (int i = 0; i < shares.count; i++) {
+            if (order.payees.indexOf(shares.accounts[i]) < 0) {
+                return ResultCode.PARTY_NOT_FOUND;
+            }
+            final long left = parts.weighLeftOf(shares.accounts[i]);
+            if (shares.amounts[i] > left) {
+                return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, left, 0);
+            }
+            order.legs.divide(shares.amounts[i]);
+            for (int part = 0; part < order.legs.count(); part++) {
+                final Leg leg = order.legs.get(part);
+                if (leg.weight > 0 && leg.due > 0) {
+                    plan.add(Move.Kind.REFUND, leg, leg.due);
+                }
+            }
+        }
+        if (call.has(OrderFrames.BY_CHANNEL)) {
+            plan.force();
+        }
+        if (!call.has(OrderFrames.KEEP_FEES)) {
+            returnFees();
+        }
+        plan.giveBack(Move.Kind.REFUND, order.legs, Roles.SALE + 1);
+        fees.cover();
+        return order.isFull() ? ResultCode.STEPS_EXHAUSTED : ResultCode.OK;
+    }
+
     /** An operator can have released all but the holds of fees. Under older rules, a dispute hides what an order reserves. */
     private ResultCode judgeReserving() {
         final boolean hasFacts = books.rules().has(RuleChange.CHANNEL_FACTS);
@@ -181,7 +215,7 @@ final class StepRules {
         final long withoutFees = order.refundedWithoutFees + order.disputed + order.chargedBack;
         if (books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1) {
             fees.refund(step.amount);
-        } else if (order.hasNamedParty || (step.payer | step.payee) != 0) {
+        } else if (order.hasNamedParty || step.namesParty()) {
             order.legs.returnFeesOfParts(withoutFees == 0);
         } else {
             final long total = order.refunded() - order.refundedWithoutFees + step.amount;

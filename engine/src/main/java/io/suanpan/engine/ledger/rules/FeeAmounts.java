@@ -22,6 +22,17 @@ public final class FeeAmounts {
         this.rules = rules;
     }
 
+    /** Returns true if a rule has no fixed part, minimum, maximum or band. */
+    public static boolean hasOnlyRates(final FeeRules rules, final int rule) {
+        final long[] words = rules.words;
+        long others = 0;
+        for (int line = 0; line < rules.lines(rule); line++) {
+            final int at = rules.lineAt(rule, line);
+            others |= words[at + FeeLines.FROM] | words[at + FeeLines.FIXED] | words[at + FeeLines.MIN] | words[at + FeeLines.MAX];
+        }
+        return others == 0;
+    }
+
     /** Number of fees of a rule. */
     int count(final int rule) {
         int fees = 0;

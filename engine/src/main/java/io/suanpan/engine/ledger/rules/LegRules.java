@@ -151,7 +151,7 @@ public final class LegRules {
     private void planRefund(final long named, final int first) {
         final long gross = records.words[first + RecordTable.AMOUNT];
         final long before = Math.min(gross, records.words[first + RecordTable.REFUNDED]);
-        final boolean heedsOrder = (records.role(first) != Roles.NONE || records.isDisputed(first))
+        final boolean heedsOrder = (records.role(first) != Roles.NONE || records.isDisputed(first) || records.hasWithheldFees(first))
             && books.rules().has(RuleChange.REFUND_HEEDS_ORDER);
         if (!records.isPosting(first) || named > gross - before || (heedsOrder && records.isDisputed(first) && before == gross)) {
             return;

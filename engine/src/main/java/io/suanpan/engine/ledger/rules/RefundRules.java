@@ -5,6 +5,7 @@ import static io.suanpan.engine.command.CommandFrame.ALL;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.RecordTable;
@@ -47,6 +48,9 @@ public final class RefundRules {
         final int at = records.at(original);
         if (!records.isPosting(at)) {
             return ResultCode.ORIGINAL_NOT_REFUNDABLE;
+        }
+        if (records.sharesFees(at) && (CommandFrame.flags(buffer, offset) & TransferFlags.PROPORTIONAL) != 0) {
+            return ResultCode.BELONGS_TO_ORDER;
         }
         final long left = refundable(at);
         final long named = CommandFrame.amount(buffer, offset);

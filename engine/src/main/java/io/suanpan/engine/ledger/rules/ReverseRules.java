@@ -51,7 +51,7 @@ public final class ReverseRules {
             return entomb(buffer, offset, false);
         }
         final int at = records.at(original);
-        if (records.kind(at) == RecordTable.NOTE || (records.isHoldOfOrder(at) && !records.isBurnt(at))) {
+        if (records.kind(at) == RecordTable.NOTE || (records.isHoldOfOrder(at) && !records.isBurnt(at)) || records.sharesFees(at)) {
             return ResultCode.BELONGS_TO_ORDER;
         }
         if (records.isDisputed(at)) {

@@ -170,6 +170,8 @@ public final class Layout {
     public static final int END_OF_ITEM = 31; // of OrderFrames
     public static final int MOST_PARTIES = 10; // of OrderFrames
     public static final int MOST_ATTEMPTS = 32; // of OrderFrames
+    public static final int OTHER_FEES_LO = 156; // of OrderFrames
+    public static final int OTHER_FEES_HI = 167; // of OrderFrames
     public static final List<String> BOUNDS = Collections.unmodifiableList(Arrays.asList(
         "ledgers", "accounts", "account-codes", "codes", "max-amount", "rules", "guarded-only", "scopes",
         "needs-scope", "needs-rule", "no-disputes", "channel-facts"));

@@ -160,10 +160,17 @@ export const refund = (node, { number, scope, ledger }, left) => onOrder(node, t
   };
 });
 
+const retried = call => () => command(call).catch(error => {
+  error.isRemembered = error.decline?.result === 'refund_failed';
+  if (error.isRemembered) call.attempt = error.decline.next_attempt;
+  throw error;
+});
+
+/** After the channel has failed a cancellation, the ledger names the next attempt. The operator confirms that again. */
 export const cancelOrder = (node, { number, scope, ledger, reserved }, left) => onOrder(node, t('Cancel this order'), () => ({
   effect: () => t('Order {0} will give back {1}, and free {2}. You cannot undo this. It tells no channel.', number,
     money(left, ledger), money(reserved, ledger)),
-  run: () => command({ op: 'cancel_order', scope, number }),
+  run: retried({ op: 'cancel_order', scope, number }),
 }));
 
 const addDays = (date, days) => new Date(Date.parse(date) + days * 86400e3).toISOString().slice(0, 10);
