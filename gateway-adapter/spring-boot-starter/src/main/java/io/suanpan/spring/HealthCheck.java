@@ -21,6 +21,7 @@ final class HealthCheck {
     HealthCheck(final Ledgers ledgers) {
         final int count = ledgers.clients.size();
         final boolean isShadow = ledgers.counters.get(0).isShadow;
+        int faults = 0;
         for (int i = 0; i < count; i++) {
             final SuanpanClient client = ledgers.clients.get(i).within(isShadow ? SHADOW_TIMEOUT : TIMEOUT);
             String fault = LedgerCheck.fault(client);
@@ -33,11 +34,12 @@ final class HealthCheck {
                 details.put("keyCannot", ledgers.counters.get(i).forbiddenFacts);
             }
             if (fault != null) {
+                faults++;
                 details.put(count == 1 ? "error" : "errorOfCluster" + (i + 1),
                     fault + LedgerCheck.cure(fault).map(cure -> ". " + cure).orElse(""));
             }
         }
-        status = details.size() < count || isShadow ? "UP" : "DOWN";
+        status = faults < count || isShadow ? "UP" : "DOWN";
         details.put("outboxRows", ledgers.sum(each -> each.outboxRows));
         details.put("stuckRows", ledgers.sum(each -> each.stuckRows));
     }

@@ -184,10 +184,17 @@ class LedgerWallets implements WalletOperations {
 
     @Override
     public OrderRecord execute(final OrderCommand call) {
-        requireNoTransaction(call);
+        final boolean isLocal = isInTransaction() && outbox != null && !isInBranch() && GlobalTransactions.xid() == null
+            && accounts.hasChainedCalls();
+        if (!isLocal) {
+            requireNoTransaction(call);
+        }
         return counters.count(() -> {
             requireDecided(call.orderNumber());
-            if (outbox == null) {
+            if (isLocal && !call.isDryRun()) {
+                return outbox.enlist(call.orderNumber(), scope, () -> complete(call));
+            }
+            if (isLocal || outbox == null) {
                 return send(call).order();
             }
             final AtomicReference<Outcome> done = new AtomicReference<>();
@@ -259,11 +266,15 @@ class LedgerWallets implements WalletOperations {
     }
 
     private Outcome send(final OrderCommand call) {
+        return WalletCalls.succeeded(call, accounts.read(complete(call)));
+    }
+
+    private OrderCommand complete(final OrderCommand call) {
         final boolean hasScope = call.orderScope() != null
             || postings.orders.scopeOf(scope, call.orderNumber(), Kind.PAY, Kind.CREDIT) != null;
         final OrderCommand whole = hasScope ? scope.apply(call) : call;
         requireOrder(whole.orderScope(), whole.orderNumber());
-        return postings.calls.execute(whole);
+        return whole;
     }
 
     private void requireOrder(final String known, final String number) {

@@ -1,5 +1,7 @@
 package io.suanpan.spring;
 
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.spring.tables.BooksTable;
@@ -22,6 +24,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +56,7 @@ final class Outbox implements AutoCloseable {
     private final OutboxTable table;
     private final BooksTable books;
     private final Reservations reservations;
+    private final DeferredCalls calls;
     private final WalletPostings postings;
     private final Counters counters;
     private final LongSupplier clockMs;
@@ -89,6 +93,7 @@ final class Outbox implements AutoCloseable {
         this.clockMs = clockMs;
         this.reservations = new Reservations(client, postings,
             (int) TimeUnit.MILLISECONDS.toSeconds(properties.getReservationTimeout().toMillis()));
+        this.calls = new DeferredCalls(postings, reservations);
         table.create();
         this.tableFault = check(dataSource, properties.isCheckAtStart());
         if (properties.isRememberBooks()) {
@@ -103,9 +108,7 @@ final class Outbox implements AutoCloseable {
 
     /** Makes a movement part of the transaction of this thread. If this throws, the call moves no money. */
     Receipt enlist(final Movement movement) {
-        if (tableFault != null) {
-            throw new IllegalStateException(tableFault.getMessage(), tableFault);
-        }
+        requireTable();
         table.requireTransaction();
         final Row row = new Row(movement.lock().toString(), UUID.randomUUID(), movement.encode());
         final List<Movement> pending = new ArrayList<>();
@@ -119,11 +122,39 @@ final class Outbox implements AutoCloseable {
         return own.isPresent() ? own.get().repeat(movement) : reserve(movement, row, pending);
     }
 
+    /**
+     * The same for a call on an order. Returns the order as it will be after the commit.
+     *
+     * @param completed gives the call its scope, which can depend on a row that is delivered first
+     */
+    OrderRecord enlist(final String number, final Scope scope, final Supplier<OrderCommand> completed) {
+        requireTable();
+        table.requireTransaction();
+        final Row claimed = new Row(Movement.Kind.PAY.id(number, 1).toString(), UUID.randomUUID(), null);
+        final Optional<Enlisted> own = claim(claimed, "pay " + number);
+        final OrderCommand call = completed.get();
+        if (own.isPresent()) {
+            return own.get().repeat(call);
+        }
+        final Row row = new Row(claimed.id, UUID.randomUUID(), DeferredCalls.encode(call));
+        final Outcome dry;
+        try {
+            dry = calls.reserve(call, Movement.Kind.PAY.id(scope.name, number, 1), row.reservation);
+        } catch (final OutcomeUnknownException e) {
+            abandoned.offer(row);
+            throw e;
+        }
+        if (dry.isReplayed()) {
+            table.delete(claimed);
+        } else {
+            promise(new Enlisted(null, row, null, dry.order()));
+        }
+        return dry.order();
+    }
+
     /** Runs a task after all open and committed calls on a payment, and before the next. The thread must have no transaction. */
     void inTurnOf(final String paymentNumber, final Runnable task) {
-        if (tableFault != null) {
-            throw new IllegalStateException(tableFault.getMessage(), tableFault);
-        }
+        requireTable();
         final Row row = new Row(Movement.Kind.PAY.id(paymentNumber, 1).toString(), UUID.randomUUID(), null);
         table.background.executeWithoutResult(status -> {
             claim(row, "pay " + paymentNumber);
@@ -134,8 +165,14 @@ final class Outbox implements AutoCloseable {
 
     /** Whether a row promises a payment, or one of its refunds. */
     boolean promises(final Movement.Kind kind, final String number, final String paymentNumber) {
-        return table.read(Movement.Kind.PAY.id(paymentNumber, 1).toString()).map(row -> row.movement).map(Movement::decode)
-            .filter(movement -> movement.kind == kind && (kind == Movement.Kind.PAY || movement.number.equals(number))).isPresent();
+        return table.read(Movement.Kind.PAY.id(paymentNumber, 1).toString()).map(row -> row.movement).map(text -> {
+            if (DeferredCalls.isCall(text)) {
+                return kind == Movement.Kind.PAY
+                    || DeferredCalls.decode(text).toString().equals(OrderCommand.refund(paymentNumber, number).toString());
+            }
+            final Movement movement = Movement.decode(text);
+            return movement.kind == kind && (kind == Movement.Kind.PAY || movement.number.equals(number));
+        }).orElse(false);
     }
 
     /** The table, if the transaction of this thread can write it; otherwise null. */
@@ -150,7 +187,9 @@ final class Outbox implements AutoCloseable {
             try {
                 deliver(row);
             } catch (final WalletDeclinedException | NumberReusedException e) {
-                declined.put(Movement.decode(row.movement), e.getMessage());
+                if (!DeferredCalls.isCall(row.movement)) { // wallet tables know no such calls
+                    declined.put(Movement.decode(row.movement), e.getMessage());
+                }
             }
         }
         return declined;
@@ -168,7 +207,7 @@ final class Outbox implements AutoCloseable {
                 deleteDelivered();
             } while (due.size() == OutboxTable.PAGE);
             for (Row row = abandoned.peek(); row != null; row = abandoned.peek()) {
-                postings.release(Movement.decode(row.movement), row.reservation);
+                releaseHolds(row);
                 abandoned.remove();
             }
         } finally {
@@ -188,6 +227,12 @@ final class Outbox implements AutoCloseable {
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void requireTable() {
+        if (tableFault != null) {
+            throw new IllegalStateException(tableFault.getMessage(), tableFault);
         }
     }
 
@@ -238,10 +283,22 @@ final class Outbox implements AutoCloseable {
         if (reserved.receipt.isRepeat()) {
             table.delete(claimed);
         } else {
-            TransactionSynchronizationManager.registerSynchronization(new Enlisted(movement, tried.get(), reserved));
-            table.promise(tried.get(), clockMs.getAsLong() + GRACE_MS);
+            promise(new Enlisted(movement, tried.get(), reserved, null));
         }
         return reserved.receipt;
+    }
+
+    private void promise(final Enlisted enlisted) {
+        TransactionSynchronizationManager.registerSynchronization(enlisted);
+        table.promise(enlisted.row, clockMs.getAsLong() + GRACE_MS);
+    }
+
+    private void releaseHolds(final Row row) {
+        if (DeferredCalls.isCall(row.movement)) {
+            calls.release(row.reservation);
+        } else {
+            postings.release(Movement.decode(row.movement), row.reservation);
+        }
     }
 
     private void resolveDoubtful() {
@@ -274,7 +331,11 @@ final class Outbox implements AutoCloseable {
     }
 
     private void deliver(final Row row) {
-        if (row.movement != null) {
+        if (row.movement != null && DeferredCalls.isCall(row.movement)) {
+            final OrderCommand call = DeferredCalls.decode(row.movement);
+            calls.deliver(call, row.reservation);
+            rows.mark(call);
+        } else if (row.movement != null) {
             final Movement read = Movement.decode(row.movement);
             final Movement movement = Movement.isPlain(row.movement) ? read : reservations.restore(read, row.reservation, row.id);
             postings.deliver(movement, row.reservation);
@@ -322,14 +383,16 @@ final class Outbox implements AutoCloseable {
         }
     }
 
-    /** Reserved movement that waits for the end of its transaction. */
+    /** Row that waits for the end of its transaction. It has a movement and its reservation, or else the order of a call. */
     private final class Enlisted implements TransactionSynchronization {
         private final Movement movement;
         private final Row row;
         private final Reservations.Reserved reserved;
+        private final OrderRecord order;
         private boolean isFinished;
 
-        Enlisted(final Movement movement, final Row row, final Reservations.Reserved reserved) {
+        Enlisted(final Movement movement, final Row row, final Reservations.Reserved reserved, final OrderRecord order) {
+            this.order = order;
             this.movement = movement;
             this.row = row;
             this.reserved = reserved;
@@ -339,10 +402,22 @@ final class Outbox implements AutoCloseable {
             if (again.encode().equals(row.movement)) {
                 return new Receipt(reserved.receipt.id(), true, reserved.receipt);
             }
-            if (again.kind == movement.kind && again.number.equals(movement.number)) {
+            if (movement != null && again.kind == movement.kind && again.number.equals(movement.number)) {
                 throw new NumberReusedException(again);
             }
-            throw new IllegalStateException(again + " and " + movement + " belong to the same payment; use one transaction for each");
+            throw conflict(again);
+        }
+
+        OrderRecord repeat(final OrderCommand again) {
+            if (!DeferredCalls.encode(again).equals(row.movement)) {
+                throw conflict(again);
+            }
+            return order;
+        }
+
+        @Override
+        public String toString() {
+            return movement == null ? DeferredCalls.decode(row.movement).toString() : movement.toString();
         }
 
         /** Runs first, so that the application's listeners see the money. */
@@ -355,7 +430,7 @@ final class Outbox implements AutoCloseable {
         public void afterCommit() {
             // Spring only lends a connection to the transaction of another database, and returns it without a commit.
             if (!table.isBound() && !table.isPromised(row, false)) {
-                throw new IllegalStateException(movement + " has moved no money: its transaction does not use the primary DataSource");
+                throw new IllegalStateException(this + " has moved no money: its transaction does not use the primary DataSource");
             }
             afterCompletion(STATUS_COMMITTED);
         }
@@ -375,7 +450,8 @@ final class Outbox implements AutoCloseable {
                 if (!table.isPromised(row, false) && !(status == STATUS_COMMITTED && table.isPromised(row, true))) {
                     release();
                 } else if (status == STATUS_COMMITTED) {
-                    if (reserved.capture != null && postings.send(reserved.capture).status() == Outcome.Status.SUCCEEDED) {
+                    if (reserved != null && reserved.capture != null
+                        && postings.send(reserved.capture).status() == Outcome.Status.SUCCEEDED) {
                         rows.mark(movement);
                     } else {
                         deliver(row);
@@ -384,13 +460,17 @@ final class Outbox implements AutoCloseable {
                 }
             } catch (final RuntimeException e) {
                 doubtful.offer(row);
-                LOG.warn("{} is not finished; if its transaction has committed, the outbox delivers it later: {}", movement, e.toString());
+                LOG.warn("{} is not finished; if its transaction has committed, the outbox delivers it later: {}", this, e.toString());
             }
+        }
+
+        private IllegalStateException conflict(final Object again) {
+            return new IllegalStateException(again + " and " + this + " belong to the same payment; use one transaction for each");
         }
 
         private void release() {
             try {
-                postings.release(movement, row.reservation);
+                releaseHolds(row);
             } catch (final OutcomeUnknownException e) {
                 abandoned.offer(row);
             }

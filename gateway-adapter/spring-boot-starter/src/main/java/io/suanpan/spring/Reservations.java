@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Holds that keep the money of a movement until its transaction ends. Thread-safe.
@@ -30,10 +32,11 @@ final class Reservations {
     private static final int NEWEST_DEBITS = 300;
     private static final long WITHOUT_SEARCH_NS = TimeUnit.MINUTES.toNanos(1);
 
+    final int timeoutS;
     private final SuanpanClient client;
     private final Accounts accounts;
     private final WalletPostings postings;
-    private final int timeoutS;
+
     private volatile long searchAgainNs = System.nanoTime();
 
     Reservations(final SuanpanClient client, final WalletPostings postings, final int timeoutS) {
@@ -142,12 +145,17 @@ final class Reservations {
 
     /** Releases the open holds of a movement's number, except those of one reservation. Returns whether it has released any. */
     private boolean releaseDead(final Movement movement, final UUID living) {
+        // The legs of a payment share the first 48 bits of their ids.
+        return releaseDead(movement.number, movement.legs().stream().map(leg -> leg.from), hold -> isOf(movement, hold)
+            && hold.id().getMostSignificantBits() >>> Short.SIZE != living.getMostSignificantBits() >>> Short.SIZE);
+    }
+
+    /** The same for the holds with a number on some debit accounts. */
+    boolean releaseDead(final String number, final Stream<Long> debited, final Predicate<Transfer> isDead) {
         final Batch reversals = new Batch();
         boolean hasAny = false;
-        for (final Transfer hold : candidates(movement)) {
-            // The legs of a payment share the first 48 bits of their ids.
-            final boolean isLiving = hold.id().getMostSignificantBits() >>> Short.SIZE == living.getMostSignificantBits() >>> Short.SIZE;
-            if (hold.isOpen() && !isLiving && isOf(movement, hold)) {
+        for (final Transfer hold : candidates(number, debited)) {
+            if (hold.isOpen() && isDead.test(hold)) {
                 reversals.add(Command.reverse(hold.id()).id(UUID.randomUUID()));
                 hasAny = true;
             }
@@ -155,17 +163,17 @@ final class Reservations {
         return hasAny && client.execute(reversals).stream().map(WalletPostings::answered).anyMatch(done -> done.reason() == Reason.OK);
     }
 
-    /** Records with the number of a movement. If the node cannot search, the newest debits of its accounts instead. */
-    private List<? extends Transfer> candidates(final Movement movement) {
+    /** Records with a number. If the node cannot search, the newest debits of some accounts instead. */
+    private List<? extends Transfer> candidates(final String number, final Stream<Long> debited) {
         try {
             if (System.nanoTime() - searchAgainNs >= 0) {
-                return accounts.read(Transfer.search(movement.number));
+                return accounts.read(Transfer.search(number));
             }
         } catch (final IllegalArgumentException | OutcomeUnknownException e) {
             // The node has no history, or one that has lost references. If it is down, the statements throw too.
             searchAgainNs = System.nanoTime() + WITHOUT_SEARCH_NS;
         }
-        return movement.legs().stream().map(leg -> leg.from).distinct()
+        return debited.distinct()
             .flatMap(account -> accounts.read(Statement.of(account).debitsOnly().newestFirst().limit(NEWEST_DEBITS)).rows().stream())
             .collect(Collectors.toList());
     }

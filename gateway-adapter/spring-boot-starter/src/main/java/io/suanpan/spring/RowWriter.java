@@ -1,5 +1,6 @@
 package io.suanpan.spring;
 
+import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Transfer;
 import io.suanpan.spring.tables.Tables;
 import java.math.BigDecimal;
@@ -66,6 +67,13 @@ final class RowWriter {
 
     boolean isCopying() {
         return !isOff && !targets.isEmpty();
+    }
+
+    /** Marks all wallets that the order of a call has postings in. */
+    void mark(final OrderCommand call) {
+        if (isCopying()) {
+            new WalletOrders(accounts).allLegs(call.orderScope(), call.orderNumber()).forEach(this::mark);
+        }
     }
 
     void mark(final Transfer leg) {

@@ -78,7 +78,18 @@ final class WalletCalls {
         }
         final boolean isWhole = legs.stream().map(leg -> leg.from).collect(Collectors.toList()).equals(new ArrayList<>(payees.keySet()))
             && legs.stream().allMatch(leg -> payees.get(leg.from) == leg.amount);
-        return isWhole ? call : null;
+        return isWhole ? call : inShares(call, legs, order);
+    }
+
+    /** A released instance, which has no scope, would not know a refund again that lacks the posting of a share of 0. */
+    private static OrderCommand inShares(final OrderCommand call, final List<Leg> legs, final OrderRecord order) {
+        final List<Leg> named = legs.stream().filter(leg -> leg.amount > 0 || order.scope() == null).collect(Collectors.toList());
+        if (named.size() > MAX_PAYEES
+            || !named.stream().allMatch(leg -> leg.amount > 0 && leg.amount <= order.payees().getOrDefault(leg.from, 0L))) {
+            return null;
+        }
+        named.forEach(leg -> call.payee(leg.from, leg.amount));
+        return call;
     }
 
     /** Asks the ledger about a call. Returns the attempt with its verdict, a repeat, or null if the number needs commands with ids. */
@@ -145,9 +156,8 @@ final class WalletCalls {
         return WalletPostings.answered(accounts.read(Chain.of(chain, attempt.call)));
     }
 
-    /** Sends a call of the application as it is, and turns its outcome into a result or an exception. */
-    Outcome execute(final OrderCommand call) {
-        final Outcome outcome = accounts.read(call);
+    /** Returns the outcome of a call of the application, or turns it into an exception. */
+    static Outcome succeeded(final OrderCommand call, final Outcome outcome) {
         if (outcome.status() == Outcome.Status.SUCCEEDED) {
             return outcome;
         }

@@ -39,7 +39,9 @@ public final class WalletDeclinedException extends RuntimeException {
         this.wallet = null;
         this.amount = Math.max(0, outcome.amount());
         this.available = reason.name().startsWith("EXCEEDS") ? outcome.available() : NO_FIGURE;
-        this.nextAttempt = outcome.order() == null ? 0 : outcome.order().nextAttempt();
+        final int next = outcome.order() == null ? 0 : outcome.order().nextAttempt();
+        final boolean isUndone = outcome.isDryRun() && !outcome.isReplayed() && next > call.attemptNumber();
+        this.nextAttempt = isUndone ? call.attemptNumber() : next;
     }
 
     /** Attempt with which {@link WalletOperations#execute} is judged anew; 0 = the call needs none. */

@@ -124,8 +124,8 @@ public interface WalletOperations {
 
     /**
      * Makes any call on an order: an authorization, a raise, a capture, a failure, a dispute or its outcome. It gets {@code suanpan.scope}
-     * and {@code suanpan.rule} unless it has its own, and comes after all committed calls on its order. No rollback could undo it, so call
-     * it outside transactions. You can repeat it.
+     * and {@code suanpan.rule} unless it has its own, and comes after all committed calls on its order. You can repeat it.
+     * In a database transaction it is judged at once, and made after the commit.
      *
      * @return the order after the call
      * @throws WalletDeclinedException without a wallet; see {@link WalletDeclinedException#nextAttempt()}

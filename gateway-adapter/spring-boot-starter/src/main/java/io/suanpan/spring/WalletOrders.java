@@ -157,6 +157,11 @@ final class WalletOrders {
         return legs(payments(order));
     }
 
+    /** Postings of all events of an order. */
+    List<Transfer> allLegs(final String scope, final String number) {
+        return legs(done(accounts.order(scope, number)).map(OrderEvent::id).collect(Collectors.toList()));
+    }
+
     /** All legs of the records with some ids. */
     List<Transfer> legs(final List<UUID> ids) {
         return ids.stream().map(id -> accounts.read(Transfer.read(id))).filter(first -> first.result() == Reason.OK)

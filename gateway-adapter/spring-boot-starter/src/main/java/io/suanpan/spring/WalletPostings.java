@@ -507,7 +507,7 @@ final class WalletPostings {
     }
 
     /** Frees all holds of a reservation. Support would take a reversal for a failure, but only that works after the first has ended. */
-    private static Command end(final Transfer hold) {
+    static Command end(final Transfer hold) {
         return (hold.isOpen() ? Command.release(hold.id()).whole() : Command.reverse(hold.id())).id(UUID.randomUUID());
     }
 

@@ -64,6 +64,7 @@ class ScenarioTest {
     private final TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
     private NodeProcess node;
     private String key;
+    private String keyWithoutFacts;
     private String certificate;
     private AnnotationConfigApplicationContext spring;
     private WalletOperations wallets;
@@ -80,12 +81,14 @@ class ScenarioTest {
         final ProcessBuilder shell = new ProcessBuilder("bash", "-ec", """
             program=("$@"); suanpan() { "${program[@]}" "$@"; }; systemctl() { :; }
             mkdir etc data; HOST=127.0.0.1 NAMES=IP:127.0.0.1
-            """ + lines, "-").directory(home.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+            """ + lines + "suanpan keys create plain --role transact --no-disputes --data data > plain.key", "-").directory(home.toFile())
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
         Programs.require("openssl");
         shell.command().addAll(ChildJvm.of(List.of("-XX:TieredStopAtLevel=1"), Main.class).command());
         assertEquals(0, shell.start().waitFor());
         node = new NodeProcess(home, Files.readString(home.resolve("etc/suanpan.conf")), null, Map.of());
         key = Files.readString(home.resolve("gateway.key")).strip();
+        keyWithoutFacts = Files.readString(home.resolve("plain.key")).strip();
         certificate = home.resolve("secrets/ca.pem").toString();
         try (SuanpanClient operator = SuanpanClient.at(node.tcp()).key(Files.readString(home.resolve("secrets/nodes.key")).strip())
             .tls(Path.of(certificate)).connect().within(Duration.ofMinutes(5))) {
@@ -113,6 +116,17 @@ class ScenarioTest {
                 final HealthCheck health = new HealthCheck(unchecked.getBean(Ledgers.class));
                 assertEquals("DOWN", health.status);
                 return health.details.toString().contains(cure);
+            });
+        }
+    }
+
+    @Test
+    void shouldStayUpAndNameTheFactsThatTheKeyCannotRecord() {
+        try (AnnotationConfigApplicationContext plain = SecuredClusterTest.start(null, node.tcp(), keyWithoutFacts, certificate)) {
+            Await.until("health is up, and names the fact", () -> {
+                final HealthCheck health = new HealthCheck(plain.getBean(Ledgers.class));
+                assertEquals(health.details.containsKey("error") ? "DOWN" : "UP", health.status);
+                return String.valueOf(health.details.get("keyCannot")).contains("dispute_order is out_of_bounds");
             });
         }
     }
@@ -193,7 +207,7 @@ class ScenarioTest {
     private Map<String, String> members(final String number, final List<String> cells) {
         final Map<String, String> row = new HashMap<>(Map.of("op", cells.get(0), "scope", "shop", "number", number));
         if (!"-".equals(cells.get(1))) {
-            row.putAll(Map.of("order_number", number, "number", number + " " + cells.get(1)));
+            row.putAll(Map.of("order_number", number, "number", "=".equals(cells.get(1)) ? number : number + " " + cells.get(1)));
         } else if ("pay_order".equals(cells.get(0))) {
             row.putAll(Map.of("payer", Long.toString(buyer.accountId()), "payee", Long.toString(shop.accountId()), "rule", "tenth"));
         } else if ("list".equals(cells.get(0))) {
@@ -211,6 +225,10 @@ class ScenarioTest {
                 case "state" -> state(Optional.ofNullable(client.execute(OrderRecord.read("shop", row.get("number")))));
                 default -> {
                     final Outcome outcome = client.execute(call(row).scope("shop"));
+                    if (outcome.order() != null && !outcome.isDryRun()) {
+                        final String number = row.getOrDefault("order_number", row.get("number"));
+                        assertEquals(client.execute(OrderRecord.read("shop", number)).kept(), outcome.order().kept());
+                    }
                     yield (outcome.status() + " " + outcome.reason()).toLowerCase(Locale.ROOT);
                 }
             };
@@ -247,7 +265,14 @@ class ScenarioTest {
                 }
             });
             case "cancel_order" -> wallets.cancelPayment(number);
-            default -> wallets.execute(call(row));
+            default -> {
+                try {
+                    within.execute(() -> wallets.execute(call(row)));
+                } catch (final WalletDeclinedException e) { // the table counts on its trace, which a transaction does not leave
+                    assertEquals(e.reason(), assertThrows(WalletDeclinedException.class, () -> wallets.execute(call(row))).reason());
+                    throw e;
+                }
+            }
         }
         return "done";
     }

@@ -13,6 +13,7 @@ import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Reason;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -50,8 +51,7 @@ class WalletCallsTest extends WalletFixture {
     void shouldRefundNothingInADisputeAndReserveExactlyAfterIt(final String scope) {
         use(scope);
         commit(() -> wallets.payByRule("A", user, shop, Amount.minor(100), "tenth"));
-        commit(() -> assertThrows(IllegalStateException.class, () -> wallets.execute(OrderCommand.dispute("A", "D"))));
-        wallets.execute(OrderCommand.dispute("A", "D"));
+        commit(() -> wallets.execute(OrderCommand.dispute("A", "D")));
         assertDeclined(Reason.EXCEEDS_ORIGINAL_AMOUNT, () -> wallets.refundAll("R", "A", user));
         assertDeclined(Reason.EXCEEDS_ORIGINAL_AMOUNT, () -> commit(() -> wallets.refundAll("R", "A", user)));
         wallets.execute(OrderCommand.winDispute("A", "D").amount(50));
@@ -154,6 +154,71 @@ class WalletCallsTest extends WalletFixture {
         ledger.client().execute(Command.unfreeze(shop.accountId(), Command.Side.BOTH));
         outbox.sweep();
         assertMoney(1, 90);
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "店")
+    void shouldMakeOneStepOfARefundInShares(final String scope) {
+        use(scope);
+        wallets.pay("A", user, share(shop, 90), share(fees, 10));
+        commit(() -> wallets.refund("R", "A", user, share(fees, 1), share(shop, 30)));
+        assertMoney(31, 60);
+        assertTrue(wallets.refund("R", "A", user, share(fees, 1), share(shop, 30)).isRepeat());
+        assertThrows(NumberReusedException.class, () -> wallets.refund("R", "A", user, share(fees, 2), share(shop, 29)));
+        assertEquals(100, wallets.execute(OrderCommand.failRefund("A", "R")).kept());
+        assertMoney(0, 90);
+        assertEquals(73, wallets.execute(OrderCommand.dispute("A", "D").amount(20).fee(7, fees.accountId())).kept());
+        assertEquals(72 - (1L << 39), wallets.execute(OrderCommand.dispute("A", "E").amount(1).fee(1L << 39, fees.accountId())).kept());
+    }
+
+    @Test
+    void shouldMakeACallOnlyIfItsTransactionCommits() {
+        use("店");
+        final OrderCommand room = OrderCommand.pay("房", 60).payer(user.accountId(), 60).payee(shop.accountId(), 60).rule("tenth")
+            .authorize(0).metadata(Map.of("guest", "李"));
+        OutboxTest.rollBack(transaction, () -> {
+            assertEquals(List.of(60L, 60L), List.of(wallets.execute(room).reserved(), wallets.execute(room).reserved()));
+            ledger.assertAvailable(user.accountId(), 40);
+            assertThrows(IllegalStateException.class, () -> wallets.execute(OrderCommand.capture("房", "C")));
+            assertThrows(OutcomeUnknownException.class, () -> wallets.findOrder("房"));
+        });
+        assertEquals(Optional.empty(), wallets.findOrder("房"));
+        commit(() -> wallets.execute(room));
+        assertEquals(60, wallets.execute(room).reserved());
+        commit(() -> assertEquals(1,
+            assertThrows(WalletDeclinedException.class, () -> wallets.execute(OrderCommand.raise("房", "N", 41))).nextAttempt()));
+        commit(() -> wallets.execute(OrderCommand.raise("房", "N", 40)));
+        commit(() -> wallets.execute(OrderCommand.capture("房", "C")));
+        assertMoney(0, 90);
+        ledger.client().execute(OrderCommand.cancel("房").scope("店"));
+        commit(() -> wallets.execute(OrderCommand.failRefund("房", "房"))); // delivers the row of the capture again
+        commit(() -> {
+            wallets.execute(OrderCommand.cancel("房").attempt(2));
+            ledger.assertAvailable(shop.accountId(), 0);
+            ledger.assertAvailable(fees.accountId(), 0);
+        });
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldMakeACommittedCallOnceWhicheverAnswerIsLost() {
+        use("a");
+        for (int lost = 1; lost <= 12; lost++) {
+            final OrderCommand call = OrderCommand.pay("A" + lost, user.accountId(), shop.accountId(), 1);
+            loseAnswer(lost);
+            try {
+                commit(() -> wallets.execute(call));
+            } catch (final OutcomeUnknownException e) {
+                loseAnswer(0);
+                outbox.sweep();
+                ledger.assertAvailable(user.accountId(), 101L - lost);
+                commit(() -> wallets.execute(call));
+            }
+            loseAnswer(0);
+            outbox.sweep();
+            assertMoney(100L - lost, lost);
+        }
     }
 
     private void use(final String scope) {
