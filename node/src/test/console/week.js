@@ -161,8 +161,9 @@ async function askWhyMoneyIsWithheld() {
   await search('..');
   await see(/Withheld20250505.*2025-05-07Expected/, payday());
   await click(`20250505-${MERCHANT}`, 'link');
-  await see(/Withheld.5.00 CNY/, panel('How it adds up'));
+  await see(/Withheld.9.00 CNY/, panel('How it adds up')); // with the 4.00 that STUCK has left
   await see('..The sale waits for the channel’s next bill.5.00 CNY', panel('Why money is withheld'));
+  await photograph('payout-withheld');
 }
 
 async function readInChinese(page) {
