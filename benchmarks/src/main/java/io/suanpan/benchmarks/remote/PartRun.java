@@ -1,21 +1,22 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
-import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
 import io.suanpan.client.Request;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
@@ -114,6 +115,7 @@ abstract class PartRun {
     final double send(final String phase, final long count, final LongFunction<Request<Outcome>> commands) throws IOException {
         final long startNs = System.nanoTime();
         final Queue<CompletableFuture<List<Outcome>>> open = new ArrayDeque<>();
+        final Queue<Batch> batches = new ArrayDeque<>();
         for (long sent = 0; sent < count || !open.isEmpty();) {
             if (sent < count && open.size() < IN_FLIGHT) {
                 final Batch batch = new Batch();
@@ -121,9 +123,14 @@ abstract class PartRun {
                     batch.add(commands.apply(sent));
                 }
                 open.add(client.submit(batch));
+                batches.add(batch);
                 progress.onProgress(phase, (double) sent / count, "");
             } else {
-                for (final Outcome outcome : open.remove().join()) {
+                final Batch batch = batches.remove();
+                final List<Outcome> outcomes = open.remove().join();
+                // A batch can pass one that a busy node has refused for a moment.
+                final boolean wasEarly = outcomes.stream().anyMatch(outcome -> outcome.reason() == Reason.ORDER_NOT_FOUND);
+                for (final Outcome outcome : wasEarly ? client.execute(batch) : outcomes) {
                     if (outcome.status() != Outcome.Status.SUCCEEDED) {
                         throw new IOException(phase + ": the node has answered " + outcome);
                     }
