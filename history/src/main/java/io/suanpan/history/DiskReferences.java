@@ -3,6 +3,7 @@ package io.suanpan.history;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.log.ReferenceLog;
+import io.suanpan.history.references.ReferenceBlock;
 import io.suanpan.history.references.ReferenceCatalog;
 import io.suanpan.history.references.ReferenceNotes;
 import io.suanpan.history.references.ReferenceRing;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rocksdb.RocksDBException;
 
@@ -308,6 +310,43 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
         try {
             final String packed = source.of(timestamp);
             return packed != null ? packed : ReferenceNotes.of(source.files(), timestamp);
+        } catch (final DamagedHistoryException e) {
+            onDamage(e);
+            return null;
+        }
+    }
+
+    @Override
+    public LongFunction<String> forwards() {
+        return new LongFunction<>() {
+            private ReferenceBlock block;
+            private long firstNs = -1;
+            private String text;
+
+            @Override
+            public String apply(final long timestamp) {
+                if (block == null || !block.moveOnTo(timestamp)) {
+                    block = packedAt(timestamp);
+                }
+                if (block == null) {
+                    return of(timestamp);
+                }
+                if (block.firstNs() != firstNs) { // the legs of a payment share their text
+                    firstNs = block.firstNs();
+                    text = block.text();
+                }
+                return text;
+            }
+        };
+    }
+
+    /** Packs a reference that still waits, because each search of the ring reads all of it. */
+    private ReferenceBlock packedAt(final long timestamp) {
+        try {
+            if (packs && ring.text(timestamp) != null) {
+                packWaiting();
+            }
+            return store.at(timestamp);
         } catch (final DamagedHistoryException e) {
             onDamage(e);
             return null;

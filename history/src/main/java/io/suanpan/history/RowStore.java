@@ -33,8 +33,10 @@ import io.suanpan.history.segments.SegmentWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -49,6 +51,7 @@ import org.rocksdb.RocksDBException;
  */
 final class RowStore implements AutoCloseable {
     private static final int BLOCK = SegmentWriter.BLOCK;
+    private static final int BLOCKS_AHEAD = 32;
 
     /** Entries that may be merged for each row that is written. */
     private static final int MERGED_PER_ROW = 3;
@@ -327,11 +330,15 @@ final class RowStore implements AutoCloseable {
     boolean readAll(final long first, final long last, final RecordHistory.RowVisitor visitor) {
         final Catalog now = catalog;
         final long[] rows = new long[BLOCK * RecordHistory.ROW];
+        final Queue<Block> ahead = new ArrayDeque<>();
         long ordinal = first;
         try {
             while (ordinal <= Math.min(last, now.last()) && ordinal > now.after()) {
                 final long number = now.stretchOf(ordinal);
-                final Block found = files.ceiling(number, 0, ordinal);
+                if (ahead.isEmpty() && last - ordinal > BLOCK && number == now.stretchOf(Math.min(last, now.last()))) {
+                    ahead.addAll(files.between(number, ordinal, Math.min(last, now.last()), BLOCKS_AHEAD));
+                }
+                final Block found = ahead.isEmpty() ? files.ceiling(number, 0, ordinal) : ahead.remove();
                 final long blockFirst = found == null ? Long.MAX_VALUE : found.ordinal() - RowBlock.rows(found.bytes()) + 1;
                 if (blockFirst > ordinal) {
                     return false;

@@ -157,13 +157,22 @@ public final class Cells {
     /** Text for display. Control characters become blanks, because it must fit into a sorted line. */
     public String label(final int column) {
         final String label = text(column);
-        return label.chars().noneMatch(Character::isISOControl) ? label : label.replaceAll("\\p{Cc}", " ");
+        return hasControl(label) ? label.replaceAll("\\p{Cc}", " ") : label;
+    }
+
+    private static boolean hasControl(final String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isISOControl(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Order number, with only those characters that may be in a sorted line and in a file of differences. */
     public String number(final int column) {
         final String number = text(column);
-        if (number.length() > MOST_NUMBER || number.chars().anyMatch(Character::isISOControl)) {
+        if (number.length() > MOST_NUMBER || hasControl(number)) {
             throw bad(column, "must have at most " + MOST_NUMBER + " characters and no control characters");
         }
         if ((number.indexOf('+') > 0 || number.endsWith(".0")) && ROUNDED.matcher(number).matches()) {

@@ -62,9 +62,13 @@ public final class TotalRows {
     /** Whether a record begins with a usual word for a total, and names no row. */
     public static boolean isTotal(final CsvRecord record, final int... keys) {
         final int first = first(record);
+        for (final int column : keys) {
+            if (column != first && column >= 0 && column < record.getFieldCount() && !Cells.clean(record.getField(column)).isEmpty()) {
+                return false;
+            }
+        }
         final String word = Cells.clean(record.getField(first));
-        return word.length() <= LONGEST_TOTAL && Character.isLetter(word.charAt(0)) && TOTAL.matcher(word).matches() && IntStream.of(keys)
-            .allMatch(column -> column == first || column >= record.getFieldCount() || Cells.clean(record.getField(column)).isEmpty());
+        return word.length() <= LONGEST_TOTAL && Character.isLetter(word.charAt(0)) && TOTAL.matcher(word).matches();
     }
 
     /** Takes a record. Returns its cells, or null for a comment and for a total that is right. */

@@ -1,30 +1,17 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.postings.OrderName;
-import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
-import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.OrderSteps;
-import io.suanpan.client.OrderEvent;
-import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
-import io.suanpan.client.Transfer;
-import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Statement of one account by book dates, from a running node. Its cost depends on these dates, not on the age of the books. */
 final class AccountRows {
-    private static final int MOST_HOLDS = 100_000;
-    private static final int ROW_BYTES = 256;
 
     private final Books books;
     private final long account;
@@ -65,52 +52,20 @@ final class AccountRows {
         }
     }
 
-    /** Passes on the rows of a date, each with its order number. A hold that has ended without a capture counts as its own expiry. */
-    void movements(final LocalDate date, final ReconcileProgress progress, final Repeats repeats, final Movement.Listener listener)
+    /** The same for one date, with each page before its rows. The progress estimates their number from their times. */
+    void read(final LocalDate date, final ReconcileProgress progress, final Consumer<List<StatementRow>> beforePage,
+        final Listener listener)
         throws IOException {
-        final long beginNs = beginNs(date);
-        final double wholeNs = Math.max(1, beginNs(date.plusDays(1)) - beginNs);
+        final long endNs = beginNs(date.plusDays(1));
         final long[] rows = new long[1];
-        final Map<UUID, String> holds = new HashMap<>();
-        final Map<UUID, OrderName> orders = new HashMap<>();
-        read(beginNs, date, date, page -> {
-            orders.clear();
-            orders.putAll(OrderSteps.orders(books, page));
-        }, row -> {
-            final long bytes = ++rows[0] * ROW_BYTES; // the whole is estimated from the times of the rows
-            progress.onProgress("reading our postings", rows[0], bytes, (long) (bytes * wholeNs / (row.timestampNs() - beginNs + 1)));
-            if (row.userData128().equals(BillRules.MARK) || row.userData128().equals(BankRules.MARK)) {
-                return;
-            }
-            String reference = row.reference() == null ? "" : row.reference();
-            if (row.kind().equals("hold")) {
-                if (holds.size() == MOST_HOLDS) {
-                    holds.clear();
-                }
-                holds.put(row.id(), reference);
-            } else if (reference.isEmpty() && followsAHold(row)) {
-                reference = holds.containsKey(row.otherId()) ? holds.get(row.otherId()) : referenceOf(row.otherId());
-            }
-            repeats.onRow(row, reference);
-            final boolean hasFailed = row.status().equals("expired") || row.status().equals("released");
-            final String kind = hasFailed ? "expiry" : Codes.isDispute(row) ? Movement.DISPUTE
-                : row.step() == OrderEvent.Kind.REFUND_FAILED ? Movement.FAILED_REFUND : row.kind();
-            listener.onMovement(new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
-                Id128.of(row.userData128()), row.userData64(), reference, OrderSteps.disputeNumber(books, row, orders.get(row.id())),
-                row.timestampNs(),
-                row.sequence(), orders.get(row.id())));
+        final long[] firstNs = {Long.MAX_VALUE};
+        read(beginNs(date), date, date, beforePage, row -> {
+            firstNs[0] = Math.min(firstNs[0], row.timestampNs());
+            final double share = (row.timestampNs() + 1 - firstNs[0]) / (double) (endNs - firstNs[0]);
+            rows[0]++;
+            progress.onProgress("reading the channel's statement", rows[0], rows[0], (long) (rows[0] / share));
+            listener.onRow(row);
         });
-    }
-
-    private static boolean followsAHold(final Transfer row) {
-        return row.kind().equals("capture") || row.kind().equals("release") || row.reversed().equals("hold");
-    }
-
-    /** Only the row of a statement has the reference. */
-    private String referenceOf(final UUID holdId) {
-        final Transfer hold = books.records(List.of(holdId)).get(0);
-        final StatementRow row = hold.result() == Reason.OK ? first(Statement.of(account).fromNs(hold.timestampNs())) : null;
-        return row == null || !row.id().equals(holdId) || row.reference() == null ? "" : row.reference();
     }
 
     /** Time after the last known row of an earlier date, by bisection. */
@@ -138,7 +93,7 @@ final class AccountRows {
     }
 
     /** Null = the statement is empty. */
-    private StatementRow first(final Statement statement) {
+    StatementRow first(final Statement statement) {
         final List<StatementRow> rows = page(statement.limit(1)).rows();
         return rows.isEmpty() ? null : rows.get(0);
     }

@@ -52,7 +52,8 @@ final class BillOrders {
     Found order(final KeyParts parts, final String number) {
         final Found one = only(parts, number);
         return one != null && one.order().payers().size() == 1 && (one.scope() == null || one.scope().equals(parts.scope())
-            || hasUniqueNumbers || merchants.areOneShop(one.scope(), one.order().payees().keySet())) ? one : null;
+            || hasUniqueNumbers || (channel.shops() == null && merchants.areOneShop(one.scope(), one.order().payees().keySet()))) ? one
+                : null;
     }
 
     /** The only order in the books that a row can mean; null = there is no such. */

@@ -15,11 +15,13 @@ import java.util.SortedSet;
  * @param stopAbove largest sum of differences that does not stop the settlement
  * @param carryUpTo the same for payments that are carried over
  * @param ignored   kinds of {@link Doubts} that need no person
+ * @param shops     table with the cluster of each shop; null = no other cluster shares the bill
+ * @param cluster   number of this cluster in it
  */
-record Channel(String name, LocalDate firstDate, long account, Money money, DatedPath bill, BillChoice format, boolean isDated,
+record Channel(String name, LocalDate firstDate, long account, Money money, SortedSet<DatedPath> bill, BillChoice format, boolean isDated,
     SortedSet<Integer> codes,
     int correctionCode, ReconcileSettings.Keys keys, long suspense, int carryDays, long stopAbove, long carryUpTo, BillRules rules,
-    SortedSet<String> ignored) {
+    SortedSet<String> ignored, Path shops, int cluster) {
 
     ReconcileSettings settings(final LocalDate date, final Path work) {
         return new ReconcileSettings(date, account, money.ledger(), codes, correctionCode, keys, work, ReconcileSettings.SORT_BYTES,

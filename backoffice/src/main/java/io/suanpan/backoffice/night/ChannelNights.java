@@ -1,6 +1,9 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.BillFile;
+import io.suanpan.backoffice.reconcile.BillShare;
 import io.suanpan.backoffice.reconcile.CarryOver;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.OrderNumber;
@@ -32,12 +35,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /** Reconciliation of one channel, date after date. Each date begins with the items that the one before has left open. */
 final class ChannelNights {
-    private static final String NO_BILL = "none";
-
     private final Channel channel;
     private final Books books;
     private final NightDirectory directory;
@@ -166,7 +167,8 @@ final class ChannelNights {
      *
      * @param settled newest date to which changed settings do not apply any more
      */
-    void reconcile(final LocalDate last, final LocalDate settled, final ReconcileProgress progress) throws IOException {
+    void reconcile(final LocalDate last, final LocalDate settled, final DayPostings days, final ReconcileProgress progress)
+        throws IOException {
         final Account account = books.accounts(channel.account()).get(0);
         if (account == null || account.ledger() != channel.money().ledger()) {
             throw new BadInputException("account " + channel.account() + " must be open in ledger " + channel.money().ledger());
@@ -174,13 +176,19 @@ final class ChannelNights {
         forgetOutdated(settled);
         isChecked = true;
         for (; !next.isAfter(last); next = next.plusDays(1)) {
-            final Path bill = channel.bill().of(next);
-            if (!Files.exists(bill) && !Files.exists(bill.resolveSibling(bill.getFileName() + "." + NO_BILL))) {
-                report.add(NightReport.Outcome.WAITING, next + " " + channel.name() + ": waits for " + bill
-                    + ". If that day has no bill, create the empty file " + bill.getFileName() + '.' + NO_BILL + " beside it");
+            final DayBill bill = DayBill.of(channel, next);
+            if (bill.missing() != null) {
+                report.add(NightReport.Outcome.WAITING, next + " " + channel.name() + ": waits for " + bill.missing()
+                    + ". If that day has no bill, create the empty file " + bill.missing().getFileName() + '.' + DayBill.NONE
+                    + " beside it");
                 return;
             }
-            compare(Files.exists(bill) ? bill : null, progress);
+            try {
+                compare(bill, days, progress);
+            } catch (final DayPostings.Unserved e) {
+                report.add(NightReport.Outcome.DONE, next + " " + channel.name() + ": reads the account's statement: " + e.getMessage());
+                compare(bill, null, progress);
+            }
         }
     }
 
@@ -217,43 +225,38 @@ final class ChannelNights {
 
     /** A bill that was moved away has not changed. */
     private boolean isOutdated(final LocalDate date, final boolean settingsCount) throws IOException {
-        final Path bill = channel.bill().of(date);
-        if (!Files.exists(bill)) {
+        final DayBill bill = DayBill.of(channel, date);
+        if (bill.files().isEmpty()) {
             return false;
         }
         try (ItemFile items = new ItemFile(file(date))) {
             final ItemFile.Origin origin = items.origin();
-            return (!origin.stamp().equals(stamp(bill)) && !origin.bill().equals(hash(bill)))
+            return (!origin.stamp().equals(bill.stamp()) && !origin.bill().equals(bill.hash()))
                 || (settingsCount && !origin.settings().equals(settings()));
         }
     }
 
-    /** Null as bill = that day has none. */
-    private void compare(final Path bill, final ReconcileProgress progress) throws IOException {
+    private void compare(final DayBill bill, final DayPostings days, final ReconcileProgress progress) throws IOException {
         final LocalDate date = next;
         if (!books.since(0).isClosed(channel.account(), date)) { // asks the node that answers the statement
             throw new IOException("book date " + date + " is not closed on this node, or is before the first day-cut");
         }
-        final ItemFile.Origin origin = new ItemFile.Origin(bill == null ? NO_BILL : stamp(bill), hash(bill), settings());
+        final ItemFile.Origin origin = new ItemFile.Origin(bill.stamp(), bill.hash(), settings());
         try (WorkDirectory work = new WorkDirectory(directory.work()); Backlog earlier = backlog();
             ItemFile.Output open = new ItemFile.Output(file(date), origin)) {
             final ReconcileSettings settings = channel.settings(date, work.path());
             final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), earlier, open::add)
                 .knowing((parts, number, amount) -> orders.hasRefund(parts, number, amount, date));
-            final Bill format = channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
+            final Supplier<Bill> format = () -> channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
+            final List<BillFile> files = bill.files().stream().map(file -> new BillFile(format.get(), file)).toList();
             final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
-                .run(listener -> new AccountRows(books, channel.account()).movements(date, progress, repeats, listener), format, bill);
-            if (bill != null && !(format.covers(Kind.PAYMENT) && format.covers(Kind.REFUND))) {
-                throw new BadInputException(bill + ": has only payments or only refunds. Download the bill of type ALL");
-            }
-            if (format.isOpenEnded() && !endsWithLine(bill) && endsWithLine(billBefore(date))) {
-                throw new BadInputException(bill + ": looks cut off: it has no totals, and ends within a line, unlike the bill before it. "
-                    + "Download it again. If it is whole, add a line break at its end");
-            }
+                .only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
+                .run(new ChannelRows(books, channel, date, days, repeats, progress), format.get(), files);
+            requireWhole(files, date);
             channel.rules().book(books, channel, date, summary.sums());
             new BillSheet(channel, directory, date).write(summary);
-            new Doubts(channel, books, directory).write(date, format, repeats);
+            new Doubts(channel, books, directory).write(date, files, repeats);
             NightDirectory.write(dueFile(date), summary.sums().net() + "\n");
             corrections.save();
             open.complete();
@@ -263,10 +266,27 @@ final class ChannelNights {
         }
     }
 
-    /** Newest earlier bill that is still there; null = none is. */
-    private Path billBefore(final LocalDate date) {
-        return Stream.iterate(date.minusDays(1), day -> !day.isBefore(channel.firstDate()), day -> day.minusDays(1)).map(channel.bill()::of)
-            .filter(Files::isRegularFile).findFirst().orElse(null);
+    private void requireWhole(final List<BillFile> files, final LocalDate date) throws IOException {
+        if (!BillFile.cover(files, Kind.PAYMENT) || !BillFile.cover(files, Kind.REFUND)) {
+            throw new BadInputException(files.get(0).path() + ": has only payments or only refunds. Download the bill of type ALL");
+        }
+        for (final BillFile file : files) {
+            if (file.format().isOpenEnded() && !endsWithLine(file.path()) && endsWithLine(billBefore(date))) {
+                throw new BadInputException(file.path() + ": looks cut off: it has no totals, and ends within a line, unlike the bill "
+                    + "before it. Download it again. If it is whole, add a line break at its end");
+            }
+        }
+    }
+
+    /** A file of the newest earlier bill that is still there; null = none is. */
+    private Path billBefore(final LocalDate date) throws IOException {
+        for (LocalDate day = date.minusDays(1); !day.isBefore(channel.firstDate()); day = day.minusDays(1)) {
+            final List<Path> files = DayBill.of(channel, day).files();
+            if (!files.isEmpty()) {
+                return files.get(0);
+            }
+        }
+        return null;
     }
 
     private static boolean endsWithLine(final Path bill) throws IOException {
@@ -289,7 +309,8 @@ final class ChannelNights {
 
     /** A restore counts as a change, because it can have lost what a bill has booked. */
     private String settings() throws IOException {
-        return OrderNumber.hash(channel.essence() + books.epochNs() + hash(channel.format().map())).toString();
+        final String share = channel.shops() == null ? "" : channel.cluster() + hash(channel.shops());
+        return OrderNumber.hash(channel.essence() + books.epochNs() + hash(channel.format().map()) + share).toString();
     }
 
     /** Size and time of a file, which show cheaply that it has not changed. */
@@ -299,7 +320,7 @@ final class ChannelNights {
 
     static String hash(final Path file) throws IOException {
         if (file == null) {
-            return NO_BILL;
+            return DayBill.NONE;
         }
         if (!Files.isRegularFile(file)) {
             throw new BadInputException(file + ": is not a file");

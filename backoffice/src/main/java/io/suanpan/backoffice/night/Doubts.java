@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.reconcile.bill.Bill;
+import io.suanpan.backoffice.reconcile.BillFile;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.acts.NightNote.Step;
 import java.io.IOException;
@@ -32,12 +32,12 @@ final class Doubts {
     }
 
     /** Keeps the doubts of a date, after its bill and its rows were read. */
-    void write(final LocalDate date, final Bill bill, final Repeats repeats) throws IOException {
+    void write(final LocalDate date, final List<BillFile> bill, final Repeats repeats) throws IOException {
         final List<String> lines = new ArrayList<>();
-        if (bill.isOpenEnded()) {
+        if (bill.stream().anyMatch(file -> file.format().isOpenEnded())) {
             lines.add(NO_TOTALS);
         }
-        if (bill.hasForeignFees()) {
+        if (bill.stream().anyMatch(file -> file.format().hasForeignFees())) {
             lines.add(FOREIGN_FEES);
         }
         repeats.found().forEach(reference -> lines.add(REPEATS + ' ' + reference));

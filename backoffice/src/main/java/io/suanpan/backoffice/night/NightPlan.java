@@ -117,7 +117,8 @@ public final class NightPlan {
         final Section given = all.section(name, "account", "ledger", "bill", "format", "map", "amount", "bill-date", "stop-above",
             "carry-up-to",
             "carry-days", "suspense", "first-date", "codes", "correction-code", "key", "number", "by", "add-legs", "book",
-            "chargeback-codes", "fee-codes", "remittance-codes", "ignore");
+            "chargeback-codes", "fee-codes", "remittance-codes", "ignore", "clusters");
+        final Section clusters = given.section("clusters", "shops", "own");
         final long account = given.number("account", null, 1, Long.MAX_VALUE);
         final Money money = given.value("ledger", null, Money::parse, Money.RULE);
         final BillChoice format = new BillChoice(choice(given, "format", null, BillFormat.values()),
@@ -136,12 +137,14 @@ public final class NightPlan {
         final LocalDate first = given.value("first-date", firstDate.toString(), NightPlan::date, DATE);
         given.require(!first.isBefore(firstDate), "first-date", "must not be before the first-date of the plan");
         final long stopAbove = given.number("stop-above", null, 0, Long.MAX_VALUE);
-        return new Channel(name, first, account, money, given.value("bill", null, text -> DatedPath.parse(file, text), DatedPath.RULE),
+        return new Channel(name, first, account, money, given.oneOrMore("bill", text -> DatedPath.parse(file, text), DatedPath.RULE),
             format,
             given.value("bill-date", "same", Map.of("same", true, "any", false)::get, "must be same or any"),
             codes, correctionCode, keys(given), suspense, (int) given.number("carry-days", "1", 0, MOST_DAYS), stopAbove,
             given.number("carry-up-to", Long.toString(stopAbove), 0, Long.MAX_VALUE), rules(given, account),
-            given.list("ignore", List.of(), word -> Doubts.KINDS.contains(word) ? word : null, "must be some of " + Doubts.KINDS));
+            given.list("ignore", List.of(), word -> Doubts.KINDS.contains(word) ? word : null, "must be some of " + Doubts.KINDS),
+            given.has("clusters") ? clusters.value("shops", null, this::path, PATH) : null,
+            given.has("clusters") ? (int) clusters.number("own", null, 1, MOST_CODE) : 1);
     }
 
     private static BillRules rules(final Section given, final long account) {

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OpenItem;
@@ -44,6 +45,7 @@ public final class NightRun {
     private final ReconcileProgress progress;
     private final SettleProgress settling;
     private final NightReport report;
+    private final DayPostings days;
     private final List<ChannelNights> channels = new ArrayList<>();
     private final List<Payouts> payouts = new ArrayList<>();
     private final List<Differences> differences = new ArrayList<>();
@@ -67,6 +69,7 @@ public final class NightRun {
         this.plan = plan;
         this.progress = progress;
         this.settling = settling;
+        days = new DayPostings(plan.directory().resolve("postings"), progress);
         report = new NightReport(plan.firstDate(), today);
         last = report.newest();
     }
@@ -104,7 +107,7 @@ public final class NightRun {
             final Map<Integer, Merchants> merchants = new HashMap<>();
             plan.channels().forEach(channel -> channels.add(new ChannelNights(channel, books, directory, report,
                 merchants.computeIfAbsent(channel.money().ledger(), ledger -> new Merchants(books, plans(ledger))), channels)));
-            plan.plans().forEach(each -> payouts.add(new Payouts(client, each, directory, report, settling)));
+            plan.plans().forEach(each -> payouts.add(new Payouts(client, each, directory, report, days, settling)));
             clear(directory);
             final LocalDate settled = settled();
             payouts.forEach(each -> attempt("settlement", Step.PAID_OUT, report::newest, each::setAsideReturnedFiles));
@@ -118,8 +121,16 @@ public final class NightRun {
             payouts.stream().filter(each -> plan.searchesUnlisted()).map(each -> each.plan().ledger()).distinct().forEach(
                 ledger -> attempt("merchants", Step.SETTLED, report::newest, () -> new Unlisted(books, plans(ledger)).search(accounts)));
             payouts.forEach(this::note);
+            attempt("postings", Step.SETTLED, report::newest, () -> days.forgetBefore(books, this::firstNeeded));
         }
         return report;
+    }
+
+    /** First book date whose postings a later run reads. */
+    private LocalDate firstNeeded() {
+        return Stream
+            .concat(channels.stream().map(ChannelNights::next), payouts.stream().map(each -> each.plan().firstUnsettled(each.settled())))
+            .min(LocalDate::compareTo).orElse(report.today());
     }
 
     private LocalDate closed(final String option, final LocalDate date) {
@@ -173,7 +184,7 @@ public final class NightRun {
     private void reconcile(final ChannelNights nights, final LocalDate settled) {
         final String name = nights.channel().name();
         attempt(name, Step.RECONCILED, () -> Collections.min(List.of(nights.next(), report.newest())),
-            () -> nights.reconcile(last, settled, progress));
+            () -> nights.reconcile(last, settled, days, progress));
         isChecked &= nights.isChecked();
         for (final LocalDate date : report.dates()) {
             if (!date.isBefore(nights.channel().firstDate())) {

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OrderNumber;
@@ -30,10 +31,12 @@ final class Payouts {
     private final Plan plan;
     private final NightDirectory directory;
     private final NightReport report;
+    private final DayPostings days;
     private final SettleProgress progress;
 
     Payouts(final SuanpanClient client, final Plan plan, final NightDirectory directory, final NightReport report,
-        final SettleProgress progress) {
+        final DayPostings days, final SettleProgress progress) {
+        this.days = days;
         this.client = client;
         this.plan = plan;
         this.directory = directory;
@@ -110,7 +113,7 @@ final class Payouts {
 
     /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. */
     void settle(final LocalDate date) throws IOException {
-        final SettleReport settled = new Settlement(client, plan, progress).run(date);
+        final SettleReport settled = new Settlement(client, plan, progress).reading(days).run(date);
         if (settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
             report.add(Outcome.DONE, settled::print);
         }

@@ -7,6 +7,7 @@ import io.suanpan.client.DerivedIds;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.ledger.books.PostingRole;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,7 +93,7 @@ final class Repeats {
     private boolean isPayment(final Transfer record) {
         final int code = record.code();
         return record.debitAccountId() == channel.account() && List.of("transfer", "capture", "hold").contains(record.kind())
-            && record.amount() > 0 && !Codes.isDispute(record) && code != channel.correctionCode()
+            && record.amount() > 0 && Codes.role(record) != PostingRole.CHARGEBACK && code != channel.correctionCode()
             && (channel.codes().isEmpty() ? !channel.rules().kinds().containsKey(code) : channel.codes().contains(code));
     }
 

@@ -10,7 +10,7 @@ import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
-/** Counts and sums of a bill's rows by kind, in minor units, and our postings of the kinds whose sums are compared. One thread. */
+/** Counts and sums of a bill's rows by kind, in minor units, and our postings of the kinds whose sums are compared. */
 public final class BillSums {
     private final long[] rows = new long[Kind.values().length];
     private final BigInteger[] theirs = new BigInteger[rows.length];
@@ -65,11 +65,23 @@ public final class BillSums {
     void onRow(final BillRow row) {
         rows[row.kind().ordinal()]++;
         theirs[row.kind().ordinal()] = theirs(row.kind()).add(BigInteger.valueOf(row.amount()));
+        onDue(row);
+    }
+
+    /** Counts a row only for what the channel will remit. */
+    void onDue(final BillRow row) {
         if (row.status() == Status.UNDONE) {
             net = net.add(BigInteger.valueOf(row.amount()));
         } else if (row.status() == Status.SUCCESS && row.kind() != Kind.FEE) {
             net = net.add(BigInteger.valueOf(row.kind().sign() * row.amount()));
         }
+    }
+
+    /** Adds the rows of one file. */
+    void add(final BillSums file) {
+        Arrays.setAll(rows, kind -> rows[kind] + file.rows[kind]);
+        Arrays.setAll(theirs, kind -> theirs[kind].add(file.theirs[kind]));
+        net = net.add(file.net);
     }
 
     void onTotals(final BillTotals totals, final int decimals) {
@@ -78,7 +90,7 @@ public final class BillSums {
         }
     }
 
-    void onPosting(final Kind kind, final long credited) {
+    synchronized void onPosting(final Kind kind, final long credited) {
         ours[kind.ordinal()] += credited;
     }
 }

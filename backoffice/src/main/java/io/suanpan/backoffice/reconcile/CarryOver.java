@@ -75,9 +75,6 @@ public final class CarryOver implements Match.Listener {
 
     @Override
     public void onMatch(final Match match) throws IOException {
-        if (!match.isDifference() && !Match.has(match.ours(), Status.UNDONE)) {
-            return;
-        }
         if (!matches.isEmpty() && (matches.size() == MOST_OF_A_KEY || !matches.get(0).either().key().equals(match.either().key()))) {
             endKey();
         }

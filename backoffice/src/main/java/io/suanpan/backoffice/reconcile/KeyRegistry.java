@@ -37,7 +37,7 @@ final class KeyRegistry implements Closeable {
     }
 
     /** Reads the file and passes on every posting, with its number and key. */
-    void join(final ReconcileProgress progress, final SortedLines out) throws IOException {
+    void join(final ReconcileProgress progress, final Partitions out) throws IOException {
         postings.sort("sorting our postings by transfer", progress);
         read(progress);
         lines.sort("sorting the registry", progress);
@@ -48,7 +48,7 @@ final class KeyRegistry implements Closeable {
                 line = nextLine(line);
             }
             final Row row = Row.ofLine(posting.substring(id.length() + 1));
-            out.add((line == null || !id(line).equals(id) ? unknown(row) : known(row, line)).line());
+            out.addOurs(line == null || !id(line).equals(id) ? unknown(row) : known(row, line));
         }
         while (line != null) {
             line = nextLine(line);

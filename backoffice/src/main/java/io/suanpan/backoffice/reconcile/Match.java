@@ -4,6 +4,7 @@ import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
+import java.util.HexFormat;
 
 /**
  * Match of one of our movements with one of the channel's.
@@ -15,6 +16,27 @@ import java.io.IOException;
  * @param place     index among the matches of the key, from 0
  */
 record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int place) {
+    /** Reads what {@link #line} has written. */
+    static Match ofLine(final String line) {
+        final String[] cells = line.split("\t", 5);
+        final int length = Integer.parseInt(cells[3]);
+        final Row ours = length == 0 ? null : Row.ofLine(cells[4].substring(0, length));
+        final Row theirs = length == cells[4].length() ? null : Row.ofLine(cells[4].substring(length));
+        return new Match(Matcher.outcome(ours, theirs), ours, theirs, Boolean.parseBoolean(cells[2]), HexFormat.fromHexDigits(cells[1]));
+    }
+
+    /** Line that sorts by kind, key and place. */
+    String line() {
+        final String own = ours == null ? "" : ours.line();
+        return String.join("\t", either().key(), HexFormat.of().toHexDigits(place), Boolean.toString(duplicate),
+            Integer.toString(own.length()), theirs == null ? own : own + theirs.line());
+    }
+
+    /** Returns true if it only needs to be counted. Our failure of a refund can end the item of an earlier date. */
+    boolean isPlain() {
+        return !isDifference() && !has(ours, Status.UNDONE);
+    }
+
     Row either() {
         return ours == null ? theirs : ours;
     }

@@ -6,7 +6,10 @@ import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.ledger.books.PostingRole;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Row of the statement of a channel's account.
@@ -30,10 +33,12 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
     public static final String FAILED_SALE = "sale-failed-at-channel";
 
     /** All movements of a closed book date. */
-    @FunctionalInterface
     public interface Source {
-        /** Passes on each movement once. */
+        /** Passes on each movement once, in any order and on any threads. */
         void read(Listener listener) throws IOException;
+
+        /** Finds those of some holds that have ended without a capture, on any date. Any thread. */
+        Set<Id128> failedHolds(List<Id128> ids);
     }
 
     /** Receiver of movements. */
@@ -41,6 +46,14 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
     public interface Listener {
         /** Takes a movement. */
         void onMovement(Movement movement) throws IOException;
+    }
+
+    /** Kind of a posting with a role, which an operation has made. */
+    public static String kind(final PostingRole role, final String operation) {
+        if (role == PostingRole.CHARGEBACK) {
+            return DISPUTE;
+        }
+        return role.undoesRefund() ? FAILED_REFUND : operation;
     }
 
     /** Number by which a bill knows a posting. */

@@ -13,10 +13,14 @@ import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.ledger.books.PostingRole;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads one of our exports and selects the lines of the channel's account that a bill can contain. A debit of the
@@ -41,6 +45,8 @@ final class OurExport {
     private static final int SCOPE = column("scope");
     private static final int ORDER_NUMBER = column("order_number");
     private static final String DEBIT = "debit";
+    private static final Map<String, OrderEvent.Kind> STEPS = Stream.of(OrderEvent.Kind.values())
+        .collect(Collectors.toMap(OrderEvent.Kind::text, step -> step));
 
     private final ReconcileSettings context;
     private final Bill bill;
@@ -154,13 +160,10 @@ final class OurExport {
     }
 
     private String kind() {
-        final String step = orderStep < 0 ? "" : cells.text(orderStep);
-        if (step.equals(OrderEvent.Kind.REFUND_FAILED.text())) {
-            return Movement.FAILED_REFUND;
-        }
-        final boolean isOfDispute = orderCall >= 0 && cells.text(orderCall).contains(Movement.DISPUTE)
-            && !step.equals(OrderEvent.Kind.DISPUTE_FEE.text());
-        return isOfDispute && cells.text(KIND).equals("refund") ? Movement.DISPUTE : cells.text(KIND);
+        final boolean isOfDispute = orderCall >= 0 && cells.text(orderCall).contains(Movement.DISPUTE);
+        final OrderEvent.Kind step = STEPS.getOrDefault(orderStep < 0 ? "" : cells.text(orderStep),
+            isOfDispute ? OrderEvent.Kind.DISPUTE : null);
+        return Movement.kind(PostingRole.ofStep(step, cells.text(KIND).equals("refund")), cells.text(KIND));
     }
 
     private Id128 id(final int column) {

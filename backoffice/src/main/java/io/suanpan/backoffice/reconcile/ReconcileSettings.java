@@ -69,7 +69,8 @@ public record ReconcileSettings(
     /** Kind of a movement that posts money with a code of {@link #kinds}; null = it is none. */
     Kind kind(final String movement, final boolean isDebit, final int code) {
         final Kind kind = movement.equals(Movement.DISPUTE) ? Kind.CHARGEBACK
-            : codes.contains(code) || !List.of("transfer", "capture", "refund", "reverse").contains(movement) ? null
+            : !kinds.containsKey(code) || codes.contains(code) || !List.of("transfer", "capture", "refund", "reverse").contains(movement)
+                ? null
             : kinds.get(code);
         return kind == Kind.CHARGEBACK && isDebit ? Kind.CHARGEBACK_REVERSAL : kind;
     }

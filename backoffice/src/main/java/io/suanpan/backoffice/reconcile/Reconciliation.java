@@ -3,6 +3,7 @@ package io.suanpan.backoffice.reconcile;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Currencies;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.BillRow;
 import io.suanpan.backoffice.reconcile.bill.BillTotals;
@@ -14,22 +15,29 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Compares our postings with a bill. Reads and checks both sides completely before it compares them. For one use,
- * on one thread.
+ * Compares our postings with a bill. Reads and checks both sides completely before it compares them. For one use.
  */
 public final class Reconciliation {
+    private static final int ROWS_A_REPORT = 1 << 12;
+
     private final ReconcileSettings context;
     private final ReconcileProgress progress;
-    private final Map<Summary.Group, Summary.Tally> tallies = new HashMap<>();
     private final List<Match.Listener> listeners = new ArrayList<>();
     private final BillSums sums = new BillSums();
     /** Null = rows that belong to no order are only added up. */
     private CarryOver openItems;
+    private BillShare share = BillShare.ALL;
+    private BillTotals totals = new BillTotals(0, null, 0);
+    /** Rows and bytes that the readers of the bill have reported, and the bytes of all its files. */
+    private long rowsRead;
+    private long bytesRead;
+    private long bytesInAll;
 
     /**
      * Creates a reconciliation.
@@ -66,6 +74,12 @@ public final class Reconciliation {
         return this;
     }
 
+    /** Leaves out the rows of the bill that other clusters reconcile. */
+    public Reconciliation only(final BillShare own) {
+        share = own;
+        return this;
+    }
+
     /**
      * Compares an export with a bill.
      *
@@ -77,59 +91,73 @@ public final class Reconciliation {
      * @throws BadInputException if the export, the bill or the registry cannot be parsed
      */
     public Summary run(final Path export, final Bill bill, final Path billFile) throws IOException {
+        return run(export, List.of(new BillFile(bill, billFile)));
+    }
+
+    /** The same for a bill in one or more files. */
+    public Summary run(final Path export, final List<BillFile> files) throws IOException {
         final ExportFooter footer = ExportFooter.read(export);
         requireBookDate(export, footer);
-        try (SortedLines ours = context.sortedLines()) {
-            return compare(ours, readOurs(export, bill, ours), footer.complete(), bill, billFile);
+        try (Partitions rows = new Partitions(context, null)) {
+            return compare(rows, readOurs(export, files.get(0).format(), rows), footer.complete(), files);
         }
     }
 
     /**
      * Compares the statement of a closed book date with a bill. The settings must not have a registry.
      *
-     * @param billFile null = that day has no bill
+     * @param files none = that day has no bill
      */
-    public Summary run(final Movement.Source statement, final Bill bill, final Path billFile) throws IOException {
-        try (SortedLines ours = context.sortedLines()) {
-            final long[] leftOut = new long[1];
+    public Summary run(final Movement.Source statement, final Bill bill, final List<BillFile> files) throws IOException {
+        try (Partitions rows = new Partitions(context, statement)) {
+            final LongAdder leftOut = new LongAdder();
             statement.read(movement -> {
                 final Row row = movement.row(context, bill);
                 if (row == null) {
-                    leftOut[0]++;
+                    leftOut.increment();
                     final Kind kind = context.kind(movement.kind(), movement.isDebit(), movement.code());
                     if (kind != null) {
                         sums.onPosting(kind, movement.isDebit() ? -movement.amount() : movement.amount());
                     }
                 } else {
-                    ours.add(row.line());
+                    rows.addOurs(row);
                 }
             });
-            return compare(ours, leftOut[0], true, bill, billFile);
+            return compare(rows, leftOut.sum(), true, files);
         }
     }
 
-    private Summary compare(final SortedLines ours, final long leftOut, final boolean isComplete, final Bill bill, final Path billFile)
+    private Summary compare(final Partitions rows, final long leftOut, final boolean isComplete, final List<BillFile> files)
         throws IOException {
-        try (SortedLines theirs = context.sortedLines()) {
-            ours.sort("sorting our postings", progress);
-            final BillTotals totals = billFile == null ? new BillTotals(0, null, 0) : readTheirs(bill, billFile, theirs);
-            sums.onTotals(totals, bill.decimals(Currencies.decimals(context.ledger()).orElse(0)));
-            if (openItems != null) {
-                openItems.onSums(sums);
-            }
-            theirs.sort("sorting the bill", progress);
-            final Side ourSide = new Side(ours, true, context.keys().addLegs(), kind -> billFile == null || bill.covers(kind));
-            final long unsettled = match(ourSide, ours, theirs);
-            final Summary summary = new Summary(tallies, isComplete, ours.count() - ourSide.leftOut(), totals, leftOut + ourSide.leftOut(),
-                unsettled, sums);
-            for (final Kind kind : Kind.values()) {
-                if (kind.isOfOrder()
-                    && !summary.tally(MatchOutcome.EQUAL, kind).theirs().add(summary.open(kind)).equals(sums.theirs(kind))) {
-                    throw new IllegalStateException("the matches of the kind " + kind.text() + " do not add up to the bill's rows");
-                }
-            }
-            return summary;
+        bytesInAll = files.stream().mapToLong(file -> file.path().toFile().length()).sum();
+        Workers.run(files.size(), index -> new FileRows(rows).read(files.get(index)), file -> {
+            sums.add(file.ownSums);
+            totals = totals.plus(file.ownTotals);
+        });
+        if (!files.isEmpty()) {
+            sums.onTotals(totals, files.get(0).format().decimals(Currencies.decimals(context.ledger()).orElse(0)));
         }
+        if (openItems != null) {
+            openItems.onSums(sums);
+        }
+        final Set<Kind> covered = EnumSet.allOf(Kind.class);
+        covered.removeIf(kind -> !BillFile.cover(files, kind));
+        final Partitions.Counts counts = rows.match(covered::contains, progress, match -> {
+            for (final Match.Listener listener : listeners) {
+                listener.onMatch(match);
+            }
+        });
+        for (final Match.Listener listener : listeners) {
+            listener.flush();
+        }
+        final Summary summary = new Summary(counts.tallies, isComplete, rows.ourRows() - counts.leftOut, totals, leftOut + counts.leftOut,
+            counts.unsettled, sums);
+        for (final Kind kind : Kind.values()) {
+            if (kind.isOfOrder() && !summary.tally(MatchOutcome.EQUAL, kind).theirs().add(summary.open(kind)).equals(sums.theirs(kind))) {
+                throw new IllegalStateException("the matches of the kind " + kind.text() + " do not add up to the bill's rows");
+            }
+        }
+        return summary;
     }
 
     private void requireBookDate(final Path export, final ExportFooter footer) {
@@ -139,38 +167,15 @@ public final class Reconciliation {
         }
     }
 
-    private long readOurs(final Path export, final Bill bill, final SortedLines ours) throws IOException {
+    private long readOurs(final Path export, final Bill bill, final Partitions ours) throws IOException {
         if (context.keys().field() != KeyField.REGISTRY) {
-            return OurExport.read(context, bill, export, progress, (id, row) -> ours.add(row.line()));
+            return OurExport.read(context, bill, export, progress, (id, row) -> ours.addOurs(row));
         }
         try (KeyRegistry registry = new KeyRegistry(context)) {
             final long leftOut = OurExport.read(context, bill, export, progress, registry::add);
             registry.join(progress, ours);
             return leftOut;
         }
-    }
-
-    private BillTotals readTheirs(final Bill bill, final Path billFile, final SortedLines theirs) throws IOException {
-        try (InputFile text = bill.open(billFile)) {
-            return bill.read(text, row -> addTheirs(row, text, theirs));
-        } catch (final UncheckedIOException e) {
-            throw e.getCause();
-        }
-    }
-
-    private void addTheirs(final BillRow row, final InputFile text, final SortedLines theirs) {
-        sums.onRow(row);
-        try {
-            if (row.kind().isOfOrder()) {
-                theirs.add(Row.of(row, context.keys().keyOf(number(row, text)))
-                    .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE).line());
-            } else if (row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null) {
-                theirs.add(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())).line());
-            }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        progress.onProgress("reading the bill", theirs.count(), text.bytes(), text.totalBytes());
     }
 
     private String number(final BillRow row, final InputFile text) {
@@ -180,24 +185,64 @@ public final class Reconciliation {
         return context.keys().byChannelNo() ? row.channelNo() : row.merchantNo();
     }
 
-    /** Returns the number of unsettled holds. */
-    private long match(final Side ourSide, final SortedLines ours, final SortedLines theirs) throws IOException {
-        final long whole = ours.bytes() + theirs.bytes();
-        final long rowBytes = whole / Math.max(1, ours.count() + theirs.count());
-        final Side theirSide = new Side(theirs, false, false, kind -> true);
-        final Matcher matcher = new Matcher(ourSide, theirSide, match -> {
-            final Summary.Group group = new Summary.Group(match.outcome(), match.kind());
-            tallies.put(group, tallies.getOrDefault(group, Summary.Tally.NONE).with(match));
-            for (final Match.Listener listener : listeners) {
-                listener.onMatch(match);
-            }
-            final long done = ourSide.rows() + theirSide.rows();
-            progress.onProgress("matching", done, rowBytes * done, whole);
-        });
-        matcher.run();
-        for (final Match.Listener listener : listeners) {
-            listener.flush();
+    private synchronized void onRead(final long moreBytes, final long moreInAll) {
+        rowsRead += ROWS_A_REPORT;
+        bytesRead += moreBytes;
+        bytesInAll += moreInAll;
+        progress.onProgress("reading the bill", rowsRead, bytesRead, bytesInAll);
+    }
+
+    /** Reader of one file of the bill, on a worker. */
+    private final class FileRows {
+        private final Partitions target;
+        private final BillSums ownSums = new BillSums();
+        private BillTotals ownTotals;
+        private long count;
+        private long ofOthers;
+        private long reportedBytes;
+        private long expectedBytes;
+
+        FileRows(final Partitions target) {
+            this.target = target;
         }
-        return matcher.unsettled();
+
+        FileRows read(final BillFile file) throws IOException {
+            expectedBytes = file.path().toFile().length();
+            try (InputFile text = file.format().open(file.path())) {
+                final BillTotals all = file.format().read(text, row -> onRow(row, text));
+                ownTotals = new BillTotals(all.rows() - ofOthers, share.isFirst() ? all.fees() : null, all.ignored() + ofOthers);
+            }
+            return this;
+        }
+
+        private void onRow(final BillRow row, final InputFile text) {
+            if (share.has(row)) {
+                add(row, text);
+            } else {
+                ofOthers += row.kind().isOfOrder() ? 1 : 0;
+                if (share.isFirst()) {
+                    ownSums.onDue(row);
+                }
+            }
+            if (++count % ROWS_A_REPORT == 0) {
+                onRead(text.bytes() - reportedBytes, text.totalBytes() - expectedBytes);
+                reportedBytes = text.bytes();
+                expectedBytes = text.totalBytes();
+            }
+        }
+
+        private void add(final BillRow row, final InputFile text) {
+            ownSums.onRow(row);
+            try {
+                if (row.kind().isOfOrder()) {
+                    target.addTheirs(Row.of(row, context.keys().keyOf(number(row, text)))
+                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE));
+                } else if (row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null) {
+                    target.addTheirs(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())));
+                }
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

@@ -24,6 +24,7 @@ record Row(String key, Status status, long amount, String number, String referen
     boolean isOfCall) {
     static final String GUESS = "?";
     private static final char TAB = '\t';
+    private static final int CELLS = 10;
     /** Prefix for postings without a key. No key of the other side begins with it. */
     private static final char NO_KEY = '-';
     /** Prefix for numbers that the chosen encoding cannot represent. */
@@ -57,7 +58,12 @@ record Row(String key, Status status, long amount, String number, String referen
     }
 
     static Row ofLine(final String line) {
-        final String[] cells = line.split("\t", -1);
+        final String[] cells = new String[CELLS];
+        for (int cell = 0, at = 0; cell < CELLS; cell++) {
+            final int end = cell == CELLS - 1 ? line.length() : line.indexOf(TAB, at);
+            cells[cell] = at == end ? "" : line.substring(at, end);
+            at = end + 1;
+        }
         return new Row(cells[0], Status.ofDigit(cells[4].charAt(0)), Long.parseLong(cells[5]), cells[6], cells[7], cells[8],
             Long.parseLong(cells[9]), parts(cells[1], cells[2], cells[3]), cells[4].length() > 1);
     }

@@ -15,7 +15,6 @@ final class Side {
     private long leftOut;
     private Row row;
     private Row next;
-    private long rows;
 
     /**
      * Moves to the first row.
@@ -47,7 +46,6 @@ final class Side {
     void advance() throws IOException {
         row = next;
         next = next == null ? null : read();
-        rows += row == null ? 0 : 1;
         while (ours && repeats() && next.parts().equals(row.parts()) && isPartOf(row, next)) {
             if (next.moved() != 0) {
                 row = row.withAmount(sum());
@@ -62,11 +60,6 @@ final class Side {
             return true;
         }
         return later.status() == first.status() && (addLegs || later.place() == first.place());
-    }
-
-    /** Number of rows so far. */
-    long rows() {
-        return rows;
     }
 
     /** Number of rows so far whose kind is not compared. */

@@ -33,6 +33,8 @@ public final class SortedLines implements Closeable {
     private long bytes;
     private Path whole;
     private BufferedReader sorted;
+    /** Index of the next line, if all are in memory. */
+    private int next;
 
     /**
      * Creates an empty sort.
@@ -74,6 +76,11 @@ public final class SortedLines implements Closeable {
 
     /** Sorts the lines. After this, {@link #next()} returns them. */
     public void sort(final String task, final ReconcileProgress progress) throws IOException {
+        if (parts.isEmpty()) {
+            lines.sort(ORDER);
+            progress.onProgress(task, count, bytes, bytes);
+            return;
+        }
         spill();
         lines = List.of();
         whole = Files.createTempFile(directory, "sorted", ".txt");
@@ -85,12 +92,20 @@ public final class SortedLines implements Closeable {
 
     /** Goes back to the first of the sorted lines. */
     public void rewind() throws IOException {
-        close();
-        sorted = new BufferedReader(Files.newBufferedReader(whole, StandardCharsets.UTF_8), BUFFER_CHARACTERS);
+        next = 0;
+        if (sorted != null) {
+            sorted.close();
+        }
+        if (whole != null) {
+            sorted = new BufferedReader(Files.newBufferedReader(whole, StandardCharsets.UTF_8), BUFFER_CHARACTERS);
+        }
     }
 
     /** The next line in order; null at the end. */
     public String next() throws IOException {
+        if (whole == null) {
+            return next < lines.size() ? lines.get(next++) : null;
+        }
         return sorted.readLine();
     }
 
@@ -98,6 +113,7 @@ public final class SortedLines implements Closeable {
     public void close() throws IOException {
         if (sorted != null) {
             sorted.close();
+            Files.deleteIfExists(whole);
         }
     }
 

@@ -25,9 +25,12 @@ public record Summary(Map<Group, Tally> tallies, boolean isComplete, long ourRow
     public record Tally(long count, long duplicates, BigInteger ours, BigInteger theirs) {
         static final Tally NONE = new Tally(0, 0, BigInteger.ZERO, BigInteger.ZERO);
 
-        Tally with(final Match match) {
-            return new Tally(count + 1, duplicates + (match.duplicate() ? 1 : 0), ours.add(BigInteger.valueOf(match.ourAmount())),
-                theirs.add(BigInteger.valueOf(match.theirAmount())));
+        static Tally of(final Match match) {
+            return new Tally(1, match.duplicate() ? 1 : 0, BigInteger.valueOf(match.ourAmount()), BigInteger.valueOf(match.theirAmount()));
+        }
+
+        Tally plus(final Tally other) {
+            return new Tally(count + other.count, duplicates + other.duplicates, ours.add(other.ours), theirs.add(other.theirs));
         }
     }
 

@@ -15,13 +15,12 @@ import io.suanpan.client.StatementRow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.text.Html;
 import java.io.IOException;
-import java.io.Writer;
-import java.math.BigDecimal;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -29,8 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Statement of one merchant as a page to print or send, in English or Chinese.  It keeps no postings. For one use. */
-final class Paper {
+final class Paper implements MerchantRows.Reader {
+    /** Rows that wait in memory. The papers of a whole portion are written at once, so none keeps its file open. */
+    private static final int ROWS_A_WRITE = 192;
     private static final int SHOWN_DIGITS = 4;
+    private static final String NO_DATE = "–";
     private static final String STYLE = """
         @page { margin: 18mm; @bottom-right { content: counter(page) " / " counter(pages); font: 8pt sans-serif; } }
         body { font: 10pt/1.45 system-ui, sans-serif; color: #111; background: #fff; max-width: 180mm; margin: auto; }
@@ -52,8 +54,14 @@ final class Paper {
     private final Run run;
     private final Slip slip;
     private final Html html;
-    /** Orders of the refunds and disputes of the present page. */
-    private final Map<UUID, OrderName> orders = new HashMap<>();
+    private final Path file;
+    private int rows;
+    /** Markup before the rows, until it is written. Apart from it, they often need only one byte for a character. */
+    private String head = "";
+    private LocalDate lastDate;
+    private String lastDateText = NO_DATE;
+    /** Order of the row that is being collected; null = it is not needed, or not known. */
+    private OrderName order;
     /** Posting of the row that is being collected, and its fee; null = it has none. */
     private StatementRow posting;
     private StatementRow feeLeg;
@@ -61,7 +69,8 @@ final class Paper {
     private long amounts;
     private long fees;
 
-    Paper(final Books books, final Plan plan, final Run run, final Slip slip) {
+    Paper(final Books books, final Plan plan, final Run run, final Slip slip, final Path file) {
+        this.file = file;
         this.books = books;
         this.plan = plan;
         this.run = run;
@@ -69,18 +78,45 @@ final class Paper {
         html = new Html(say("en", "zh-CN"), title() + ' ' + run.bookDate() + " · " + slip.merchant.party().name(), STYLE);
     }
 
-    void write(final Path file) throws IOException {
-        try (Writer out = Files.newBufferedWriter(file)) {
-            head();
-            lines();
-            if (slip.merchant.reserveAccount() != 0) {
-                reserve();
-            }
-            if (slip.takings.firstDue() != null) {
-                orders(out);
-            }
-            out.write(html.finish());
+    /** Writes all that stands before the postings from a time on. */
+    Paper begin(final long recentNs) throws IOException {
+        head();
+        lines();
+        if (slip.merchant.reserveAccount() != 0) {
+            reserve();
         }
+        if (slip.takings.firstDue() != null) {
+            olderOrders(slip.takings.firstDue().timestampNs(), Math.min(recentNs - 1, slip.takings.lastDue().timestampNs()));
+        }
+        head = html.take();
+        return this;
+    }
+
+    @Override
+    public void onRow(final StatementRow row, final OrderName of) throws IOException {
+        if (slip.takings.counts(row)) {
+            onPosting(row, of);
+        }
+        if (rows >= ROWS_A_WRITE) {
+            write(html.take());
+        }
+    }
+
+    void finish() throws IOException {
+        if (slip.takings.firstDue() != null) {
+            endOrder();
+            total(say("Total", "合计"), "", "", money(amounts), money(fees), money(amounts + fees));
+        }
+        write(html.finish());
+    }
+
+    private void write(final String markup) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            out.write(head.getBytes(StandardCharsets.UTF_8));
+            out.write(markup.getBytes(StandardCharsets.UTF_8));
+        }
+        head = "";
+        rows = 0;
     }
 
     private String title() {
@@ -93,7 +129,7 @@ final class Paper {
         fact(say("Merchant", "商户"), party.name() + " (" + slip.merchant.account() + ')');
         fact(say("Number", "结算单号"), new PayoutNumber(run.bookDate(), slip.merchant.account(), false).toString());
         fact(say("Period", "交易期间"), slip.takings.firstDue() == null ? say("no new transactions", "本期无新交易")
-            : Stream.of(slip.takings.firstDue(), slip.takings.lastDue()).map(Paper::date).distinct()
+            : Stream.of(slip.takings.firstDue(), slip.takings.lastDue()).map(this::date).distinct()
                 .collect(Collectors.joining(say(" to ", " 至 "))));
         fact(say("Payout", "付款金额"), slip.payout > 0 ? plan.money(slip.payout) : say("none this time", "本期不付款"));
         if (slip.payout > 0) {
@@ -155,29 +191,30 @@ final class Paper {
         total(say("After this statement", "结算后余额"), money(before + slip.kept - slip.released));
     }
 
-    private void orders(final Writer out) throws IOException {
+    private void olderOrders(final long fromNs, final long toNs) throws IOException {
         section(say("Orders and other transactions", "交易明细"), "orders", say("Date", "日期"), say("Number", "单号"), say("Type", "类型"),
             say("Amount", "金额"), say("Fees", "手续费"), say("Net", "净额"));
-        Statement next = Statement.of(slip.merchant.account()).fromNs(slip.takings.firstDue().timestampNs())
-            .toNs(slip.takings.lastDue().timestampNs());
+        Statement next = fromNs > toNs ? null : Statement.of(slip.merchant.account()).fromNs(fromNs).toNs(toNs);
         while (next != null) {
             final Statement.Page page = books.read(next);
-            final List<StatementRow> rows = page.rows().stream().filter(slip.takings::counts).toList();
-            orders.keySet().removeIf(id -> posting == null || !id.equals(posting.id()));
-            orders.putAll(
-                OrderSteps.orders(books, rows.stream().filter(row -> line(row) == Line.REFUNDS || line(row) == Line.CHARGEBACKS).toList()));
-            rows.forEach(this::onPosting);
-            out.write(html.take());
+            final Map<UUID, OrderName> orders = OrderSteps.orders(books,
+                page.rows().stream().filter(row -> namesOrder(line(row))).toList());
+            for (final StatementRow row : page.rows()) {
+                onRow(row, orders.get(row.id()));
+            }
             next = page.next();
         }
-        endOrder();
-        total(say("Total", "合计"), "", "", money(amounts), money(fees), money(amounts + fees));
+    }
+
+    private static boolean namesOrder(final Line line) {
+        return line == Line.REFUNDS || line == Line.CHARGEBACKS;
     }
 
     /** A fee stands in the row of the posting that the same command or order number has made. */
-    private void onPosting(final StatementRow row) {
+    private void onPosting(final StatementRow row, final OrderName of) {
         final StatementRow last = posting != null ? posting : feeLeg;
-        final boolean isFee = line(row) == Line.FEES;
+        final Line line = line(row);
+        final boolean isFee = line == Line.FEES;
         if (last != null && ((!isFee && posting != null)
             || (row.sequence() != last.sequence()
                 && (row.reference() == null || !row.reference().equals(last.reference()) || !last.kind().equals("transfer")
@@ -189,6 +226,7 @@ final class Paper {
             fee += slip.takings.change(row);
         } else {
             posting = row;
+            order = namesOrder(line) ? of : null;
         }
     }
 
@@ -203,11 +241,11 @@ final class Paper {
         }
         posting = null;
         feeLeg = null;
+        order = null;
         fee = 0;
     }
 
     private String number(final StatementRow row) {
-        final OrderName order = orders.get(row.id());
         if (order != null && row.reference() != null
             && (row.step() == OrderEvent.Kind.REFUND || row.step() == OrderEvent.Kind.REFUND_FAILED)) {
             return order.number() + " / " + row.reference();
@@ -236,8 +274,12 @@ final class Paper {
         return plan.codes().line(row, slip.takings.change(row));
     }
 
-    private static String date(final StatementRow row) {
-        return Objects.toString(row.bookDate(), "–");
+    private String date(final StatementRow row) {
+        if (!Objects.equals(row.bookDate(), lastDate)) {
+            lastDate = row.bookDate();
+            lastDateText = Objects.toString(lastDate, NO_DATE);
+        }
+        return lastDateText;
     }
 
     private void fact(final String name, final String value) {
@@ -250,7 +292,8 @@ final class Paper {
     }
 
     private void row(final String... cells) {
-        html.raw(Stream.of(cells).map(Html::escape).collect(Collectors.joining("</td><td>", "<tr><td>", "</td></tr>")));
+        html.row(cells);
+        rows++;
     }
 
     private void total(final String... cells) {
@@ -259,7 +302,7 @@ final class Paper {
     }
 
     private String money(final long amount) {
-        return String.format(Locale.ROOT, "%,." + plan.decimals() + "f", BigDecimal.valueOf(amount, plan.decimals()));
+        return plan.amount(amount);
     }
 
     private String say(final String english, final String chinese) {

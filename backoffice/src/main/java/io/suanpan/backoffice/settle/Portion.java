@@ -19,19 +19,20 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Some hundred merchants that are settled together, with one request for each step. Runs on one worker. */
-final class Portion implements Supplier<List<Slip>> {
+final class Portion {
     static final int MERCHANTS = 512;
 
     /** Declines that concern one merchant. They burn its id, so every process sees the same, and the next run pays the money. */
@@ -76,15 +77,22 @@ final class Portion implements Supplier<List<Slip>> {
         this.slips = merchants.stream().map(Slip::new).toList();
     }
 
-    @Override
-    public List<Slip> get() {
+    /**
+     * Settles the merchants.
+     *
+     * @param number place of this portion in the list, from 0
+     */
+    List<Slip> settle(final MerchantRows recent, final int number) throws IOException {
         if (pass != Pass.FIRST && schedule.untilNs != Long.MAX_VALUE) {
             readRecords(slips.stream().filter(slip -> slip.problem == null).toList());
         }
         if (pass != Pass.REWRITE) {
             begin(slips.stream().filter(slip -> slip.takings == null && slip.problem == null).toList());
         }
-        readPages(open(slip -> true), Takings.FIRST_ROWS);
+        final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
+        open(slip -> true).forEach(slip -> readers.put(slip.merchant.account(), (row, order) -> slip.takings.onRecent(row)));
+        recent.read(number, true, readers);
+        readPages(open(slip -> !slip.takings.endRecent(recent.sinceNs(slip.merchant.account()))), Takings.FIRST_ROWS);
         readAccounts(open(slip -> slip.takings.needsAccount() || slip.merchant.terms().setsLimit()));
         for (List<Slip> left = open(slip -> !slip.takings.isDone()); !left.isEmpty(); left = open(slip -> !slip.takings.isDone())) {
             readPages(left, Books.ROWS / left.size());

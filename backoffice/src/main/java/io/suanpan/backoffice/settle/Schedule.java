@@ -9,6 +9,7 @@ import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.StatementRow;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** Dates and moments of one run, which all its merchants share. Immutable. */
 final class Schedule {
+    /** Dates before its cutoff that the first run of a plan expects to settle. */
+    private static final int FIRST_RUN_DAYS = 31;
+
     final Plan plan;
     final LocalDate date;
     /** Postings from this time on do not count. */
@@ -31,6 +35,7 @@ final class Schedule {
 
     private final Map<String, LocalDate> cutoffs = new HashMap<>();
     private final Map<String, Long> settledNs = new HashMap<>();
+    private final Map<String, LocalDate> unsettled = new HashMap<>();
 
     Schedule(final Plan plan, final Runs runs, final LocalDate date, final List<Claim> claims, final Map<Long, String> heldBack) {
         this.claims = claims.stream().collect(Collectors.groupingBy(Claim::account));
@@ -47,6 +52,8 @@ final class Schedule {
             if (cutoff.isAfter(before)) {
                 cutoffs.put(terms.name(), cutoff);
                 settledNs.put(terms.name(), dueNs(before));
+                unsettled.put(terms.name(), previous != null ? before.plusDays(1)
+                    : Collections.max(List.of(plan.start().minusDays(1), cutoff.minusDays(FIRST_RUN_DAYS))));
             }
         }
     }
@@ -54,6 +61,11 @@ final class Schedule {
     /** Last book date whose takings are due; null = these merchants have had no payday since the run before. */
     LocalDate cutoff(final Terms terms) {
         return cutoffs.get(terms.name());
+    }
+
+    /** First book date whose postings these merchants are likely to need, if they have a {@link #cutoff}. */
+    LocalDate firstUnsettled(final Terms terms) {
+        return unsettled.get(terms.name());
     }
 
     List<Claim> claims(final long account) {

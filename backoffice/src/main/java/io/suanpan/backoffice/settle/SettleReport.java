@@ -24,7 +24,9 @@ public final class SettleReport {
         /** Nothing was changed. */
         DRY_RUN,
         /** Files were written again. */
-        REWRITTEN
+        REWRITTEN,
+        /** The night has not reconciled the date. It settles it when it has. */
+        WAITS_FOR_NIGHT
     }
 
     private final Outcome outcome;
@@ -64,17 +66,17 @@ public final class SettleReport {
 
     /** Number of payouts in the bank file of the date. */
     public long payouts() {
-        return run == null ? sweep.totals.payouts() : outcome == Outcome.COVERED ? 0 : run.payouts();
+        return paysNothing() ? 0 : run == null ? sweep.totals.payouts() : run.payouts();
     }
 
     /** Sum of the payouts. */
     public long total() {
-        return run == null ? sweep.totals.total() : outcome == Outcome.COVERED ? 0 : run.total();
+        return paysNothing() ? 0 : run == null ? sweep.totals.total() : run.total();
     }
 
     /** Number of merchants that could not be settled. Their money stays on their accounts. */
     public long problems() {
-        return run == null ? sweep.problems.count() : outcome == Outcome.COVERED ? 0 : run.problems();
+        return paysNothing() ? 0 : run == null ? sweep.problems.count() : run.problems();
     }
 
     /** Files that this call has put into the output directory. */
@@ -90,20 +92,22 @@ public final class SettleReport {
             case COVERED -> "the settlement of " + run.bookDate() + " has paid it; nothing is paid again";
             case DRY_RUN -> "dry run; nothing was changed";
             case REWRITTEN -> "files written again";
+            case WAITS_FOR_NIGHT -> "NOT SETTLED: the night has not reconciled it. Run suanpan night, which then settles it. "
+                + "To pay it by the books alone, add --unreconciled";
         });
         if (sweep != null) {
             for (final Line line : Line.ALL) {
                 out.printf(Locale.ROOT, "  %-18s %22s%n", line.text(), plan.money(sweep.totals.line(line)));
             }
         }
-        if (outcome != Outcome.COVERED) {
+        if (!paysNothing()) {
             out.printf(Locale.ROOT, "  %-18s %22s to %,d merchant%s%n", "payouts", plan.money(total()), payouts(),
                 payouts() == 1 ? "" : "s");
         }
         if (sweep != null && sweep.totals.withheld() > 0) {
             out.println("Of what is carried forward, " + plan.money(sweep.totals.withheld()) + " is withheld for differences.");
         }
-        if (run == null && !date.isBefore(sweep.withholding.unreconciled())) {
+        if (run == null && sweep != null && !date.isBefore(sweep.withholding.unreconciled())) {
             out.println("NOT RECONCILED: the night has not compared the bills from " + sweep.withholding.unreconciled()
                 + " on. Their differences can only reduce later payouts.");
         }
@@ -146,7 +150,11 @@ public final class SettleReport {
         return json.endArray().endObject().toString();
     }
 
+    private boolean paysNothing() {
+        return outcome == Outcome.COVERED || outcome == Outcome.WAITS_FOR_NIGHT;
+    }
+
     private List<String> firstProblems() {
-        return run == null ? sweep.problems.first() : List.of();
+        return run == null && sweep != null ? sweep.problems.first() : List.of();
     }
 }

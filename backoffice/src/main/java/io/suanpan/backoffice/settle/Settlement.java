@@ -1,6 +1,8 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.MerchantList;
@@ -42,7 +44,9 @@ public final class Settlement {
     private final Plan plan;
     private final SettleProgress progress;
     private final Outbox outbox;
+    private DayPostings days = new DayPostings(null, ReconcileProgress.NONE);
     private boolean takesChangedPlan;
+    private boolean paysUnreconciled;
 
     /** Creates a settlement. The client stays open. */
     public Settlement(final SuanpanClient client, final Plan plan, final SettleProgress progress) {
@@ -50,6 +54,18 @@ public final class Settlement {
         this.plan = plan;
         this.progress = progress;
         this.outbox = new Outbox(plan);
+    }
+
+    /** Takes the postings from a reader that keeps them, or shows its progress. */
+    public Settlement reading(final DayPostings value) {
+        days = value;
+        return this;
+    }
+
+    /** Pays a date by the books, although the night has not reconciled it yet. */
+    public Settlement payingUnreconciled() {
+        paysUnreconciled = true;
+        return this;
     }
 
     /** Lets an interrupted run go on, although the plan has changed since. Merchants that it has settled keep their amounts. */
@@ -77,6 +93,11 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
         requireReady(runs, date, newestFile);
+        // A run that has begun, or whose file the bank has got, can no longer wait.
+        if (!paysUnreconciled && runs.of(date) == null && date.isAfter(runs.sentBeforeRestore())
+            && !date.isBefore(Withholding.unreconciled(runs))) {
+            return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
+        }
         for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that
             if (earlier.equals(runs.before(date))
                 || (earlier.wasReplanned() && earlier.bookDate().plusDays(STRAY_DAYS).isAfter(runs.last().bookDate()))) {
@@ -124,7 +145,7 @@ public final class Settlement {
         }
         final Account bank = requireReady(runs, date, newestFile);
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final Sweep sweep = new Sweep(books, plan, runs, date, Portion.Pass.DRY);
+            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.DRY);
             sweep.run(merchants, null, progress);
             final long available = bank.available().orElse(Long.MAX_VALUE);
             if (runs.of(date) == null && available < sweep.totals.total()) {
@@ -159,7 +180,7 @@ public final class Settlement {
         }
         final Path stage = outbox.stage(LocalDate.EPOCH, nonce());
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final Sweep sweep = new Sweep(books, plan, runs, date, Portion.Pass.REWRITE);
+            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.REWRITE);
             sweep.run(merchants, stage, progress);
             if (withBankFile && sweep.bankFile != run.bankFile()) {
                 throw new SettleException(
@@ -295,7 +316,7 @@ public final class Settlement {
     private SettleReport sweep(final Runs runs, final LocalDate date, final MerchantList merchants, final Portion.Pass pass)
         throws IOException {
         final int nonce = nonce();
-        final Sweep sweep = new Sweep(books, plan, runs, date, pass);
+        final Sweep sweep = new Sweep(books, days, plan, runs, date, pass);
         final Path stage = outbox.stage(date, nonce);
         boolean isWhole = false;
         try {

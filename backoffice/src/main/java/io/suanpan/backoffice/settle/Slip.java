@@ -102,6 +102,11 @@ final class Slip {
         return takings.hasPostings() || released > 0 || payout > 0;
     }
 
+    /** Returns true if the statements of the run have the merchant. */
+    boolean isListed() {
+        return problem == null && isBooked && hasStatement();
+    }
+
     boolean hasSetLimit() {
         return (takings.previousStamp() & SETS_LIMIT) != 0;
     }

@@ -17,7 +17,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Statements of a run: one table with a row for each merchant, and a file for each if the plan says so. Main thread. */
@@ -49,17 +51,29 @@ final class StatementFiles implements Closeable {
 
     void add(final Slip slip) throws IOException {
         final String account = Long.toString(slip.merchant.account());
-        final String number = slip.payout == 0 ? null : new PayoutNumber(date, slip.merchant.account(), false).toString();
         table.text(dateText).text(account).text(slip.merchant.party().name()).text(plan.currency());
         for (final long amount : slip.takings.lines) {
             table.amount(amount, plan.decimals());
         }
-        table.amount(slip.payout, plan.decimals()).text(number).amount(slip.takings.notDue(), plan.decimals())
+        table.amount(slip.payout, plan.decimals()).text(number(slip)).amount(slip.takings.notDue(), plan.decimals())
             .amount(slip.withheld, plan.decimals()).endRow();
-        if ("html".equals(plan.statementFiles())) {
-            new Paper(books, plan, run, slip).write(own.resolve(account + ".html"));
-        } else if (own != null) {
-            writeOwn(own.resolve(account + "." + plan.statementFiles()), slip, number);
+    }
+
+    /** Writes the files of some merchants of a portion. Any thread. */
+    void writeOwn(final List<Slip> slips, final MerchantRows recent, final int portion) throws IOException {
+        final Map<Long, Paper> papers = new HashMap<>();
+        for (final Slip slip : own == null ? List.<Slip>of() : slips) {
+            final long account = slip.merchant.account();
+            final Path path = own.resolve(account + "." + plan.statementFiles());
+            if (plan.statementFiles().equals("html")) {
+                papers.put(account, new Paper(books, plan, run, slip, path).begin(recent.sinceNs(account)));
+            } else {
+                writeSheet(path, slip);
+            }
+        }
+        recent.read(portion, false, papers);
+        for (final Paper paper : papers.values()) {
+            paper.finish();
         }
     }
 
@@ -74,7 +88,11 @@ final class StatementFiles implements Closeable {
         file.close();
     }
 
-    private void writeOwn(final Path path, final Slip slip, final String number) throws IOException {
+    private String number(final Slip slip) {
+        return slip.payout == 0 ? null : new PayoutNumber(date, slip.merchant.account(), false).toString();
+    }
+
+    private void writeSheet(final Path path, final Slip slip) throws IOException {
         try (OutputStream stream = new BufferedOutputStream(Files.newOutputStream(path))) {
             final Sheet sheet = SheetFormat.of(path).open(stream, "statement " + date, List.of("line", "amount", "note"));
             sheet.text("merchant").text(null).text(slip.merchant.party().name()).endRow();
@@ -84,7 +102,7 @@ final class StatementFiles implements Closeable {
             for (final Line line : Line.ALL) {
                 sheet.text(line.text()).amount(slip.takings.lines[line.ordinal()], plan.decimals()).text(null).endRow();
             }
-            sheet.text("payout").amount(slip.payout, plan.decimals()).text(number).endRow();
+            sheet.text("payout").amount(slip.payout, plan.decimals()).text(number(slip)).endRow();
             sheet.text("not due yet").amount(slip.takings.notDue(), plan.decimals()).text("in a later statement").endRow();
             if (slip.withheld > 0) {
                 sheet.text("withheld").amount(slip.withheld, plan.decimals()).text("part of what is carried forward").endRow();

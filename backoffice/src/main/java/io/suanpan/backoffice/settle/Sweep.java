@@ -1,6 +1,8 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.settle.bank.BankFile;
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.bank.PayoutReview;
@@ -27,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -36,7 +37,7 @@ import java.util.concurrent.Executors;
  * order of the list. For one use.
  */
 final class Sweep {
-    private static final int WORKERS = 3;
+    private static final int WORKERS = Math.max(3, Workers.COUNT);
 
     final Totals totals = new Totals();
     final Withholding withholding;
@@ -47,6 +48,7 @@ final class Sweep {
     long bankFile;
 
     private final Books books;
+    private final DayPostings days;
     private final Plan plan;
     private final Schedule schedule;
     private final AccountKinds kinds;
@@ -56,8 +58,10 @@ final class Sweep {
     /** Holds of the run after a pass that books. They are read while the bank file is written. */
     private CompletableFuture<Runs.Answers> held;
 
-    Sweep(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Portion.Pass pass) throws IOException {
+    Sweep(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date, final Portion.Pass pass)
+        throws IOException {
         this.books = books;
+        this.days = days;
         this.plan = plan;
         this.withholding = pass != Portion.Pass.REWRITE ? Withholding.current(books, runs)
             : Objects.requireNonNullElse(Withholding.read(books, runs, runs.of(date).settledNs()), Withholding.NONE);
@@ -100,12 +104,9 @@ final class Sweep {
     }
 
     /** Whether the files of a pass that books have all payouts that the ledger holds. */
-    boolean isWhole() {
-        try {
-            return held.join().open() == totals.payouts() && held.join().openAmount() == totals.total();
-        } catch (final CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+    boolean isWhole() throws IOException {
+        final Runs.Answers holds = Workers.result(held);
+        return holds.open() == totals.payouts() && holds.openAmount() == totals.total();
     }
 
     private void settle(final MerchantList merchants, final StatementFiles statements, final BankFile payouts,
@@ -114,33 +115,40 @@ final class Sweep {
         final Books local = run == null ? books : books.since(run.sequence());
         final ExecutorService workers = Executors.newFixedThreadPool(WORKERS, task -> new Thread(task, "suanpan-settle"));
         final Queue<CompletableFuture<List<Slip>>> open = new ArrayDeque<>();
+        final MerchantRows recent = new MerchantRows(schedule, merchants.count(), days.directory());
         try {
+            recent.load(local, days, merchants);
             merchants.rewind();
             long started = 0;
             for (long done = 0; done < merchants.count();) {
                 while (started < merchants.count() && open.size() <= WORKERS) {
                     final List<Merchant> next = merchants.next(Portion.MERCHANTS);
-                    open.add(CompletableFuture.supplyAsync(new Portion(books, local, schedule, kinds, pass, next), workers));
+                    open.add(Workers.start(number -> {
+                        final List<Slip> slips = new Portion(books, local, schedule, kinds, pass, next).settle(recent, number);
+                        if (statements != null) {
+                            statements.writeOwn(slips.stream().filter(Slip::isListed).toList(), recent, number);
+                        }
+                        return slips;
+                    }, (int) (started / Portion.MERCHANTS), workers));
                     started += next.size();
                 }
-                for (final Slip slip : open.remove().join()) {
+                for (final Slip slip : Workers.result(open.remove())) {
                     onSlip(slip, statements, payouts);
                     done++;
                 }
                 progress.onProgress(done, merchants.count());
             }
-        } catch (final CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         } finally {
             workers.shutdown();
             open.forEach(portion -> portion.exceptionally(failure -> null).join());
+            recent.close();
         }
     }
 
     private void onSlip(final Slip slip, final StatementFiles statements, final BankFile payouts) throws IOException {
         if (slip.problem != null) {
             problems.add(slip.merchant.account() == 0 ? "a row" : "account " + slip.merchant.account(), slip.problem);
-        } else if (slip.isBooked && slip.hasStatement()) {
+        } else if (slip.isListed()) {
             totals.onStatement(slip.takings.lines, slip.withheld);
             if (statements != null) {
                 statements.add(slip);

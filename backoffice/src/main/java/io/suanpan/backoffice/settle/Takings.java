@@ -10,13 +10,14 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.keys.Bounds;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * Sums of one merchant's postings since its last settlement. Reads the account's statement backwards, page by page, and keeps no row.
+ * Sums of one merchant's postings since its last settlement. Reads them backwards, and keeps no row.
  *
  * <p>The amount that is due follows from the account's balance, less the takings that are not due yet. So money that was paid is never due
  * again, and money that was not paid always is. The record of the last settlement only says where this statement begins: its
@@ -46,6 +47,9 @@ final class Takings {
     private long held;
     private boolean hasPostings;
     private StatementRow newest;
+    /** Posted balances before the oldest row so far. They show a row that is missing or wrong. */
+    private long debitsBefore;
+    private long creditsBefore;
     /** Ends of the postings that are due; null = there are none. */
     private StatementRow firstDue;
     private StatementRow lastDue;
@@ -78,6 +82,31 @@ final class Takings {
 
     boolean isDone() {
         return isDone;
+    }
+
+    /** Takes one of the {@link MerchantRows}, newest first and before any page. */
+    void onRecent(final StatementRow row) {
+        if (isDone) {
+            return;
+        }
+        final boolean leadsOn = newest == null || (row.debitsPosted() == debitsBefore && row.creditsPosted() == creditsBefore);
+        final long change = Standing.isPosting(row) ? change(row) : 0;
+        debitsBefore = row.debitsPosted() + Math.min(0, change);
+        creditsBefore = row.creditsPosted() - Math.max(0, change);
+        if (leadsOn && debitsBefore >= 0 && creditsBefore >= 0) {
+            onRow(row);
+        } else {
+            fail("the balances after posting " + row.id() + " do not fit the account's other postings. Run suanpan audit");
+        }
+    }
+
+    /** Notes that those were all rows from a time on. Returns false if there were none: the pages then begin with the newest. */
+    boolean endRecent(final long sinceNs) {
+        if (newest != null) {
+            reachedNs = sinceNs;
+            isDone |= reachedNs <= floorNs;
+        }
+        return newest != null;
     }
 
     /** Request for the next page. Without an earliest time, pages begin small, because older rows come from the disk. */
@@ -164,9 +193,10 @@ final class Takings {
         return lastDue;
     }
 
-    /** Whether a row between these two is one of the postings. */
+    /** Returns true if a row is one of the postings that are due. */
     boolean counts(final StatementRow row) {
-        return Step.of(row.id(), account) == null && !isPayout(Step.of(row.otherId(), account)) && Standing.isPosting(row);
+        return firstDue != null && row.timestampNs() >= firstDue.timestampNs() && row.timestampNs() <= lastDue.timestampNs()
+            && Step.of(row.id(), account) == null && !isPayout(Step.of(row.otherId(), account)) && Standing.isPosting(row);
     }
 
     /** Part of the fees that the bank has kept of returns, negative. */
@@ -284,7 +314,7 @@ final class Takings {
             isDone = true;
         } else {
             add(schedule.plan.codes().line(row, change(row)), change(row));
-            if (ReturnsByHand.mayBeOne(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS) {
+            if (ReturnsByHand.mayBeOne(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS - Bounds.MOST_FRAMES) {
                 fromBank.add(row);
             }
             hasPostings = true;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.reconcile.bill.BillWriter;
+import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -60,6 +61,7 @@ class SimulatedOperatorTest {
     private int today;
     private int accepted = -1;
     private int settled = -1;
+    private int lastNight;
 
     enum Trouble {
         FAILED_SALE,
@@ -93,6 +95,11 @@ class SimulatedOperatorTest {
 
         long loss() {
             return Math.max(0, ours - known);
+        }
+
+        /** Loss by the bills as they are on a day, whether a night has read them or not. */
+        long lossOn(final int today) {
+            return Math.max(0, ours - (billDay < today ? theirs : 0));
         }
     }
 
@@ -139,6 +146,7 @@ class SimulatedOperatorTest {
         shop.plan(Shop.SETTLES + Shop.PROVES + "banks.156 { map = bank.conf, book { from = " + Shop.FIRST + ", charges = 5001 } }\n"
             + "channels.pay { key = user_data_128, stop-above = 20000, format = " + (isWeChat() ? "wechat" : "csv") + " }\n"
             + (booksFacts ? "channels.pay.book { from = " + Shop.FIRST + ", disputes = true, refunds = true }" : ""));
+        shop.night(); // tells the ledger that this plan has bills
     }
 
     private boolean isWeChat() {
@@ -323,10 +331,16 @@ class SimulatedOperatorTest {
 
     private void settle() throws IOException {
         tell("settle");
+        final SettleReport report;
         try {
-            new Settlement(shop.client, Plan.read(shop.home.resolve("plan.conf")), SettleProgress.NONE).run(Shop.day(today - 1));
+            report = new Settlement(shop.client, Plan.read(shop.home.resolve("plan.conf")), SettleProgress.NONE).run(Shop.day(today - 1));
         } catch (final SettleException e) {
             assertTrue(e.getMessage().contains("the night has stopped") && rows.stream().anyMatch(row -> row.merchant == 0), e::getMessage);
+            return;
+        }
+        if (report.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT) {
+            assertTrue(lastNight < today, () -> "settle waits for a night that has run " + story);
+            sendBankFiles();
             return;
         }
         assertTrue(settled == today - 1 || !hasStop(), () -> "settle has paid a stopped date " + story);
@@ -337,6 +351,7 @@ class SimulatedOperatorTest {
     private NightReport night(final UnaryOperator<NightRun> options) throws IOException {
         rows.forEach(row -> row.known = row.billDay < today ? row.theirs : 0);
         tell("night");
+        lastNight = today;
         final NightReport report = shop.night(options);
         final Supplier<String> why = () -> report.json() + story;
         assertTrue(List.of(NightReport.Outcome.DONE, NightReport.Outcome.STOPPED).contains(report.outcome()), why);
@@ -382,7 +397,7 @@ class SimulatedOperatorTest {
 
     private long most(final long merchant, final int day) {
         final int cutoff = cutoff(merchant, day);
-        return due(merchant, cutoff) - sum(merchant, row -> row.day <= cutoff && row.clearedOn < 0 ? row.loss() : 0);
+        return due(merchant, cutoff) - sum(merchant, row -> row.day <= cutoff && row.clearedOn < 0 ? row.lossOn(today) : 0);
     }
 
     /** A release can wait for the payday of its own date. */
@@ -406,7 +421,6 @@ class SimulatedOperatorTest {
 
     /** Once all is corrected, the newest date is proved, and each merchant has exactly its money. */
     private void end() throws IOException {
-        MERCHANTS.forEach(merchant -> sell(merchant, 1_000_000, 1)); // covers what settle has paid before a night read the bill
         for (int i = 0; i < 3; i++) {
             close();
             night(run -> run);

@@ -11,6 +11,7 @@ import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
+import io.suanpan.client.Request;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.testkit.TestLedger;
 import java.io.IOException;
@@ -109,7 +110,7 @@ final class Acquirer {
             "account,name,bank_account,terms,reserve_account\n" + String.join("\n", merchants) + "\n");
     }
 
-    Outcome send(final Command command) {
+    Outcome send(final Request<Outcome> command) {
         final Outcome outcome = client.execute(command);
         assertEquals(Outcome.Status.SUCCEEDED, outcome.status(), outcome::toString);
         return outcome;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -129,7 +131,8 @@ class InterruptedSettlementTest extends OnLedger {
         books.settlement().takingChangedPlan().run(date);
         books.list(books.rows());
         try (MerchantList merchants = MerchantList.read(books.plan())) {
-            new Sweep(new Books(books.client), books.plan(), Runs.read(books.client, books.control), date,
+            new Sweep(new Books(books.client), new DayPostings(null, ReconcileProgress.NONE), books.plan(),
+                Runs.read(books.client, books.control), date,
                 Portion.Pass.AGAIN)
                 .run(merchants, null, SettleProgress.NONE);
         }

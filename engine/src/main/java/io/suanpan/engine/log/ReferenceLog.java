@@ -1,8 +1,10 @@
 package io.suanpan.engine.log;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -89,6 +91,12 @@ public interface ReferenceLog {
      * @return null = it has none
      */
     String of(long timestamp);
+
+    /** As {@link #of}, for one thread that asks for many records in the order of their times. */
+    @Internal
+    default LongFunction<String> forwards() {
+        return this::of;
+    }
 
     /**
      * Finds records by their reference. Any thread; reads the disk.

@@ -27,6 +27,7 @@ import io.suanpan.engine.ledger.books.NameBooks;
 import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.past.PastChain;
+import io.suanpan.engine.past.PostingScan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -174,6 +175,12 @@ public final class OperatorLists {
     @Internal
     public int ordinal(final long accountId) {
         return read(ledger -> ordinal(ledger, accountId));
+    }
+
+    /** Turns a scan of postings to the present state. */
+    @Internal
+    public PostingScan postings(final PostingScan scan) {
+        return scan.of(onLedger, history.get());
     }
 
     /** Runs a search through the memory, and on into the history. */

@@ -51,6 +51,8 @@ public final class OrderFrames {
 
     /** First of the four bits in the flags of a {@code TransferResult} that have the step of its order. */
     public static final int STEP_SHIFT = 10;
+    /** Byte with the role of a posting in the row of a statement. */
+    public static final int ROW_ROLE = FrameMemory.HEADER + TransferResultDecoder.BLOCK_LENGTH - 1;
     private static final int STEPS = 15;
     private static final int RECORD_FLAGS = FrameMemory.HEADER + TransferResultDecoder.flagsEncodingOffset();
     private static final int PAYMENT = 1;

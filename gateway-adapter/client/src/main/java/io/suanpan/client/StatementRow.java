@@ -1,11 +1,21 @@
 package io.suanpan.client;
 
+import io.suanpan.client.api.Internal;
+import io.suanpan.client.wire.Answer;
 import io.suanpan.client.wire.Layout;
+import io.suanpan.client.wire.Message;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 
 /** Transfer in a statement, with the balances of the statement's account after it. */
 public final class StatementRow extends Transfer {
+    private static final int IN_BULK = Message.SEARCH | Message.POSTINGS;
+    private static final int COUNT = 8;
+    private static final int FIRST_DATE = 12;
+    private static final int LAST_DATE = 16;
+
     private final Balances after;
+    private final int role;
 
     StatementRow(final ByteBuffer row, final String reference) {
         this(row, reference, null);
@@ -14,6 +24,38 @@ public final class StatementRow extends Transfer {
     StatementRow(final ByteBuffer row, final String reference, final String scope) {
         super(row, reference, scope, Legs.NONE);
         after = new Balances(row, Layout.RESULT_BYTES);
+        role = row.get(Layout.RESULT_BYTES - 1) & 0xFF;
+    }
+
+    /** Row with these bytes. The reference can be null. */
+    @Internal
+    public static StatementRow of(final byte[] bytes, final String reference) {
+        return new StatementRow(Layout.wrap(bytes), reference);
+    }
+
+    /** Asks whether the node takes the next two reads from this key. An earlier release would end the connection. */
+    @Internal
+    public static Request<Boolean> areServedInBulk() {
+        return Room.read(room -> room.servesPostings);
+    }
+
+    /** Finds the ordinals of the first and the last record of some epoch days, and the node's current day. */
+    @Internal
+    public static Request<LongBuffer> readRange(final int firstDate, final int lastDate) {
+        return new Read<>(IN_BULK, answer -> Layout.wrap(answer.body()).asLongBuffer(),
+            Layout.wrap(new byte[Layout.COMMAND_BYTES]).putInt(FIRST_DATE, firstDate).putInt(LAST_DATE, lastDate));
+    }
+
+    /** Reads the postings of all accounts among some records, as the protocol has them. */
+    @Internal
+    public static Request<byte[]> readInBulk(final long first, final int count) {
+        return new Read<>(IN_BULK, Answer::body, Layout.wrap(new byte[Layout.COMMAND_BYTES]).putLong(0, first).putInt(COUNT, count));
+    }
+
+    /** Number of its role in its order; 0 = it has none, or the node is too old to say. */
+    @Internal
+    public int role() {
+        return role;
     }
 
     /** Amount that holds reserve after this row. */

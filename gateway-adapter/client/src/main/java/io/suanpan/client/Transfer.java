@@ -15,6 +15,7 @@ import java.util.UUID;
 /** Record of a command. Accounts and amounts have a meaning only if {@link #result()} is {@code OK}. */
 public class Transfer {
     private static final String[] STATES = {"", "held", "captured", "released", "expired"};
+    private static final OrderEvent.Kind[] STEPS = OrderEvent.Kind.values();
 
     private final ByteBuffer frame;
     private final String reference;
@@ -119,7 +120,7 @@ public class Transfer {
     /** Event of an order that has made the record; null = a command with an id has made it. */
     public OrderEvent.Kind step() {
         final int number = frame.getChar(126) >>> 10 & 15;
-        return number == 0 ? null : Layout.numbered(OrderEvent.Kind.values(), number);
+        return number == 0 ? null : Layout.numbered(STEPS, number);
     }
 
     /** Scope of a payment or authorization that has its {@link #reference}; otherwise null. */

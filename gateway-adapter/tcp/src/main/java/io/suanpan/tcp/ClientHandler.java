@@ -215,7 +215,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         }
         if (!Wire.areKnown(options)) {
             end(refusal(Wire.BAD_INPUT, number,
-                "options: must be 0, 1 or 3, and 4 more for references; or 8, 16 or 32; the connection ends"));
+                "options: must be 0, 1 or 3, and 4 more for references; or 8, 16, 32, 67 or 131; the connection ends"));
             return true;
         }
         taken = (long) length + Wire.answerBytes(count, 0);

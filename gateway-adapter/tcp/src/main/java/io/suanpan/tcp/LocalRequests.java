@@ -26,16 +26,21 @@ final class LocalRequests {
     private final Admission admission;
     private final SequenceWait sequences;
     private final Entrance reads;
+    private final PostingPages postings;
 
     LocalRequests(final Node node, final Admission admission, final SequenceWait sequences) {
         this.node = node;
         this.admission = admission;
         this.sequences = sequences;
         this.reads = Entrance.forReads(node);
+        this.postings = new PostingPages(node, admission);
     }
 
     /** Says what is wrong with a request; null = nothing. */
     String fault(final CommandBatch frames, final int options) {
+        if ((options & Wire.POSTINGS) != 0) {
+            return PostingPages.fault(frames);
+        }
         if ((options & Wire.ORDERS) != 0) {
             return OrderPages.list(frames) == null ? OrderPages.RULE : OrderList.obstacle(node);
         }
@@ -80,6 +85,10 @@ final class LocalRequests {
     }
 
     private void answer(final CommandBatch frames, final int options, final AccessKey searcher, final Reply reply) {
+        if ((options & Wire.POSTINGS) != 0) {
+            postings.answer(frames, searcher, reply);
+            return;
+        }
         if ((options & Wire.ORDERS) != 0) {
             OrderPages.answer(OrderPages.list(frames).read(node, searcher), searcher, admission, reply);
             return;

@@ -67,7 +67,7 @@ final class Requests {
             return;
         }
         if (has(Wire.ROOM)) {
-            open.begin(number, 0, taken).refuse(Wire.RESULTS, room());
+            open.begin(number, 0, taken).refuse(Wire.RESULTS, room(key));
             received.skipBytes(length);
             return;
         }
@@ -101,11 +101,11 @@ final class Requests {
         reply.refuse(obstacle == null ? Wire.RESULTS : Wire.NOT_LEADER, obstacle == null ? service.node.role() : obstacle);
     }
 
-    /** Size and use of the tables that an import fills, and the version of the rules. */
-    private String room() {
+    /** Size and use of the tables that an import fills, the version of the rules, and whether a key can read postings in bulk. */
+    private String room(final AccessKey key) {
         final LedgerProgress.Reading now = service.node.status().ledger();
         return now.sizes().of(LedgerTable.ACCOUNTS) + " " + now.accounts() + " " + now.sizes().of(LedgerTable.HOLDS) + " " + now.holds()
-            + " " + service.node.host().accountNames() + " " + now.rules().number();
+            + " " + service.node.host().accountNames() + " " + now.rules().number() + (PostingPages.allows(key) ? " 1" : " 0");
     }
 
     private boolean has(final int option) {
@@ -116,7 +116,8 @@ final class Requests {
         if (!has(Wire.LOCAL) && !service.node.takesCommands()) {
             return refuse(Wire.NOT_LEADER, "this member does not take commands; ask the leader");
         }
-        final int operations = has(Wire.SEARCH) ? SEARCHES : batch.operations();
+        final int searches = has(Wire.POSTINGS) ? PostingPages.OPERATIONS : SEARCHES;
+        final int operations = has(Wire.SEARCH) ? searches : batch.operations();
         final String fault = has(Wire.LOCAL) ? service.local.fault(batch, options)
             : (operations & Faults.FOREIGN) == 0 ? null : Faults.text(batch);
         if (fault != null) {

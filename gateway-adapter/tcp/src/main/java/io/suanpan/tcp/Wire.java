@@ -55,6 +55,8 @@ final class Wire {
     static final int HEALTH = 32;
     /** Beside {@link #LOCAL} and {@link #SEARCH}: the search is for the orders of an account. */
     static final int ORDERS = 64;
+    /** Beside the same: it is for the postings of book dates. */
+    static final int POSTINGS = 128;
     /** Most bytes of a reference in an answer, with its length. */
     static final int REFERENCE_BYTES = 1 + ReferenceFrames.MAX_BYTES;
     /** Statuses of answers. */
@@ -113,6 +115,7 @@ final class Wire {
     /** Whether options exist and fit together. */
     static boolean areKnown(final int options) {
         return options == BOOKS || options == ROOM || options == HEALTH || options == (LOCAL | SEARCH | ORDERS)
+            || options == (LOCAL | SEARCH | POSTINGS)
             || (options <= (LOCAL | SEARCH | REFERENCES) && (options & (LOCAL | SEARCH)) != SEARCH);
     }
 

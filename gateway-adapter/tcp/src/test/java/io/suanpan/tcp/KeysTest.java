@@ -1,6 +1,7 @@
 package io.suanpan.tcp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,13 +15,17 @@ import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Outcome.Status;
+import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.UnansweredException;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.past.PostingRow;
 import io.suanpan.engine.ring.Await;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -31,7 +36,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +65,9 @@ class KeysTest {
         gateway = file.create("gateway", Role.TRANSACT);
         reader = file.create("reader", Role.READ);
         keys = new Keys(file);
-        engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
+        final LedgerContext ledger = new LedgerContext().accounts(10).holds(10);
+        MapHistory.configure(ledger, 100);
+        engine = Suanpan.open(new SuanpanContext().ledger(ledger).history(new MapHistory()));
         door = new TcpDoor(new TcpContext().port(0).keys(keys), new Node(engine, Durability.MEMORY));
         door.open();
     }
@@ -91,6 +101,32 @@ class KeysTest {
         assertEquals(1, keys.refused(Refusal.ROLE_TOO_LOW));
         assertTrue(keys.refused(Refusal.KEY_MISSING) > 0 && keys.refused(Refusal.KEY_UNKNOWN) > 0);
         assertEquals(2, engine.status().sequence());
+    }
+
+    @Test
+    void shouldServePostingsOnlyToKeysThatSeeWholeLedgers() throws IOException {
+        final String ofLedger = file.createWithin("euros", Role.AUDIT, 0, null, Bounds.parse("ledgers=978"));
+        final String ofAccount = file.createWithin("one", Role.AUDIT, 0, null, Bounds.parse("accounts=978"));
+        keys.look();
+        try (SuanpanClient paying = client(gateway); SuanpanClient euros = client(ofLedger); SuanpanClient one = client(ofAccount)) {
+            for (final int ledger : List.of(156, 978)) {
+                paying.within(LONG).execute(new Batch().add(Command.openAccount(ledger).ledger(ledger).code(1))
+                    .add(Command.openAccount(ledger + 1L).ledger(ledger).code(1))
+                    .add(Command.transfer().id(ledger).debitAccountId(ledger).creditAccountId(ledger + 1L).amount(5).ledger(ledger)
+                        .code(1)));
+            }
+            final byte[] page = euros.within(LONG).execute(StatementRow.readInBulk(1, 2));
+            final List<Integer> seen = new ArrayList<>();
+            PostingRow.read(page, 0, page.length, row -> seen.add(row.ledger()));
+            assertEquals(List.of(978), seen);
+            for (final SuanpanClient refused : List.of(paying.within(LONG), one.within(LONG))) {
+                assertFalse(refused.execute(StatementRow.areServedInBulk()));
+                assertThrows(UnansweredException.class, () -> refused.execute(StatementRow.readInBulk(1, 2)));
+            }
+            Stream.of(StatementRow.readInBulk(0, 1), StatementRow.readInBulk(1, 3), StatementRow.readInBulk(1, 4_097),
+                StatementRow.readInBulk(Long.MAX_VALUE, 2), StatementRow.readRange(2, 1))
+                .forEach(bad -> assertThrows(IllegalArgumentException.class, () -> euros.within(LONG).execute(bad)));
+        }
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Builder of a page that needs no other file and no script. It escapes all text, except that of {@link #raw}. For one use. */
 public final class Html {
-    private final StringBuilder page = new StringBuilder();
+    private StringBuilder page = new StringBuilder();
 
     public Html(final String title, final String style) {
         this("en", title, style);
@@ -21,8 +21,14 @@ public final class Html {
     }
 
     public static String escape(final Object text) {
-        return text.toString().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("'", "&#39;")
-            .replace("\"", "&quot;");
+        final String plain = text.toString();
+        for (int i = 0; i < plain.length(); i++) {
+            final char c = plain.charAt(i);
+            if (c == '&' || c == '<' || c == '>' || c == '\'' || c == '"') {
+                return plain.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("'", "&#39;").replace("\"", "&quot;");
+            }
+        }
+        return plain;
     }
 
     public Html raw(final String markup) {
@@ -47,6 +53,15 @@ public final class Html {
         raw("</tbody></table>");
     }
 
+    /** Adds a row of a table. */
+    public void row(final String... cells) {
+        page.append("<tr>");
+        for (final String cell : cells) {
+            page.append("<td>").append(escape(cell)).append("</td>");
+        }
+        raw("</tr>");
+    }
+
     public void plots(final Collection<String> plots) {
         raw("<div class='plots'>" + String.join("", plots) + "</div>");
     }
@@ -54,7 +69,7 @@ public final class Html {
     /** Takes away the markup so far, for a page that is too long for the memory. */
     public String take() {
         final String markup = page.toString();
-        page.setLength(0);
+        page = new StringBuilder(); // one that has had a wide character stays twice as large
         return markup;
     }
 

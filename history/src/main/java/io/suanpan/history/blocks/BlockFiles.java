@@ -307,6 +307,23 @@ public final class BlockFiles implements AutoCloseable {
         });
     }
 
+    /** Some of the blocks of a number from one ordinal to another, for a reader that needs them once. They pass by the cache. */
+    public List<Block> between(final long number, final long first, final long last, final int most) {
+        return read(() -> {
+            final List<Block> found = new ArrayList<>();
+            try (RocksIterator blocks = blocksOf(number, first)) {
+                for (Block next = block(blocks, number); next != null; next = block(blocks, number)) {
+                    found.add(next);
+                    if (next.ordinal() >= last || found.size() == most) {
+                        break;
+                    }
+                    blocks.next();
+                }
+            }
+            return found;
+        });
+    }
+
     /** Last block of a number with this key or an earlier one; null = none. */
     public Block floor(final long number, final long hash, final long ordinal) {
         return read(() -> {

@@ -101,7 +101,7 @@ public final class ProgressReport implements JournalProgress, AutoCloseable {
     @Override
     public void onProgress(final long documents, final long sequence, final long bytes, final long totalBytes) {
         if (bar != null) {
-            bar.stepTo(bytes);
+            bar.maxHint(totalBytes).stepTo(bytes);
         }
         final long now = clock.getAsLong();
         if (!started || bytes < startBytes) {

@@ -20,8 +20,11 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferRecord;
+import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.past.PostingRow;
+import io.suanpan.engine.past.PostingScan;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.stream.Campaign;
@@ -41,6 +44,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -249,6 +253,18 @@ class RolesTest {
             assertEquals(Id128.of(7), result.page().transfers().get(0).id());
             assertEquals(0, result.page().truncatedAt());
         }
+    }
+
+    @Order(2)
+    @ParameterizedTest
+    @EnumSource
+    void shouldScanOldPostings(final Role role) {
+        final List<String> rows = new ArrayList<>();
+        nodes.get(role).lists(lists -> {
+            final byte[] page = lists.postings(new PostingScan()).read(1, 2, Bounds.NONE);
+            PostingRow.read(page, 0, page.length, row -> rows.add(row.debitAccountId() + " " + row.scope() + '/' + row.reference()));
+        });
+        assertEquals(List.of("1 /" + FIRST, "3 STANDALONE/SALE"), rows);
     }
 
     @Order(3)

@@ -2,7 +2,10 @@ package io.suanpan.backoffice.settle.plan;
 
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.client.OrderEvent;
+import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.ledger.books.PostingRole;
+import java.util.Set;
 import java.util.SortedSet;
 
 /**
@@ -10,33 +13,42 @@ import java.util.SortedSet;
  *
  * @param payout  code of payouts and marks
  * @param reserve code of transfers to and from reserves
- * @param areNamed whether the plan names the codes of payments. Otherwise the sale of an order is one with any code
+ * @param named   codes that the plan itself lists. They count before the roles of an order's postings
+ * @param areNamed whether it lists the codes of payments. Otherwise the sale of an order is one with any code
  */
 public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, SortedSet<Integer> chargebacks, int payout, int reserve,
-    boolean areNamed) {
+    Set<Integer> named, boolean areNamed) {
     /** Line of a statement for a posting that changes the merchant's balance by an amount. */
-    public Line line(final Transfer posting, final long change) {
-        final int code = posting.code();
-        if (isDispute(posting)) {
-            return Line.CHARGEBACKS;
+    public Line line(final StatementRow posting, final long change) {
+        final PostingRole role = role(posting);
+        if (role == PostingRole.CHARGEBACK || role == PostingRole.DISPUTE_FEE) { // both can have the code of the order
+            return role == PostingRole.CHARGEBACK ? Line.CHARGEBACKS : Line.FEES;
         }
-        if (posting.step() == OrderEvent.Kind.DISPUTE || posting.step() == OrderEvent.Kind.DISPUTE_FEE) {
-            // Its fee can have the code of the order.
-            return Line.FEES;
+        final Line ofCode = line(posting.code(), change < 0 || posting.step() == OrderEvent.Kind.REFUND_FAILED);
+        // An earlier release does not tell fees from sales.
+        if (named.contains(posting.code()) || (posting.role() == 0 && ofCode == Line.FEES)) {
+            return ofCode;
         }
-        if (payments.contains(code) || (!areNamed && !fees.contains(code) && isOfSale(posting, change))) {
-            return change < 0 || posting.step() == OrderEvent.Kind.REFUND_FAILED ? Line.REFUNDS : Line.PAYMENTS;
-        }
-        if (fees.contains(code)) {
-            return Line.FEES;
-        }
-        return chargebacks.contains(code) ? Line.CHARGEBACKS : Line.OTHER;
+        final Line ofReceiver = ofCode == Line.FEES ? Line.FEES : Line.OTHER;
+        return switch (role) {
+            case SALE -> change > 0 && !areNamed ? Line.PAYMENTS : ofCode;
+            case REFUND -> change < 0 && !areNamed ? Line.REFUNDS : ofCode;
+            case FAILED_REFUND -> change > 0 && !areNamed ? Line.REFUNDS : ofCode;
+            case FEE, FAILED_FEE_RETURN -> change <= 0 ? Line.FEES : ofReceiver;
+            case FEE_RETURN -> change >= 0 ? Line.FEES : ofReceiver;
+            case COVER -> ofReceiver;
+            default -> ofCode;
+        };
     }
 
-    /** Whether a row takes the amount of a dispute, or gives it again. */
-    public static boolean isDispute(final Transfer row) {
-        return row.step() == OrderEvent.Kind.DISPUTE_WON || row.step() == OrderEvent.Kind.DISPUTE_LOST
-            || (row.step() == OrderEvent.Kind.DISPUTE && row.kind().equals("refund"));
+    /** Role of a record, as its node has told it, or else as far as its step does. */
+    public static PostingRole role(final Transfer record) {
+        if (record instanceof StatementRow row && row.role() != 0) {
+            return PostingRole.ofNumber(row.role());
+        }
+        return record.step() == null || record.step() == OrderEvent.Kind.OTHER ? PostingRole.NONE
+            : PostingRole.ofStep(io.suanpan.engine.command.OrderEvent.Kind.valueOf(record.step().name()),
+                record.kind().equals("refund") || record.reversed().equals("posting"));
     }
 
     /** The words that the fingerprints of earlier releases have. */
@@ -45,13 +57,13 @@ public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, Sorted
             + reserve + ']';
     }
 
-    /** The fees of an order move the other way. */
-    private static boolean isOfSale(final Transfer posting, final long change) {
-        return posting.step() != null && switch (posting.step()) {
-            case PAYMENT, CAPTURE -> change > 0 && !posting.kind().equals("refund");
-            case REFUND, CANCELLATION -> change < 0;
-            case REFUND_FAILED -> change > 0;
-            default -> false;
-        };
+    private Line line(final int code, final boolean isBack) {
+        if (payments.contains(code)) {
+            return isBack ? Line.REFUNDS : Line.PAYMENTS;
+        }
+        if (fees.contains(code)) {
+            return Line.FEES;
+        }
+        return chargebacks.contains(code) ? Line.CHARGEBACKS : Line.OTHER;
     }
 }

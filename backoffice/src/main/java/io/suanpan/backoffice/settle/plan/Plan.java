@@ -18,13 +18,13 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Settlement plan of one currency, from a file in HOCON. Every setting is in docs/operate/settle.md. Immutable. */
@@ -137,7 +137,24 @@ public final class Plan {
 
     /** Writes an amount in the smallest unit for people, such as {@code 12.50 CNY}. */
     public String money(final long amount) {
-        return String.format(Locale.ROOT, "%,." + decimals + "f %s", BigDecimal.valueOf(amount, decimals), currency);
+        return amount(amount) + ' ' + currency;
+    }
+
+    /** The same without the currency, such as {@code 1,012.50}. */
+    public String amount(final long amount) {
+        final char[] text = new char[Integer.SIZE];
+        int at = text.length;
+        long rest = amount;
+        for (int digit = -decimals; digit <= 0 || rest != 0; digit++, rest /= 10) {
+            if (digit >= 0 && digit % 3 == 0 && at < text.length) {
+                text[--at] = digit == 0 ? '.' : ',';
+            }
+            text[--at] = (char) ('0' + Math.abs(rest % 10));
+        }
+        if (amount < 0) {
+            text[--at] = '-';
+        }
+        return new String(text, at, text.length - at);
     }
 
     public Path merchants() {
@@ -210,6 +227,11 @@ public final class Plan {
     /** Cutoffs of all cycles in the settlement of a date. A cutoff is the last book date whose takings are due. */
     public List<LocalDate> cutoffs(final LocalDate date) {
         return terms().stream().map(each -> each.cycle().cutoff(date, calendar())).distinct().toList();
+    }
+
+    /** First book date whose postings a settlement after that of a date reads. */
+    public LocalDate firstUnsettled(final LocalDate settled) {
+        return cutoffs(settled).stream().filter(LocalDate.MIN::isBefore).min(LocalDate::compareTo).orElse(settled).plusDays(1);
     }
 
     public List<Terms> terms() {
@@ -292,7 +314,10 @@ public final class Plan {
         final String rule = "must be transfer codes from 1 to " + MOST_CODE;
         final Codes codes = new Codes(given.list("payments", List.of(1, 5), code, rule), given.list("fees", List.of(2), code, rule),
             given.list("chargebacks", List.of(60, 61), code, rule), given.value("payout", "11", code, rule),
-            given.value("reserve", "12", code, rule), given.has("payments"));
+            given.value("reserve", "12", code, rule),
+            Stream.of("payments", "fees", "chargebacks").flatMap(name -> given.list(name, List.of(), code, rule).stream())
+                .collect(Collectors.toSet()),
+            given.has("payments"));
         given.require(Collections.disjoint(codes.payments(), codes.fees()), "fees", "has a code that is also in payments");
         given.require(
             Collections.disjoint(codes.chargebacks(), codes.fees()) && Collections.disjoint(codes.chargebacks(), codes.payments()),

@@ -75,6 +75,12 @@ public final class Section {
             .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Reads a required setting that has one value, or a list of them. */
+    public <T> SortedSet<T> oneOrMore(final String name, final Function<String, T> parser, final String rule) {
+        return settings.get(name) instanceof ConfigList values && !values.isEmpty() ? list(name, List.of(), parser, rule)
+            : new TreeSet<>(List.of(value(name, null, parser, rule)));
+    }
+
     public void require(final boolean condition, final String name, final String rule) {
         if (!condition) {
             throw bad(settings.get(name), name, rule);

@@ -9,6 +9,7 @@ import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.ledger.books.PostingRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ public final class OrderSteps {
 
     /** Reads the number of a row's dispute; empty = it has none, or the timeline of its order, which can be null, no longer shows it. */
     public static String disputeNumber(final Books books, final Transfer row, final OrderName of) {
-        final OrderRecord order = Codes.isDispute(row) && row.reference() != null
+        final OrderRecord order = Codes.role(row) == PostingRole.CHARGEBACK && row.reference() != null
             ? books.order(of == null || of.scope().isEmpty() ? null : of.scope(), row.reference()) : null;
         return order == null ? "" : order.timeline().stream().filter(event -> event.kind() == row.step() && hasMade(event, row))
             .map(OrderEvent::number).findAny().orElse("");

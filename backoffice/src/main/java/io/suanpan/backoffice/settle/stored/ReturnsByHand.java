@@ -44,12 +44,16 @@ public final class ReturnsByHand {
         final List<Run> all = runs.all();
         final List<Transfer> records = books.records(all.subList(Math.max(0, all.size() - RUNS), all.size()).stream()
             .flatMap(run -> Stream.of(Step.RETURN, Step.RETURN_FEE).map(step -> step.id(run.bookDate(), merchant))).toList());
-        final List<StatementRow> unused = transfers.stream().filter(row -> records.stream().noneMatch(record -> record.result() == Reason.OK
-            && record.userData64() == row.amount() && record.timestampNs() > row.timestampNs())).toList();
+        // The rows do not show a later refund.
+        final List<Transfer> unused = books.records(transfers.stream().map(Transfer::id).toList()).stream()
+            .filter(row -> row.refunded() == 0)
+            .filter(row -> records.stream().noneMatch(record -> record.result() == Reason.OK
+                && record.userData64() == row.amount() && record.timestampNs() > row.timestampNs()))
+            .toList();
         for (int i = 0; i < records.size(); i += 2) {
             final Transfer booked = records.get(i);
             final long fee = records.get(i + 1).result() == Reason.OK ? records.get(i + 1).amount() : 0;
-            for (final StatementRow row : unused) {
+            for (final Transfer row : unused) {
                 if (booked.result() == Reason.OK && booked.userData64() == 0 && row.timestampNs() > booked.timestampNs()
                     && (row.amount() == booked.amount() || row.amount() == booked.amount() - fee)) {
                     return "transfer " + row.id() + " gives back payout " + PayoutNumber.ofStep(booked.id(), merchant)

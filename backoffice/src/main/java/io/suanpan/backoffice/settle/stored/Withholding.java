@@ -31,6 +31,12 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
         return found;
     }
 
+    /** Reads only that date of the newest one. */
+    public static LocalDate unreconciled(final Runs runs) {
+        final Transfer mark = runs.withholding(Long.MAX_VALUE);
+        return mark == null ? NONE.unreconciled : LocalDate.ofEpochDay(mark.userData128().getMostSignificantBits());
+    }
+
     /** Reads what was valid at a time; null = the node has forgotten it. */
     public static Withholding read(final Books books, final Runs runs, final long timeNs) {
         final Transfer mark = runs.withholding(timeNs);

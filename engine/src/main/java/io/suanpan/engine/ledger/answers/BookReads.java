@@ -14,10 +14,12 @@ import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.GroupTable;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.PageSelection;
+import io.suanpan.engine.ledger.books.PostingRole;
 import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.NameRules;
+import io.suanpan.engine.wire.OrderFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads of the books, as of now and as of earlier dates. Changes only the memory of the rows that it returns. */
@@ -99,7 +101,7 @@ public final class BookReads {
     private void row(final int at, final int account, final UnsafeBuffer rows, final int offset) {
         final RecordTable records = books.records;
         final int record = records.rowAt(at);
-        writer.row(rows, offset, records, record);
+        statementRow(rows, offset, records, record);
         bookWriter.balances(rows, offset, records.balances,
             records.balancesAt(record) + (records.debitOrdinal(at) == account ? 0 : RecordTable.BALANCES / 2));
     }
@@ -115,12 +117,17 @@ public final class BookReads {
         // After an id was forgotten, another payment can have it.
         if (record == IdIndex.NONE || books.records.words[books.records.at(record) + RecordTable.TIMESTAMP] != row[RecordTable.TIMESTAMP]) {
             System.arraycopy(row, 0, past.words, past.at(0), RecordTable.ROW);
-            writer.row(rows, offset, past, 0);
+            statementRow(rows, offset, past, 0);
         } else {
-            writer.row(rows, offset, books.records, record);
+            statementRow(rows, offset, books.records, record);
         }
         final boolean isDebited = (int) row[RecordTable.ACCOUNTS] == account;
         bookWriter.balances(rows, offset, row, RecordTable.ROW + (isDebited ? 0 : RecordTable.BALANCES / 2));
+    }
+
+    private void statementRow(final UnsafeBuffer rows, final int offset, final RecordTable records, final int record) {
+        writer.row(rows, offset, records, record);
+        rows.putByte(offset + OrderFrames.ROW_ROLE, (byte) PostingRole.of(records, records.at(record)).ordinal());
     }
 
     private void select(final UnsafeBuffer commands, final int command, final int row) {

@@ -45,6 +45,11 @@ public final class Answer {
         return text(start + Message.HEADER_BYTES, length - Message.HEADER_BYTES);
     }
 
+    /** All bytes behind the header. */
+    public byte[] body() {
+        return copy(start + Message.HEADER_BYTES, length - Message.HEADER_BYTES);
+    }
+
     public int results() {
         return bytes.getChar(start + 6);
     }

@@ -20,6 +20,8 @@ public final class Message {
     public static final int HEALTH = 32;
     /** Option: the search is for the orders of an account. */
     public static final int ORDERS = 64;
+    /** Option: it is for the postings of book dates. */
+    public static final int POSTINGS = 128;
 
     private static final int OPTIONS = 6;
     private static final int NUMBER = 8;

@@ -49,6 +49,7 @@ public enum Operation {
 
     private static final int SCHEMA = 8711;
     private static final int VERSION = 1;
+    private static final Operation[] ALL = values();
 
     public final int template;
     public final String text = name().toLowerCase(Locale.ROOT);
@@ -68,7 +69,7 @@ public enum Operation {
 
     /** Name of an operation; empty = this client does not know the number. */
     public static String text(final int number) {
-        for (final Operation operation : values()) {
+        for (final Operation operation : ALL) {
             if (operation.number == number) {
                 return operation.text;
             }

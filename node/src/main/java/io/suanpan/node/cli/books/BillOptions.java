@@ -1,5 +1,6 @@
 package io.suanpan.node.cli.books;
 
+import io.suanpan.backoffice.reconcile.BillFile;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.BillChoice;
 import io.suanpan.backoffice.reconcile.bill.BillFormat;
@@ -8,12 +9,14 @@ import io.suanpan.node.cli.VerbException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Options for the bill that {@code reconcile} reads, for {@code @Mixin}. */
 final class BillOptions {
-    @Option(names = "--bill", required = true, paramLabel = "FILE", description = "Bill of the payment channel: plain, .xlsx, .gz or .zip.")
-    private Path file;
+    @Option(names = "--bill", required = true, arity = "1..*", paramLabel = "FILE",
+        description = "Bill of the payment channel, in one or more files: plain, .xlsx, .gz or .zip.")
+    private List<Path> files;
 
     @Option(names = "--format", required = true, paramLabel = "FORMAT",
         description = "wechat, alipay, unionpay, stripe, adyen or paypal; of a bank: camt053, camt054 or mt940; csv: as --map says.")
@@ -31,13 +34,9 @@ final class BillOptions {
         description = "With wechat and alipay: compare the amount that the channel pays out (default), or that of the order.")
     private Bill.AmountChoice amount;
 
-    Path file() {
-        return file;
-    }
-
-    /** A reader of the bill, whose rows are of the currency. The book date is null before the first day-cut. */
-    Bill bill(final String currency, final LocalDate bookDate) {
-        return new BillChoice(format, map, amount).bill(currency, date(bookDate));
+    /** Files of the bill, whose rows are of the currency. The book date is null before the first day-cut. */
+    List<BillFile> files(final String currency, final LocalDate bookDate) {
+        return files.stream().map(file -> new BillFile(new BillChoice(format, map, amount).bill(currency, date(bookDate)), file)).toList();
     }
 
     private LocalDate date(final LocalDate bookDate) {

@@ -10,6 +10,7 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.settle.NodeAddresses;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.TaskReports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -17,6 +17,7 @@ import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.TaskReports;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -126,7 +127,7 @@ public final class ReconcileVerb extends Verb {
             if (correctionFile != null) {
                 reconciliation.corrections(suspense, correctionFile.stream());
             }
-            final Summary summary = reconciliation.run(export, bill.bill(matching.currency(), context.bookDate()), bill.file());
+            final Summary summary = reconciliation.run(export, bill.files(matching.currency(), context.bookDate()));
             if (correctionFile != null && !summary.isComplete()) {
                 throw VerbException.badInput("--corrections: book date " + matching.bookDate() + " is still open");
             }

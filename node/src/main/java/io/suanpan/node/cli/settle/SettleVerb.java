@@ -1,11 +1,13 @@
 package io.suanpan.node.cli.settle;
 
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -15,6 +17,7 @@ import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.node.compose.TaskReports;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,6 +67,10 @@ public final class SettleVerb extends Verb {
         description = "With --book-date: finish an interrupted run, although the plan or the merchants have changed since.")
     private boolean takesChangedPlan;
 
+    @Option(names = "--unreconciled", order = Verb.RARE,
+        description = "With --book-date: pay by the books, although the night has not compared the bills of that date.")
+    private boolean paysUnreconciled;
+
     @Option(names = "--rewrite", order = Verb.RARE, paramLabel = "statements|bank-file",
         description = "With --book-date: write lost files again. Never give the bank a file that it already has.")
     private String rewrite;
@@ -82,6 +89,9 @@ public final class SettleVerb extends Verb {
         }
         if (Stream.of(isDry, takesChangedPlan, rewrite != null).filter(given -> given).count() > (bookDate == null ? 0 : 1)) {
             throw usage("--dry-run, --changed-plan and --rewrite need --book-date, and cannot be combined");
+        }
+        if (paysUnreconciled && bookDate == null) {
+            throw usage("--unreconciled needs --book-date");
         }
         if (rewrite != null && !rewrite.matches("statements|bank-file")) {
             throw usage("--rewrite: must be statements or bank-file, is " + rewrite);
@@ -118,12 +128,24 @@ public final class SettleVerb extends Verb {
 
     private int settle(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
         final SettleReport report;
-        try (ProgressReport progress = ProgressReport.ofThings("settling", "merchants", isInteractive())) {
-            final Settlement settlement = new Settlement(client, plan, (done, all) -> progress.onProgress(0, done, done, all));
+        try (ProgressReport progress = ProgressReport.ofThings("settling", "merchants", isInteractive());
+            TaskReports reading = new TaskReports(isInteractive())) {
+            final DayPostings days = new DayPostings(
+                isDry || rewrite != null ? null : planFile.resolveSibling(".postings-" + plan.controlAccount()), reading);
+            final Settlement settlement = new Settlement(client, plan, (done, all) -> {
+                reading.end();
+                progress.onProgress(0, done, done, all);
+            }).reading(days);
+            if (paysUnreconciled) {
+                settlement.payingUnreconciled();
+            }
             if (rewrite != null) {
                 report = settlement.rewrite(date, rewrite.equals("bank-file"));
             } else {
                 report = isDry ? settlement.dryRun(date) : (takesChangedPlan ? settlement.takingChangedPlan() : settlement).run(date);
+            }
+            if (report.outcome() == SettleReport.Outcome.SETTLED) {
+                days.forgetBefore(new Books(client), () -> plan.firstUnsettled(date));
             }
         }
         if (output.isJson()) {

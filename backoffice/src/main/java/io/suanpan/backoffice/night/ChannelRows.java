@@ -1,0 +1,146 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.postings.OrderName;
+import io.suanpan.backoffice.reconcile.Movement;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.plan.Codes;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.OrderSteps;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
+import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.past.PostingRow;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+
+/** Movements of a channel's account on one book date, each with its order number. For one use. */
+final class ChannelRows implements Movement.Source {
+    private static final int MOST_HOLDS = 100_000;
+
+    private final Books books;
+    private final Channel channel;
+    private final long account;
+    private final LocalDate date;
+    private final DayPostings days;
+    private final Repeats repeats;
+    private final ReconcileProgress progress;
+    /** References of the newest holds. */
+    private final Map<UUID, String> holds = new HashMap<>();
+    private Movement.Listener listener;
+
+    /** Without {@code days}, it reads the account's statement. */
+    ChannelRows(final Books books, final Channel channel, final LocalDate date, final DayPostings days, final Repeats repeats,
+        final ReconcileProgress progress) {
+        this.books = books;
+        this.channel = channel;
+        this.account = channel.account();
+        this.date = date;
+        this.days = days;
+        this.repeats = repeats;
+        this.progress = progress;
+    }
+
+    @Override
+    public void read(final Movement.Listener target) throws IOException {
+        listener = target;
+        final DayPostings.Range range = days == null ? null : DayPostings.range(books, date, date);
+        if (range != null && range.lastClosedDate() == range.firstDate() && DayPostings.isWorthReading(books, range, id -> id == account)) {
+            days.read(books, range, channel.money().ledger(), "reading our postings", Part::new);
+            return;
+        }
+        final Map<UUID, OrderName> orders = new HashMap<>();
+        new AccountRows(books, account).read(date, progress, page -> {
+            orders.clear();
+            orders.putAll(OrderSteps.orders(books, page));
+        }, row -> pass(row, referenceInTurn(row), orders.get(row.id())));
+    }
+
+    @Override
+    public Set<Id128> failedHolds(final List<Id128> ids) {
+        final Set<Id128> failed = new HashSet<>();
+        for (int first = 0; first < ids.size(); first += Books.PORTION) {
+            books.since(0).records(ids.stream().skip(first).limit(Books.PORTION).map(Corrections::uuid).toList()).stream()
+                .filter(hold -> hold.status().equals("expired") || hold.status().equals("released"))
+                .forEach(hold -> failed.add(Id128.of(hold.id())));
+        }
+        return failed;
+    }
+
+    /** The night's own transfers belong to earlier bills. */
+    private static boolean isOfNight(final Transfer row) {
+        return row.userData128().equals(BillRules.MARK) || row.userData128().equals(BankRules.MARK);
+    }
+
+    private void pass(final StatementRow row, final String reference, final OrderName order) throws IOException {
+        if (!isOfNight(row)) {
+            listener
+                .onMovement(new Movement(Id128.of(row.id()), Movement.kind(Codes.role(row), row.kind()), row.debitAccountId() == account,
+                    row.code(), row.amount(), Id128.of(row.userData128()), row.userData64(), reference,
+                    OrderSteps.disputeNumber(books, row, order), row.timestampNs(), row.sequence(), order));
+        }
+    }
+
+    /** Finds the reference of a row, or that of its hold, and searches for its repeats. The rows must come in their order. */
+    private String referenceInTurn(final StatementRow row) {
+        String reference = Objects.requireNonNullElse(row.reference(), "");
+        if (row.kind().equals("hold")) {
+            if (holds.size() == MOST_HOLDS) {
+                holds.clear();
+            }
+            holds.put(row.id(), reference);
+        } else if (reference.isEmpty() && (row.kind().equals("capture") || row.kind().equals("release") || row.reversed().equals("hold"))) {
+            reference = holds.containsKey(row.otherId()) ? holds.get(row.otherId()) : referenceOf(row.otherId());
+        }
+        repeats.onRow(row, reference);
+        return reference;
+    }
+
+    /** In earlier releases, only the row of a statement has the reference. */
+    private String referenceOf(final UUID holdId) {
+        final Transfer hold = books.records(List.of(holdId)).get(0);
+        final StatementRow row = hold.result() != Reason.OK ? null
+            : new AccountRows(books, account).first(Statement.of(account).fromNs(hold.timestampNs()));
+        return row == null || !row.id().equals(holdId) || row.reference() == null ? "" : row.reference();
+    }
+
+    /** The row of a call on an order needs no other, so its worker passes it on. */
+    private final class Part implements DayPostings.Reader {
+        private final List<StatementRow> ofCommands = new ArrayList<>();
+
+        @Override
+        public void onRow(final PostingRow posting) {
+            if (posting.debitAccountId() != account && posting.creditAccountId() != account) {
+                return;
+            }
+            final StatementRow row = DayPostings.statementRow(posting, account);
+            if (row.step() == null) {
+                ofCommands.add(row);
+                return;
+            }
+            try {
+                pass(row, posting.reference(), DayPostings.order(posting));
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public void onEnd() throws IOException {
+            for (final StatementRow row : ofCommands) {
+                pass(row, referenceInTurn(row), null);
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.parts.Workers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Files of a channel's bill for one date.
+ *
+ * @param files   none = that day has no bill
+ * @param missing first file that has not come; null = all have
+ */
+record DayBill(List<Path> files, Path missing) {
+    /** Ending of the empty file that says that a day has no bill. */
+    static final String NONE = "none";
+
+    /** Looks for the files. A directory stands for all files in it, once it has some and no download is under way. */
+    static DayBill of(final Channel channel, final LocalDate date) throws IOException {
+        final Set<Path> files = new LinkedHashSet<>();
+        for (final DatedPath name : channel.bill()) {
+            final Path path = name.of(date);
+            final List<Path> own;
+            try (
+                Stream<Path> all = Files.isDirectory(path) ? Files.list(path).filter(file -> !file.getFileName().toString().startsWith("."))
+                    : Stream.of(path).filter(Files::exists)) {
+                own = all.sorted().toList();
+            }
+            if (own.isEmpty() ? !Files.exists(path.resolveSibling(path.getFileName() + "." + NONE))
+                : own.stream().anyMatch(file -> !file.equals(path) && file.toString().endsWith(".part"))) {
+                return new DayBill(List.of(), path);
+            }
+            files.addAll(own);
+        }
+        return new DayBill(List.copyOf(files), null);
+    }
+
+    /** Sizes and times, which show cheaply that nothing has changed. */
+    String stamp() throws IOException {
+        return joined(part -> ChannelNights.stamp(files.get(part)));
+    }
+
+    String hash() throws IOException {
+        return joined(part -> ChannelNights.hash(files.get(part)));
+    }
+
+    /** One file has its own word, as in the results of earlier releases. */
+    private String joined(final Workers.Work<String> word) throws IOException {
+        final List<String> words = new ArrayList<>();
+        Workers.run(files.size(), word, words::add);
+        return words.isEmpty() ? NONE : String.join("+", words);
+    }
+}

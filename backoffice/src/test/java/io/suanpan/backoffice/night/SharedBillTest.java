@@ -1,0 +1,112 @@
+package io.suanpan.backoffice.night;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.backoffice.settle.Settlement;
+import io.suanpan.backoffice.settle.bank.SettleProgress;
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.client.OrderCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One bill in several files, and one bill for several clusters. */
+class SharedBillTest {
+    private static final String HEADER = "shop,kind,no,amount,fee\n";
+
+    @Test
+    void shouldGiveEachRowToOneCluster(@TempDir final Path home) throws IOException {
+        Files.writeString(home.resolve("shops.csv"), "scope,cluster\ntea,1\nbooks,2\n");
+        Files.writeString(home.resolve("bill-2020-01-06.csv"),
+            HEADER + "tea,sale,1,100,1\nbooks,sale,1,700,7\nbooks,sale,2,250,2\nnew,sale,9,5,0\n,payout,,-1045,0\n");
+        try (Shop first = cluster(home, 1); Shop second = cluster(home, 2)) {
+            sell(first, "tea", "1", 100);
+            sell(second, "books", "1", 700);
+            sell(second, "books", "2", 300);
+            for (final Shop each : List.of(first, second)) {
+                each.cut();
+                assertEquals(NightReport.Outcome.DONE, each.night().outcome());
+            }
+            assertEquals(List.of("carried 1 only_theirs /0.05"), first.items());
+            assertEquals(List.of("difference 1 amount_differs 3.00/2.50"), second.items());
+            assertEquals(List.of(100L, 950L), List.of(first.held(), second.held()));
+            assertEquals(List.of(-10L, 0L), List.of(first.ledger.balance(Shop.COSTS), second.ledger.balance(Shop.COSTS)));
+            assertEquals(List.of(-1045L, 0L), List.of(first.ledger.balance(Shop.BANK), second.ledger.balance(Shop.BANK)));
+            assertEquals("0\n", Files.readString(first.home.resolve("nights/2020-01-06/due-pay.txt")));
+            assertEquals("950\n", Files.readString(second.home.resolve("nights/2020-01-06/due-pay.txt")));
+
+            first.move(Shop.CHANNEL, Shop.BANK, 950, 70); // as the manual passes the money on
+            second.move(Shop.BANK, Shop.CHANNEL, 950, 20);
+            Files.writeString(home.resolve("bill-2020-01-07.csv"), HEADER);
+            for (final Shop each : List.of(first, second)) {
+                each.cut();
+                each.night();
+                assertEquals(1, each.items().size());
+            }
+            assertEquals(List.of(5L, -50L), List.of(first.ledger.balance(Shop.CHANNEL), second.ledger.balance(Shop.CHANNEL)));
+
+            Files.writeString(home.resolve("shops.csv"), "scope,cluster\nbooks,1\nbooks,2\n");
+            Files.writeString(home.resolve("bill-2020-01-08.csv"), HEADER);
+            second.cut();
+            assertTrue(second.night().json().contains("is in the file twice"));
+        }
+    }
+
+    @Test
+    void shouldWaitForAllFilesOfABill(@TempDir final Path home) throws IOException {
+        try (Shop shop = shop(home, "bill = [\"tea-{date}.csv\", \"books-{date}\"]")) {
+            sell(shop, "tea", "1", 100);
+            sell(shop, "books", "1", 700);
+            sell(shop, "books", "2", 300);
+            shop.cut();
+            shop.write("tea-2020-01-06.csv", HEADER + "tea,sale,1,100,1\n");
+            Files.createDirectory(home.resolve("books-2020-01-06"));
+            assertEquals(NightReport.Outcome.WAITING, shop.night().outcome());
+            shop.write("books-2020-01-06/1.csv", HEADER + "books,sale,1,700,7\n");
+            final Path part = shop.write("books-2020-01-06/2.csv.part", HEADER + "books,sale,2,300,3\n");
+            assertEquals(NightReport.Outcome.WAITING, shop.night().outcome());
+            Files.move(part, part.resolveSibling("2.csv"));
+            assertEquals(NightReport.Outcome.DONE, shop.night().outcome());
+            assertEquals(List.of(), shop.items());
+            assertEquals(List.of(1_100L, -11L), List.of(shop.held(), shop.ledger.balance(Shop.COSTS)));
+
+            shop.write("books-2020-01-06/3.csv", HEADER + "books,sale,3,40,0\n");
+            shop.night();
+            assertEquals(List.of("carried 1 only_theirs /0.40"), shop.items());
+        }
+    }
+
+    @Test
+    void shouldPayWithoutABillOnlyIfAPersonSaysSo(@TempDir final Path home) throws IOException {
+        try (Shop shop = shop(home, "")) {
+            sell(shop, "tea", "1", 100);
+            shop.cut();
+            shop.night();
+            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            assertTrue(settlement.run(Shop.FIRST).json().contains("\"outcome\":\"waits_for_night\""));
+            assertEquals(0, shop.held());
+            assertEquals(100, settlement.payingUnreconciled().run(Shop.FIRST).total());
+        }
+    }
+
+    private static Shop cluster(final Path home, final int number) throws IOException {
+        return shop(Files.createDirectory(home.resolve("cluster-" + number)),
+            "bill = \"../bill-{date}.csv\", clusters { shops = \"../shops.csv\", own = " + number + " }");
+    }
+
+    private static Shop shop(final Path home, final String settings) throws IOException {
+        final Shop shop = new Shop(home, Shop.SETTLES
+            + "channels.pay { key = user_data_128, book { from = 2020-01-06, fees = 5001, remittances = 1002 }\n" + settings + " }");
+        shop.write("map.conf", "columns { scope = shop, kind = kind, merchant-no = no, amount = amount, fee = fee }, unit = minor\n"
+            + "refunds = negative, kinds { sale = payment, payout = remittance }");
+        return shop;
+    }
+
+    private static void sell(final Shop shop, final String scope, final String number, final long amount) {
+        shop.send(OrderCommand.pay(number, Shop.CHANNEL, Shop.MERCHANT, amount).scope(scope));
+    }
+}
