@@ -25,7 +25,7 @@ public final class Buckets implements Closeable {
     private FileChannel file;
     private long end;
 
-    /** Receiver of records. */
+    /** Receiver of records. It can keep their bytes. */
     @FunctionalInterface
     public interface Reader {
         void onRecord(byte[] bytes, int start, int length) throws IOException;
@@ -35,6 +35,7 @@ public final class Buckets implements Closeable {
         /** Position and length of each block in the file. */
         final LongArrayList blocks = new LongArrayList();
         ByteBuffer last = ByteBuffer.allocate(0);
+        long bytes;
     }
 
     /** Creates empty lists. The directory is made when it is needed. */
@@ -48,6 +49,7 @@ public final class Buckets implements Closeable {
         final Bucket bucket = buckets[number];
         final int size = Integer.BYTES + record.length;
         synchronized (bucket) {
+            bucket.bytes += size;
             if (bucket.last.position() + size > blockBytes) {
                 write(bucket, bucket.last);
             }
@@ -60,6 +62,11 @@ public final class Buckets implements Closeable {
             }
             bucket.last.putInt(record.length).put(record);
         }
+    }
+
+    /** Size of a list. */
+    public long bytes(final int number) {
+        return buckets[number].bytes;
     }
 
     /** Passes on the records of a list, in their order or backwards. */

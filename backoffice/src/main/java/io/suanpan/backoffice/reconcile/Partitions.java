@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Rows of both sides, divided by the hashes of their keys. Each partition is sorted and matched alone, so that all cores work, and time
@@ -104,19 +105,20 @@ final class Partitions implements Closeable {
         final long memoryBytes = context.sortBytes() / (2L * Workers.COUNT);
         try (SortedLines own = new SortedLines(context.work(), memoryBytes);
             SortedLines other = new SortedLines(context.work(), memoryBytes)) {
-            read(first, end, own::add);
-            read(COUNT + first, COUNT + end, other::add);
-            final List<Row> holds = new ArrayList<>();
-            read(2 * COUNT + first, 2 * COUNT + end, line -> {
-                holds.add(Row.ofLine(line));
-                if (holds.size() == MOST_HOLDS) {
-                    addHolds(holds, first, end, own);
-                }
-            });
-            addHolds(holds, first, end, own);
+            final Counts counts = new Counts();
+            final long bytes = IntStream.range(first, end)
+                .mapToLong(part -> buckets.bytes(part) + buckets.bytes(COUNT + part) + buckets.bytes(2 * COUNT + part)).sum();
+            if (bytes < memoryBytes) {
+                final PlainPairs pairs = new PlainPairs((int) (ours.sum() * (end - first) / COUNT));
+                readOurs(first, end, (line, start, length) -> pairs.add(true, line, start, length));
+                read(COUNT + first, COUNT + end, (line, start, length) -> pairs.add(false, line, start, length));
+                pairs.divide(compared, counts, own, other);
+            } else {
+                readOurs(first, end, asText(own::add));
+                read(COUNT + first, COUNT + end, asText(other::add));
+            }
             own.sort("", ReconcileProgress.NONE);
             other.sort("", ReconcileProgress.NONE);
-            final Counts counts = new Counts();
             final Side ourSide = new Side(own, true, context.keys().addLegs(), compared);
             final Matcher matcher = new Matcher(ourSide, new Side(other, false, false, kind -> true), match -> {
                 counts.tallies.merge(new Summary.Group(match.outcome(), match.kind()), Summary.Tally.of(match), Summary.Tally::plus);
@@ -127,30 +129,43 @@ final class Partitions implements Closeable {
                 }
             });
             matcher.run();
-            counts.rows = own.count() + other.count();
+            counts.rows += own.count() + other.count();
             counts.leftOut = ourSide.leftOut();
             counts.unsettled = matcher.unsettled();
             return counts;
         }
     }
 
+    private void readOurs(final int first, final int end, final Buckets.Reader own) throws IOException {
+        read(first, end, own);
+        final List<Row> holds = new ArrayList<>();
+        read(2 * COUNT + first, 2 * COUNT + end, asText(line -> {
+            holds.add(Row.ofLine(line));
+            if (holds.size() == MOST_HOLDS) {
+                addHolds(holds, first, end, own);
+            }
+        }));
+        addHolds(holds, first, end, own);
+    }
+
     /** Moves holds to our side. One says nothing beside its capture, so only the others cost a read of their state. */
-    private void addHolds(final List<Row> holds, final int first, final int end, final SortedLines own) throws IOException {
+    private void addHolds(final List<Row> holds, final int first, final int end, final Buckets.Reader own) throws IOException {
         if (holds.isEmpty()) {
             return;
         }
         final Map<List<?>, List<Row>> alone = new HashMap<>(holds.stream().collect(Collectors.groupingBy(Partitions::wholeKey)));
-        read(first, end, line -> {
+        read(first, end, asText(line -> {
             final Row row = Row.ofLine(line);
             if (row.status() == Status.SUCCESS) {
                 alone.remove(wholeKey(row));
             }
-        });
+        }));
         final Set<Id128> failed = source
             .failedHolds(alone.values().stream().flatMap(List::stream).map(hold -> OrderNumber.ofText(hold.reference())).toList());
         for (final Row hold : holds) {
-            own.add((!failed.isEmpty() && failed.contains(OrderNumber.ofText(hold.reference())) ? hold.withStatus(Status.FAILED) : hold)
-                .line());
+            final boolean hasFailed = !failed.isEmpty() && failed.contains(OrderNumber.ofText(hold.reference()));
+            final byte[] line = (hasFailed ? hold.withStatus(Status.FAILED) : hold).line().getBytes(StandardCharsets.UTF_8);
+            own.onRecord(line, 0, line.length);
         }
         holds.clear();
     }
@@ -159,9 +174,13 @@ final class Partitions implements Closeable {
         return List.of(row.key(), row.parts());
     }
 
-    private void read(final int first, final int end, final Workers.Taker<String> lines) throws IOException {
+    private void read(final int first, final int end, final Buckets.Reader lines) throws IOException {
         for (int bucket = first; bucket < end; bucket++) {
-            buckets.read(bucket, false, (bytes, start, length) -> lines.take(new String(bytes, start, length, StandardCharsets.UTF_8)));
+            buckets.read(bucket, false, lines);
         }
+    }
+
+    private static Buckets.Reader asText(final Workers.Taker<String> lines) {
+        return (bytes, start, length) -> lines.take(new String(bytes, start, length, StandardCharsets.UTF_8));
     }
 }

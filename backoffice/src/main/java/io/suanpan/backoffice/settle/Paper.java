@@ -32,6 +32,7 @@ final class Paper implements MerchantRows.Reader {
     /** Rows that wait in memory. The papers of a whole portion are written at once, so none keeps its file open. */
     private static final int ROWS_A_WRITE = 192;
     private static final int SHOWN_DIGITS = 4;
+    private static final String CELL = "</td><td>";
     private static final String NO_DATE = "–";
     private static final String STYLE = """
         @page { margin: 18mm; @bottom-right { content: counter(page) " / " counter(pages); font: 8pt sans-serif; } }
@@ -234,8 +235,9 @@ final class Paper implements MerchantRows.Reader {
         final StatementRow row = posting != null ? posting : feeLeg;
         if (row != null) {
             final long amount = posting == null ? 0 : slip.takings.change(posting);
-            row(date(row), number(row), type(row), money(amount), money(fee),
-                money(amount + fee));
+            html.raw("<tr><td>" + date(row) + CELL + Html.escape(number(row)) + CELL + type(row) + CELL + money(amount) + CELL + money(fee) + CELL
+                + money(amount + fee) + "</td></tr>");
+            rows++;
             amounts += amount;
             fees += fee;
         }
@@ -292,8 +294,7 @@ final class Paper implements MerchantRows.Reader {
     }
 
     private void row(final String... cells) {
-        html.row(cells);
-        rows++;
+        html.raw(Stream.of(cells).map(Html::escape).collect(Collectors.joining(CELL, "<tr><td>", "</td></tr>")));
     }
 
     private void total(final String... cells) {

@@ -53,15 +53,6 @@ public final class Html {
         raw("</tbody></table>");
     }
 
-    /** Adds a row of a table. */
-    public void row(final String... cells) {
-        page.append("<tr>");
-        for (final String cell : cells) {
-            page.append("<td>").append(escape(cell)).append("</td>");
-        }
-        raw("</tr>");
-    }
-
     public void plots(final Collection<String> plots) {
         raw("<div class='plots'>" + String.join("", plots) + "</div>");
     }
@@ -69,7 +60,7 @@ public final class Html {
     /** Takes away the markup so far, for a page that is too long for the memory. */
     public String take() {
         final String markup = page.toString();
-        page = new StringBuilder(); // one that has had a wide character stays twice as large
+        page = new StringBuilder(markup.length()); // one that has had a wide character stays twice as large
         return markup;
     }
 

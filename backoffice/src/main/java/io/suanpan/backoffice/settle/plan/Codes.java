@@ -24,21 +24,18 @@ public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, Sorted
         if (role == PostingRole.CHARGEBACK || role == PostingRole.DISPUTE_FEE) { // both can have the code of the order
             return role == PostingRole.CHARGEBACK ? Line.CHARGEBACKS : Line.FEES;
         }
-        final Line ofCode = line(posting.code(), change < 0 || posting.step() == OrderEvent.Kind.REFUND_FAILED);
+        final int code = posting.code();
         // An earlier release does not tell fees from sales.
-        if (named.contains(posting.code()) || (posting.role() == 0 && ofCode == Line.FEES)) {
-            return ofCode;
-        }
-        final Line ofReceiver = ofCode == Line.FEES ? Line.FEES : Line.OTHER;
-        return switch (role) {
-            case SALE -> change > 0 && !areNamed ? Line.PAYMENTS : ofCode;
-            case REFUND -> change < 0 && !areNamed ? Line.REFUNDS : ofCode;
-            case FAILED_REFUND -> change > 0 && !areNamed ? Line.REFUNDS : ofCode;
-            case FEE, FAILED_FEE_RETURN -> change <= 0 ? Line.FEES : ofReceiver;
-            case FEE_RETURN -> change >= 0 ? Line.FEES : ofReceiver;
-            case COVER -> ofReceiver;
-            default -> ofCode;
+        final Line ofRole = named.contains(code) || (posting.role() == 0 && fees.contains(code)) ? null : switch (role) {
+            case SALE -> change > 0 && !areNamed ? Line.PAYMENTS : null;
+            case REFUND -> change < 0 && !areNamed ? Line.REFUNDS : null;
+            case FAILED_REFUND -> change > 0 && !areNamed ? Line.REFUNDS : null;
+            case FEE, FAILED_FEE_RETURN -> change <= 0 ? Line.FEES : ofReceiver(code);
+            case FEE_RETURN -> change >= 0 ? Line.FEES : ofReceiver(code);
+            case COVER -> ofReceiver(code);
+            default -> null;
         };
+        return ofRole != null ? ofRole : ofCode(code, change < 0 || posting.step() == OrderEvent.Kind.REFUND_FAILED);
     }
 
     /** Role of a record, as its node has told it, or else as far as its step does. */
@@ -57,7 +54,12 @@ public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, Sorted
             + reserve + ']';
     }
 
-    private Line line(final int code, final boolean isBack) {
+    /** A fee that an account receives is never its sale. */
+    private Line ofReceiver(final int code) {
+        return fees.contains(code) ? Line.FEES : Line.OTHER;
+    }
+
+    private Line ofCode(final int code, final boolean isBack) {
         if (payments.contains(code)) {
             return isBack ? Line.REFUNDS : Line.PAYMENTS;
         }
