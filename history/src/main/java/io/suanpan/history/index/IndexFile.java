@@ -59,10 +59,15 @@ class IndexFile {
 
     /** Completes such a piece in an array, for its place in a file. */
     static void seal(final long[] words, final int at, final int count, final long seedAndPlace, final int value) {
+        words[at] = sealOf(words, at, count, seedAndPlace, value);
+    }
+
+    /** First word that such a piece must have. */
+    static long sealOf(final long[] words, final int at, final int count, final long seedAndPlace, final int value) {
         long sum = seedAndPlace;
         for (int i = 1; i <= count; i++) {
             sum = sum(sum, words[at + i]);
         }
-        words[at] = sealed(sum, value);
+        return sealed(sum, value);
     }
 }

@@ -6,7 +6,6 @@ import java.nio.MappedByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.agrona.collections.LongArrayList;
 
 /**
  * Keys of a range of rows, within a range of keys. The file has a header, the {@link KeyFilter} of each section, and then the buckets of
@@ -64,27 +63,50 @@ final class KeyFile extends IndexFile implements KeySource {
         return filters[section.ordinal()].ids;
     }
 
+    /** The buckets of neighbouring lines follow each other. So it copies them at once, and checks and sifts them in the copy. */
     @Override
-    public void gather(final Section section, final long fromKey, final long endKey, final long after, final LongArrayList entries)
+    public void gather(final Section section, final long fromKey, final long endKey, final long after, final KeyEntries entries)
         throws IOException {
         final KeyFilter filter = filters[section.ordinal()];
-        final long skipped = Math.max(after, name.after());
-        for (int line = filter.lineOf(fromKey), last = filter.lineOf(endKey - 1); line <= last; line += KeyFilter.LINE) {
-            final int bucket = bucketOf(line);
-            if (bucket < 0) {
-                throw new IOException(name.text() + " is damaged");
-            }
-            for (int at = bucket + 1, end = at + (int) word(bucket); at < end; at++) {
-                final long entry = word(at);
-                if (entry >>> ERA_BITS >= fromKey && entry >>> ERA_BITS < endKey && endOf(entry) > skipped) {
-                    entries.addLong(entry);
-                }
-            }
+        final int first = bucketOf(filter.lineOf(fromKey));
+        final int last = bucketOf(filter.lineOf(endKey - 1));
+        if (first < 0 || last < 0) {
+            throw damage();
         }
+        final int start = entries.size;
+        final int end = start + last + 1 + (int) word(last) - first;
+        final long[] copy = entries.reserve(end - start);
+        bytes.asLongBuffer().get(first, copy, start, end - start);
+        for (int bucket = start, count; bucket < end; bucket += 1 + count) {
+            count = (int) copy[bucket];
+            if (count < 0 || count >= end - bucket || copy[bucket] != sealOf(copy, bucket, count, seed + first + bucket - start, count)) {
+                throw damage();
+            }
+            System.arraycopy(copy, bucket + 1, copy, entries.size, count);
+            entries.size += count;
+        }
+        entries.size = sift(copy, start, entries.size, fromKey, endKey, Math.max(after, name.after()));
     }
 
     Stream<KeyFilter> filters() {
         return Arrays.stream(filters).filter(Objects::nonNull);
+    }
+
+    /** Keeps those of some entries that have a key in a range, and a row after an ordinal. Returns their new end. */
+    private int sift(final long[] entries, final int start, final int end, final long fromKey, final long endKey, final long after) {
+        int kept = start;
+        for (int at = start; at < end; at++) {
+            final long entry = entries[at];
+            if (entry >>> ERA_BITS >= fromKey && entry >>> ERA_BITS < endKey && endOf(entry) > after) {
+                entries[kept++] = entry;
+            }
+        }
+        return kept;
+    }
+
+    private IOException damage() {
+        isDamaged = true;
+        return new IOException(name.text() + " is damaged");
     }
 
     /** A bucket is one piece, whose value is the number of its entries. Returns its place; -1 = it or its line is damaged. */

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.LongBuffer;
 import java.util.Arrays;
 import java.util.List;
-import org.agrona.collections.LongArrayList;
 
 /**
  * Writer of a {@link KeyFile} from new keys or from other files. It takes a small range of keys at a time, and distributes their entries
@@ -16,7 +15,7 @@ final class KeyFileWriter {
     /** Lines whose entries fit into the processor's cache. */
     private static final int STEP_LINES = 1 << 10;
 
-    private final LongArrayList entries = new LongArrayList();
+    private final KeyEntries entries = new KeyEntries();
     private final long[] filter = new long[STEP_LINES * LINE];
     /** For each line of a step: the number of its entries; later the place of its last entry so far. */
     private final int[] ends = new int[STEP_LINES];
@@ -54,16 +53,16 @@ final class KeyFileWriter {
         long keys = 0;
         for (int first = 0; first < lines; first += STEP_LINES) {
             final int count = Math.min(STEP_LINES, lines - first);
-            entries.clear();
+            entries.size = 0;
             for (final KeySource source : sources) {
                 source.gather(section, firstKeyOf(first), firstKeyOf(first + count), output.name.after(), entries);
             }
             distribute(first, count);
             keys += fillLines(count);
             output.write(nextLine, filter, count * LINE);
-            output.write(nextBucket, buckets, count + entries.size());
+            output.write(nextBucket, buckets, count + entries.size);
             nextLine += count * LINE;
-            nextBucket += count + entries.size();
+            nextBucket += count + entries.size;
         }
         return keys;
     }
@@ -85,13 +84,13 @@ final class KeyFileWriter {
 
     private void distribute(final int first, final int count) {
         final int bits = output.name.bits();
-        final int size = entries.size();
+        final int size = entries.size;
         if (buckets.length < count + size) {
             buckets = new long[2 * (count + size)];
         }
         Arrays.fill(ends, 0, count, 0);
         for (int i = 0; i < size; i++) {
-            ends[KeyFilter.number(entries.getLong(i) >>> KeySource.ERA_BITS, bits, lines) - first]++;
+            ends[KeyFilter.number(entries.words[i] >>> KeySource.ERA_BITS, bits, lines) - first]++;
         }
         for (int line = 0, bucket = 0; line < count; line++) {
             final int length = 1 + ends[line];
@@ -99,18 +98,15 @@ final class KeyFileWriter {
             bucket += length;
         }
         for (int i = 0; i < size; i++) {
-            final long entry = entries.getLong(i);
+            final long entry = entries.words[i];
             buckets[++ends[KeyFilter.number(entry >>> KeySource.ERA_BITS, bits, lines) - first]] = entry;
         }
     }
 
     private int fillLines(final int count) {
         int keys = 0;
-        Arrays.fill(filter, 0, count * LINE, 0);
         for (int line = 0, bucket = 0; line < count; bucket = ends[line++] + 1) {
-            for (int at = bucket + 1; at <= ends[line]; at++) {
-                keys += KeyFilter.add(filter, line * LINE, buckets[at] >>> KeySource.ERA_BITS) ? 1 : 0;
-            }
+            keys += KeyFilter.fill(filter, line * LINE, buckets, bucket + 1, ends[line] + 1);
             IndexFile.seal(buckets, bucket, ends[line] - bucket, output.seed + nextBucket + bucket, ends[line] - bucket);
             IndexFile.seal(filter, line * LINE, LINE - 1, output.seed + nextLine + (long) line * LINE, nextBucket + bucket);
         }

@@ -49,15 +49,41 @@ final class KeyFilter {
         return (int) ((fraction * lines) >>> Integer.SIZE);
     }
 
-    /** Sets the bits of a key in a line. Returns false if it had them all. */
-    static boolean add(final long[] words, final int line, final long key) {
-        long bits = Mixing.mix(key);
-        long had = 1;
-        for (int i = 1; i < LINE; i++, bits >>>= 6) {
-            had &= words[line + i] >>> bits;
-            words[line + i] |= 1L << bits;
+    /**
+     * Writes the line of the entries between two indexes. Returns about the number of their different keys. Its words are variables,
+     * which a processor keeps in its registers.
+     */
+    static int fill(final long[] words, final int line, final long[] entries, final int from, final int to) {
+        long word1 = 0;
+        long word2 = 0;
+        long word3 = 0;
+        long word4 = 0;
+        long word5 = 0;
+        long word6 = 0;
+        long word7 = 0;
+        long sum = 0;
+        int keys = 0;
+        for (int at = from; at < to; at++) {
+            final long bits = Mixing.mix(entries[at] >>> KeySource.ERA_BITS);
+            final long before = sum;
+            word1 |= 1L << bits;
+            word2 |= 1L << (bits >>> 6);
+            word3 |= 1L << (bits >>> 12);
+            word4 |= 1L << (bits >>> 18);
+            word5 |= 1L << (bits >>> 24);
+            word6 |= 1L << (bits >>> 30);
+            word7 |= 1L << (bits >>> 36);
+            sum = word1 + word2 + word3 + word4 + word5 + word6 + word7;
+            keys += sum == before ? 0 : 1;
         }
-        return had == 0;
+        words[line + 1] = word1;
+        words[line + 2] = word2;
+        words[line + 3] = word3;
+        words[line + 4] = word4;
+        words[line + 5] = word5;
+        words[line + 6] = word6;
+        words[line + 7] = word7;
+        return Math.max(keys, Integer.signum(to - from)); // bits can add up to 0, and a section without keys is never asked
     }
 
     /** Place of a key's line in the file. */

@@ -2,7 +2,6 @@ package io.suanpan.history.index;
 
 import io.suanpan.history.runs.IdRange;
 import java.io.IOException;
-import org.agrona.collections.LongArrayList;
 
 /** Entries from which a {@link KeyFile} is written. An entry is a key, and below it the low bits of its era. */
 interface KeySource {
@@ -16,5 +15,5 @@ interface KeySource {
     IdRange ids(Section section);
 
     /** Adds the entries from one key to before another, in any order. It may leave out those of the rows up to an ordinal. */
-    void gather(Section section, long fromKey, long endKey, long after, LongArrayList entries) throws IOException;
+    void gather(Section section, long fromKey, long endKey, long after, KeyEntries entries) throws IOException;
 }

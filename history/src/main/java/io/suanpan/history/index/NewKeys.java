@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.BufferUtil;
-import org.agrona.collections.LongArrayList;
 
 /** Keys of the rows of one scan, outside the heap. They lie in bins by their top bits; a bin is a list of chunks. The indexer's thread. */
 final class NewKeys implements KeySource, AutoCloseable {
@@ -74,13 +73,13 @@ final class NewKeys implements KeySource, AutoCloseable {
     }
 
     @Override
-    public void gather(final Section section, final long fromKey, final long endKey, final long after, final LongArrayList entries) {
+    public void gather(final Section section, final long fromKey, final long endKey, final long after, final KeyEntries entries) {
         for (int bin = binOf(section, fromKey); bin <= binOf(section, endKey - 1); bin++) {
             for (int end = ends[bin]; end > 0; end = earlier[(end - 1) / CHUNK]) {
                 for (int at = (end - 1) & -CHUNK; at < end; at++) {
                     final long entry = memory.getLong(at * Long.BYTES);
                     if (entry >>> ERA_BITS >= fromKey && entry >>> ERA_BITS < endKey) {
-                        entries.addLong(entry);
+                        entries.add(entry);
                     }
                 }
             }

@@ -4,6 +4,8 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.ids.ReferenceHasher;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +31,9 @@ public final class ReferenceBlock {
     public static final int MOST = 512;
     static final int BYTE_VALUES = 1 << Byte.SIZE;
     static final int WIDTH_BITS = 6;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private final ByteBuffer block;
+    private final byte[] block;
     private final int count;
     private final int shortest;
     private final int lengthBits;
@@ -38,6 +41,8 @@ public final class ReferenceBlock {
     private final int[] least;
     /** Bits of a text before each position, and of the longest text. */
     private final int[] bitsBefore;
+    /** First bytes that are equal in all texts. */
+    private final byte[] prefix;
 
     private int bit;
     private int passed;
@@ -51,9 +56,10 @@ public final class ReferenceBlock {
     private long ownLo;
     private int length;
 
-    /** Begins before the first reference. */
+    /** Begins before the first reference of a block, which must have an array. */
     public ReferenceBlock(final ByteBuffer bytes) {
-        block = bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+        block = bytes.array();
+        bit = bytes.arrayOffset() * Byte.SIZE;
         count = take(Short.SIZE);
         timestamp = takeWide(Long.SIZE);
         shortest = take(Byte.SIZE);
@@ -70,6 +76,14 @@ public final class ReferenceBlock {
             least[position] = take(Byte.SIZE);
             bitsBefore[position + 1] = bitsBefore[position] + take(Byte.SIZE / 2);
         }
+        int equal = 0;
+        while (equal < shortest && bitsBefore[equal + 1] == 0) {
+            equal++;
+        }
+        prefix = new byte[equal];
+        for (int position = 0; position < equal; position++) {
+            prefix[position] = alphabet[least[position]];
+        }
     }
 
     /** Begins where another one stands. */
@@ -81,6 +95,7 @@ public final class ReferenceBlock {
         alphabet = other.alphabet;
         least = other.least;
         bitsBefore = other.bitsBefore;
+        prefix = other.prefix;
         bit = other.bit;
         passed = other.passed;
         counted = other.counted;
@@ -215,11 +230,12 @@ public final class ReferenceBlock {
         final int start = bit - bitsBefore[length];
         long word = 0;
         int unread = 0;
-        for (int position = 0; position < length; position++) {
+        System.arraycopy(prefix, 0, text, 0, prefix.length);
+        for (int position = prefix.length; position < length; position++) {
             final int bits = bitsBefore[position + 1] - bitsBefore[position];
             if (bits > unread) {
                 final int at = start + bitsBefore[position];
-                word = block.getLong(at >>> 3) >>> (at & 7);
+                word = (long) WORDS.get(block, at >>> 3) >>> (at & 7);
                 unread = Long.SIZE - (at & 7);
             }
             text[position] = alphabet[least[position] + ((int) word & ((1 << bits) - 1))];
@@ -242,7 +258,7 @@ public final class ReferenceBlock {
 
     /** Reads 0 to 32 bits. */
     private int take(final int bits) {
-        final long word = block.getLong(bit >>> 3) >>> (bit & 7);
+        final long word = (long) WORDS.get(block, bit >>> 3) >>> (bit & 7);
         bit += bits;
         return (int) (word & ((1L << bits) - 1));
     }

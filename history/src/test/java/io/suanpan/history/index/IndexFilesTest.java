@@ -133,9 +133,11 @@ class IndexFilesTest {
                 .of(series.tag, series.hi, series.lo, MarkTable.shared(series.tag, 1 << 19), MarkTable.home(series.tag, 1 << 19))
                 .reduce(sum, Mixing::mix);
         }
+        final long[] entries = new long[Section.ALL.size()];
         for (final Section section : Section.ALL) {
             final long key = section.key(1, 2L << 40, 3);
-            KeyFilter.add(mark, 0, key);
+            entries[section.ordinal()] = key << KeySource.ERA_BITS;
+            KeyFilter.fill(mark, 0, entries, 0, section.ordinal() + 1);
             sum = LongStream.of(key, section.name().hashCode(), KeyFilter.number(key, 3, 1_000), Arrays.hashCode(mark)).reduce(sum,
                 Mixing::mix);
         }
