@@ -36,7 +36,8 @@ public final class RuleNames {
      * @throws IllegalArgumentException if the text is neither a name nor a key
      */
     public static long key(final String name) {
-        return KEY.matcher(name).matches() ? Long.parseUnsignedLong(name.substring(1), HEX) : key(new UnsafeBuffer(bytes(name)), 0);
+        return name.startsWith("#") && KEY.matcher(name).matches() ? Long.parseUnsignedLong(name.substring(1), HEX)
+            : key(new UnsafeBuffer(bytes(name)), 0);
     }
 
     /** Key of the name at an offset. */

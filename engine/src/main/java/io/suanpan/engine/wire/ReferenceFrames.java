@@ -31,9 +31,18 @@ public final class ReferenceFrames {
      * @return false = it breaks the {@link #RULE}
      */
     public static boolean isValid(final String text) {
+        boolean isAscii = true;
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) == DELETE) {
+                return false;
+            }
+            isAscii &= text.charAt(i) < DELETE;
+        }
+        if (isAscii) {
+            return !text.isEmpty() && text.length() <= MAX_BYTES;
+        }
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return bytes.length > 0 && bytes.length <= MAX_BYTES && text.chars().noneMatch(c -> c < ' ' || c == DELETE)
-            && new String(bytes, StandardCharsets.UTF_8).equals(text); // half a surrogate pair has no bytes of its own
+        return bytes.length <= MAX_BYTES && new String(bytes, StandardCharsets.UTF_8).equals(text); // half a surrogate pair has no bytes
     }
 
     /**

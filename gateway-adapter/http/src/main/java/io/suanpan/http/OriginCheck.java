@@ -5,7 +5,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * Check of the headers in which a browser tells what it asks for, and for whom. Without it, any web page could send
@@ -16,7 +15,6 @@ import java.util.regex.Pattern;
  * send no {@code Origin}; those with HTTP/1.0 may send no {@code Host}.
  */
 final class OriginCheck {
-    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]*");
     private static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
     /** Values of {@link #FETCH_SITE} for this node's own pages, and for an address that a person has entered. */
     private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
@@ -56,6 +54,15 @@ final class OriginCheck {
     private boolean isOwn(final String host) {
         final int colon = host.indexOf(':');
         final String name = colon < 0 ? host : host.substring(0, colon);
-        return host.startsWith("[") || IP_ADDRESS.matcher(name).matches() || names.contains(name);
+        return host.startsWith("[") || isIpAddress(name) || names.contains(name);
+    }
+
+    private static boolean isIpAddress(final String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) != '.' && (name.charAt(i) < '0' || name.charAt(i) > '9')) {
+                return false;
+            }
+        }
+        return true;
     }
 }

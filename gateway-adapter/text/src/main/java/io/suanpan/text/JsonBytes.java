@@ -1,5 +1,6 @@
 package io.suanpan.text;
 
+import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -294,16 +295,7 @@ public final class JsonBytes {
 
     private void putLong(final long value) {
         reserve(MOST_DIGITS);
-        long rest = value;
-        int digits = 1;
-        for (long bound = 10; digits < 19 && rest >= bound; bound *= 10) {
-            digits++;
-        }
-        for (int at = length + digits - 1; at >= length; at--) {
-            bytes[at] = (byte) ('0' + rest % 10);
-            rest /= 10;
-        }
-        length += digits;
+        length = NumberOutput.outputLong(value, bytes, length);
     }
 
     private void putUuid(final long hi, final long lo) {
