@@ -19,6 +19,7 @@ public final class ThreadTimes {
         "port", "suanpan-(tcp|http|egress|answers)",
         "journal", "suanpan-journal",
         "ledger", "suanpan-(ring|ledger)|clustered-serv",
+        "preparation", "suanpan-prepare",
         "history", "(suanpan-)?history|rocksdb",
         "replication", "suanpan-(cluster|member)|consensus|archive|driver-|sender|receiver|aeron|/dev/shm",
         "snapshot", "suanpan-snapsho",

@@ -83,6 +83,21 @@ public final class HistoryReader {
         return !isPutOff;
     }
 
+    /** Lets the calling thread read the history, if there is one. Returns false if the node is closed. */
+    public boolean read(final Consumer<RecordHistory> reading) {
+        if (!users.enter()) {
+            return false;
+        }
+        try {
+            if (history.get() != null) {
+                reading.accept(history.get());
+            }
+            return true;
+        } finally {
+            users.leave();
+        }
+    }
+
     /**
      * Runs a task that reads the history for a payment. The history stays open until it ends.
      *

@@ -103,7 +103,7 @@ public final class MapHistory implements RecordHistory {
         return reads;
     }
 
-    /** Returns true if a thread of the node's reader has found a row. */
+    /** Returns true if a thread that prepares messages has found a row. */
     public synchronized boolean wasReadAhead() {
         return wasReadAhead;
     }
@@ -182,7 +182,7 @@ public final class MapHistory implements RecordHistory {
             if (all.get(i) <= Math.min(written, upTo)) {
                 System.arraycopy(rows.get(all.get(i)), 0, row, 0, ROW);
                 found++;
-                wasReadAhead = wasReadAhead || Thread.currentThread().getName().equals("suanpan-history-reader");
+                wasReadAhead = wasReadAhead || Thread.currentThread().getName().equals("suanpan-preparer");
                 return RecordTable.insertionTime(row, 0) < keptSinceNs ? 0 : all.get(i);
             }
         }

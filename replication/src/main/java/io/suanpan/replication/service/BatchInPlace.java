@@ -10,8 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * result before the batch. One thread; allocates nothing after construction.
  */
 final class BatchInPlace {
-    /** Frames of the message, and their results. Both have one spare frame before the first. */
-    final UnsafeBuffer commands;
+    /** Results of the message, with one spare frame before the first. */
     private final UnsafeBuffer results;
 
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
@@ -19,18 +18,19 @@ final class BatchInPlace {
     private final byte[] borrowedCommand = new byte[CommandFrame.BYTES];
     private final byte[] borrowedResult = new byte[ResultFrame.BYTES];
 
-    BatchInPlace(final UnsafeBuffer commands, final UnsafeBuffer results) {
-        this.commands = commands;
+    BatchInPlace(final UnsafeBuffer results) {
         this.results = results;
     }
 
     /**
      * Applies the frames between two indexes of the message as one entry.
      *
+     * @param commands    frames of the message, with one spare frame before the first
      * @param before      begins with the command that comes first
      * @param answeredEnd index of the first reference that needs no result
      */
-    void apply(final UnsafeBuffer before, final int first, final int answeredEnd, final int end, final OldRecords.EntryHandler handler) {
+    void apply(final UnsafeBuffer commands, final UnsafeBuffer before, final int first, final int answeredEnd, final int end,
+        final OldRecords.EntryHandler handler) {
         commandWindow.wrap(commands, end + 1).skip(first);
         resultWindow.wrap(results, answeredEnd + 1).skip(first);
         commands.getBytes(commandWindow.offset(0), borrowedCommand);

@@ -2,15 +2,11 @@ package io.suanpan.replication.service;
 
 import io.suanpan.access.Role;
 import io.suanpan.engine.acts.Act;
-import io.suanpan.engine.check.BatchCheck;
-import io.suanpan.engine.check.FrameCheck;
-import io.suanpan.engine.check.VersionCheck;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RuleChange;
@@ -24,7 +20,6 @@ import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.past.PastStatements;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.wire.KeyFrames;
-import io.suanpan.journal.entry.PackedFrames;
 import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
@@ -58,9 +53,7 @@ public final class CommandApplier {
     private final AppliedHandler applied;
     private final LedgerProgress progress;
     private final IngressMessage message = new IngressMessage();
-    private final PackedFrames received = new PackedFrames(IngressMessage.MAX_COMMANDS);
-    private final UnsafeBuffer commands = received.frames();
-    private final MessageBatches batches = new MessageBatches();
+    private final ReceivedMessage own = new ReceivedMessage(IngressMessage.MAX_COMMANDS);
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     /** The results, behind a spare one whose end is the header of the answer. */
     private final UnsafeBuffer answerMemory = new UnsafeBuffer(
@@ -74,9 +67,19 @@ public final class CommandApplier {
     private final ResultBatch withRows;
     private final OldRecords oldRecords;
     private final LoggedSettings settings;
+    private Prepared prepared = (buffer, offset, length) -> null;
+    private ReceivedMessage received;
+    private UnsafeBuffer commands;
     private int operations;
     private long timestamp;
     private long positionAfter;
+
+    /** Source of messages that another thread has prepared. */
+    @FunctionalInterface
+    interface Prepared {
+        /** Returns the prepared form of the current message; null = there is none. */
+        ReceivedMessage take(DirectBuffer buffer, int offset, int length);
+    }
 
     /**
      * Creates an applier.
@@ -105,7 +108,12 @@ public final class CommandApplier {
         this.progress = progress;
         this.withRows = new ResultBatch(ledger.rows());
         this.oldRecords = ledger.recalls() == null ? null
-            : new OldRecords(ledger.recalls(), new BatchInPlace(received.withSpareFrame(), answerMemory), this::applyEntry);
+            : new OldRecords(ledger.recalls(), new BatchInPlace(answerMemory), this::applyEntry);
+    }
+
+    /** Lets it use prepared messages. Results do not depend on that. */
+    void prepared(final Prepared source) {
+        prepared = source;
     }
 
     /**
@@ -140,7 +148,7 @@ public final class CommandApplier {
             return;
         }
         message.wrap(buffer, offset, length);
-        final MessageRefusal refusal = receive(caller.principal());
+        final MessageRefusal refusal = receive(prepared.take(buffer, offset, length), caller.principal());
         if (refusal == null && operations == UPGRADE && CommandFrame.idLo(commands, 0) <= ledger.rules().number()) {
             progress.publish(ledger, logPosition); // only for builds that lack these rules: they stop here
         } else if (refusal == null) {
@@ -189,9 +197,10 @@ public final class CommandApplier {
      */
     public ResultBatch applyAgain(final CommandBatch batch, final long timestampNs, final long logPosition) {
         final int bytes = batch.count() << CommandFrame.SHIFT;
-        commands.putBytes(0, batch.buffer(), 0, bytes);
-        CommandFrame.control(commands, bytes - CommandFrame.BYTES, CommandFrame.END_OF_BATCH);
-        operations = checkFrames(bytes);
+        own.commands.putBytes(0, batch.buffer(), 0, bytes);
+        CommandFrame.control(own.commands, bytes - CommandFrame.BYTES, CommandFrame.END_OF_BATCH);
+        own.check(batch.count(), ledger.rules());
+        turnTo(own);
         if (operations == 0 || (operations != UPGRADE && !isAccepted(operations))) {
             return null;
         }
@@ -209,17 +218,18 @@ public final class CommandApplier {
     }
 
     /** Copies the commands out of the message and checks them. Returns null if they can be applied. */
-    private MessageRefusal receive(final long principal) {
+    private MessageRefusal receive(final ReceivedMessage ahead, final long principal) {
         final MessageRefusal refusal = message.refusal();
         if (refusal != null) {
             return refusal;
         }
-        if ((message.isPacked() && !ledger.rules().has(RuleChange.PACKED_MESSAGES)) || !message.readFrames(received)) {
-            return MessageRefusal.MALFORMED;
+        if (ahead != null && ahead.rules() == ledger.rules()) {
+            turnTo(ahead);
+        } else {
+            own.read(message, ledger.rules());
+            turnTo(own);
         }
-        operations = checkFrames(message.count() << CommandFrame.SHIFT);
-        if (operations == 0 || (message.findings() != 0 && message.findings() != batches.references())
-            || (principal != Principal.NODE && !isAccepted(operations))) {
+        if (operations == 0 || (principal != Principal.NODE && !isAccepted(operations))) {
             return MessageRefusal.MALFORMED;
         }
         final boolean isForged = !Principal.isOperator(principal) && KeyFrames.areIn(commands, 0, message.count());
@@ -229,55 +239,15 @@ public final class CommandApplier {
         return ledger.lineage().isClosed() && Resend.isNeeded(commands, operations) ? MessageRefusal.CLOSED : null;
     }
 
+    private void turnTo(final ReceivedMessage next) {
+        received = next;
+        commands = next.commands;
+        operations = next.operations();
+    }
+
     /** Whether the active rules know these operations. Members of another build decide alike, because the build does not count. */
     private boolean isAccepted(final int bits) {
         return (bits & ~ledger.rules().operations()) == 0;
-    }
-
-    /**
-     * Checks the frames, and notes the batches.
-     *
-     * @return one bit for each operation that occurs; 0 = malformed
-     */
-    private int checkFrames(final int bytes) {
-        int seen = 0;
-        int control = 0;
-        int start = 0;
-        int references = 0;
-        batches.clear();
-        for (int offset = 0; offset < bytes; offset += CommandFrame.BYTES) {
-            control = CommandFrame.control(commands, offset);
-            if ((control & ~CommandFrame.END_OF_BATCH) != 0) {
-                return 0;
-            }
-            if (control == 0 ? !isWellFormed(offset) : !isWellFormedAsLast(offset)) {
-                return 0;
-            }
-            final int operation = CommandFrame.operation(commands, offset);
-            seen |= Operations.bit(operation);
-            references += operation == REFERENCE ? 1 : 0;
-            if (control != 0) {
-                if (!BatchCheck.fit(commands, start, offset + CommandFrame.BYTES, references)) {
-                    return 0;
-                }
-                start = offset + CommandFrame.BYTES;
-                batches.add(start >> CommandFrame.SHIFT, references);
-                references = 0;
-            }
-        }
-        return control == CommandFrame.END_OF_BATCH ? seen : 0;
-    }
-
-    private boolean isWellFormed(final int offset) {
-        return FrameCheck.fault(commands, offset, CommandFrame.BYTES) == null && VersionCheck.isKnown(ledger.rules(), commands, offset);
-    }
-
-    /** Clears the mark for the end of a batch meanwhile, because the check allows none. */
-    private boolean isWellFormedAsLast(final int offset) {
-        CommandFrame.control(commands, offset, 0);
-        final boolean isWellFormed = isWellFormed(offset);
-        CommandFrame.control(commands, offset, CommandFrame.END_OF_BATCH);
-        return isWellFormed;
     }
 
     private void apply(final long timestampNs, final long logPosition, final MessageSender caller) {
@@ -302,17 +272,16 @@ public final class CommandApplier {
     }
 
     private void applyCommands(final int count, final boolean withReferences) {
-        final boolean needsOldRecords = oldRecords != null && oldRecords.mayBeNeeded(commands, count);
-        if (!needsOldRecords) {
+        if (oldRecords == null) {
             applyEntry(commandWindow.wrap(commands, count), resultWindow.wrap(results, count));
-        }
-        if (oldRecords != null) {
-            oldRecords.apply(commands, batches, needsOldRecords, results, withReferences);
+        } else {
+            oldRecords.apply(received, results, withReferences);
         }
     }
 
     /** Moves the results of the other commands together. Returns their number. */
     private int removeResultsOfReferences() {
+        final MessageBatches batches = received.batches;
         int kept = 0;
         for (int batch = 0; batch < batches.count(); batch++) {
             final int first = batches.start(batch);

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
@@ -192,11 +193,11 @@ public final class LedgerService implements ClusteredService {
             ledger = snapshotImage == null ? new Ledger(context.ledger())
                 : context.snapshots().read(context.ledger(), snapshotImage, startedCluster.idleStrategy());
             final RecordHistory history = HistoryOpening.open(context.history(), ledger);
-            preview = new LogPreview(ledger, host.reader());
             host.start(ledger, history, cluster.logPosition());
             snapshots.start(ledger, history, cluster.logPosition());
             feed.start(ledger.sequence(), ledger.digest());
             applier = new CommandApplier(ledger, feed, host.progress(), host.results(), new LoggedSettings(context.ledger()));
+            preview = new LogPreview(applier, host.reader());
             cluster.forEachClientSession(sessions::open);
             onStarted.run();
         } catch (final RuntimeException | Error e) {
@@ -219,14 +220,15 @@ public final class LedgerService implements ClusteredService {
     public void onSessionMessage(
         final ClientSession session, final long timestamp, final DirectBuffer buffer, final int offset, final int length,
         final Header header) {
+        final long position = header.position();
         try {
             egressHeader.time(timestamp);
             final SessionAnswers answers = session == null ? null : Objects.requireNonNull(sessions.of(session.id()), "session");
             if (answers != null && isNotice(answers, buffer, offset, length)) {
                 onNotice(buffer, offset, length);
             } else {
-                apply(buffer, offset, length, timeUnit.toNanos(timestamp), header.position(), answers == null ? node : answers.sender());
-                preview.onApplied(header);
+                preview.onNext(header);
+                apply(buffer, offset, length, timeUnit.toNanos(timestamp), position, answers == null ? node : answers.sender());
             }
             if (answers != null) {
                 RestingIdleStrategy.wake();
@@ -243,7 +245,7 @@ public final class LedgerService implements ClusteredService {
         } catch (final AgentTerminationException e) {
             throw e; // the node is being closed
         } catch (final RuntimeException | Error e) {
-            stop("message at log position " + header.position(), e);
+            stop("message at log position " + position, e);
             throw e;
         }
     }
@@ -405,6 +407,7 @@ public final class LedgerService implements ClusteredService {
 
     @Override
     public void onTerminate(final Cluster endingCluster) {
+        CloseHelper.close(preview);
         sessions.follow();
         snapshots.await();
         feed.close();

@@ -1,112 +1,140 @@
 package io.suanpan.replication.service;
 
 import io.aeron.Image;
-import io.aeron.ImageControlledFragmentAssembler;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.host.HistoryReader;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.recall.Recalls;
-import io.suanpan.journal.entry.PackedFrames;
 import io.suanpan.replication.wire.IngressMessage;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Arrays;
+import java.util.Arrays;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads the old records that the next messages of the log need, on the history's threads. The ledger's thread then finds them in the
- * cache. It decides nothing, so it may see messages that are never committed.
- *
- * <p>The thread that polls the log owns it. It works, and allocates, only while the log has commands for records on disk.
+ * Passes the next messages of the log to some {@link Preparer}s, so that the ledger's thread does only what needs the ledger. It decides
+ * nothing, so it may see messages that are never committed. The thread that polls the log owns it; it takes no lock.
  */
-public final class LogPreview {
+public final class LogPreview implements AutoCloseable {
+    /** Several, so that their waits for the disk overlap. */
+    private static final int PREPARERS = 8;
+    /** Fewer frames take less time than waking a thread does, unless they need the disk. */
+    private static final int LEAST_FRAMES = 64;
+    /** The preparers then need at most about 3 % of the heap. */
+    private static final long MOST_FRAMES = Runtime.getRuntime().maxMemory() >> 17;
     /** Bytes of log after the last old record in which it expects more. They take far longer to apply than one read of the disk. */
     private static final long EXPECTED_BYTES = 1 << 20;
-    /** Most bytes that it is ahead of the ledger, and about the most that wait for a thread. */
-    private static final long AHEAD_BYTES = 2L * IngressMessage.MAX_BYTES;
-    private static final ThreadLocal<PackedFrames> FRAMES = ThreadLocal.withInitial(() -> new PackedFrames(IngressMessage.MAX_COMMANDS));
+    private static final int NONE = -1;
 
-    private final Recalls recalls;
-    private final HistoryReader reader;
+    private final Ledger ledger;
+    private final Preparer[] preparers = new Preparer[PREPARERS];
+    /** Position after the message of each preparer. */
+    private final long[] ends = new long[PREPARERS];
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
-    private final ImageControlledFragmentAssembler assembler = new ImageControlledFragmentAssembler(this::onMessage);
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final IngressMessage message = new IngressMessage();
+    private final ControlledFragmentHandler onFragment = this::onFragment;
 
     private Image image;
+    /** Position after the message that the ledger applies, or has applied last. */
+    private long position;
+    private long seenPosition;
+    /** Preparer that gets the further fragments of a message. */
+    private int open = NONE;
     private long recordsRead;
     private long expectedUpTo;
-    private long seenPosition;
-    private volatile long appliedPosition;
 
-    public LogPreview(final Ledger ledger, final HistoryReader reader) {
-        this.recalls = ledger.recalls();
-        this.reader = reader;
+    /** Begins to supply an applier. Its threads inherit the caller's cores. */
+    public LogPreview(final CommandApplier applier, final HistoryReader reader) {
+        ledger = applier.ledger();
+        Arrays.setAll(preparers, i -> new Preparer(reader));
+        applier.prepared(this::take);
     }
 
-    /** Notes that the ledger has applied the message with a header. */
+    /** Notes the message that is applied next, and looks behind it. The header is not valid afterwards. */
     @SuppressWarnings("ReferenceEquality") // each term has an image of its own
-    public void onApplied(final Header header) {
-        if (recalls != null && recalls.recordsRead() != recordsRead && header.context() instanceof final Image log) {
-            if (log != image) {
-                image = log;
-                seenPosition = 0;
-            }
-            recordsRead = recalls.recordsRead();
-            appliedPosition = header.position();
-            expectedUpTo = appliedPosition + EXPECTED_BYTES;
+    public void onNext(final Header header) {
+        position = header.position();
+        if (header.context() != image && header.context() instanceof final Image log) {
+            image = log;
+            seenPosition = 0;
+            Arrays.fill(ends, 0);
         }
+        poll();
     }
 
     /** Passes on the messages that have arrived since the last call. It changes the image's {@link Header}. */
     public void poll() {
-        if (image == null) {
+        if (image == null || image.isClosed()) {
             return;
         }
-        final long position = image.position();
-        if (image.isClosed() || position > expectedUpTo) {
-            image = null;
-            return;
+        if (ledger.recalls() != null && ledger.recalls().recordsRead() != recordsRead) {
+            recordsRead = ledger.recalls().recordsRead();
+            expectedUpTo = position + EXPECTED_BYTES;
         }
-        seenPosition = Math.max(seenPosition, position);
-        if ((seenPosition ^ position) < image.termBufferLength()) { // Aeron shows only the buffer that is being polled
-            seenPosition = image.controlledPeek(seenPosition, assembler, position + AHEAD_BYTES);
+        final long polled = image.position();
+        if (seenPosition < Math.max(polled, position)) {
+            seenPosition = Math.max(polled, position);
+            open = NONE;
+        }
+        if ((seenPosition ^ polled) < image.termBufferLength()) { // Aeron shows only the buffer that is being polled
+            image.controlledPeek(seenPosition, onFragment, seenPosition + image.termBufferLength());
         }
     }
 
-    private ControlledFragmentHandler.Action onMessage(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        if (length > AeronCluster.SESSION_HEADER_LENGTH && waitingBytes.get() < AHEAD_BYTES
-            && messageHeader.wrap(buffer, offset).templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID) {
-            final byte[] copy = new byte[length - AeronCluster.SESSION_HEADER_LENGTH];
-            final long end = header.position();
-            buffer.getBytes(offset + AeronCluster.SESSION_HEADER_LENGTH, copy);
-            waitingBytes.addAndGet(copy.length);
-            reader.run(() -> {
-                waitingBytes.addAndGet(-copy.length);
-                if (end > appliedPosition) {
-                    readAhead(new IngressMessage().wrap(new UnsafeBuffer(copy), 0, copy.length));
-                }
-            });
+    @Override
+    public void close() {
+        CloseHelper.closeAll(preparers);
+    }
+
+    private ReceivedMessage take(final DirectBuffer buffer, final int offset, final int length) {
+        for (int i = 0; i < PREPARERS; i++) {
+            if (ends[i] == position ) {
+                return preparers[i].take(buffer, offset, length);
+            }
+        }
+        return null;
+    }
+
+    private ControlledFragmentHandler.Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        int skipped = 0;
+        if ((header.flags() & FrameDescriptor.BEGIN_FRAG_FLAG) != 0 && isWorthPreparing(buffer, offset, length)) {
+            skipped = AeronCluster.SESSION_HEADER_LENGTH;
+            open = claim();
+            if (open == NONE) {
+                return ControlledFragmentHandler.Action.ABORT;
+            }
+        }
+        seenPosition = header.position();
+        if (open != NONE) {
+            preparers[open].append(buffer, offset + skipped, length - skipped);
+            if ((header.flags() & FrameDescriptor.END_FRAG_FLAG) != 0) {
+                ends[open] = seenPosition;
+                preparers[open].begin(ledger);
+                open = NONE;
+            }
         }
         return ControlledFragmentHandler.Action.CONTINUE;
     }
 
-    private void readAhead(final IngressMessage message) {
-        final PackedFrames unpacked = FRAMES.get();
-        if (message.refusal() != null || !message.readFrames(unpacked)) {
-            return;
+    private boolean isWorthPreparing(final DirectBuffer buffer, final int offset, final int length) {
+        if (length <= AeronCluster.SESSION_HEADER_LENGTH + IngressMessage.HEADER_BYTES
+            || messageHeader.wrap(buffer, offset).templateId() != SessionMessageHeaderDecoder.TEMPLATE_ID) {
+            return false;
         }
-        final CommandBatch batch = CommandBatch.onHeap(message.count());
-        for (int offset = 0; offset < message.count() << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
-            batch.addAll(unpacked.frames(), offset, 1);
-            if (CommandFrame.control(unpacked.frames(), offset) != 0) {
-                reader.readAhead(batch);
-                batch.clear();
+        final int frames = message.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, IngressMessage.HEADER_BYTES).count();
+        return frames <= MOST_FRAMES && (frames >= LEAST_FRAMES || position < expectedUpTo);
+    }
+
+    private int claim() {
+        for (int i = 0; i < PREPARERS; i++) {
+            if (ends[i] < position && preparers[i].clear()) {
+                return i;
             }
         }
+        return NONE;
     }
 }

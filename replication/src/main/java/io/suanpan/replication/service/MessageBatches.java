@@ -1,13 +1,16 @@
 package io.suanpan.replication.service;
 
-import io.suanpan.replication.wire.IngressMessage;
-
 /** Bounds of the batches in one message, as indexes of its frames. One thread; allocates nothing after construction. */
 final class MessageBatches {
-    private final int[] starts = new int[IngressMessage.MAX_COMMANDS + 1];
-    private final int[] firstReferences = new int[IngressMessage.MAX_COMMANDS];
+    private final int[] starts;
+    private final int[] firstReferences;
     private int count;
     private int references;
+
+    MessageBatches(final int frames) {
+        starts = new int[frames + 1];
+        firstReferences = new int[frames];
+    }
 
     void clear() {
         count = 0;

@@ -10,8 +10,6 @@ import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.recall.FrameIds;
 import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.ledger.recall.NamedRecords;
-import io.suanpan.engine.ledger.recall.NumberFloors;
-import io.suanpan.engine.ledger.recall.PreparedIds;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.replication.wire.IngressMessage;
@@ -54,18 +52,14 @@ final class OldRecords {
     private final FrameWindow commandWindow = new FrameWindow(CommandFrame.BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
     private final long[] record = new long[RecordHistory.ROW];
-    private final NumberFloors floors = new NumberFloors(IngressMessage.MAX_COMMANDS);
-    private final NamedRecords named = new NamedRecords(floors);
-    private final PreparedIds preparer = new PreparedIds();
-    private final FrameIds messageIds = new FrameIds(IngressMessage.MAX_COMMANDS);
     private final FrameIds entryIds = new FrameIds(ROOM);
     private final NamedRecords.Visitor probe = this::probe;
     private final NamedRecords.Visitor reader = this::addRecord;
-    private final FrameWindow message = new FrameWindow(CommandFrame.BYTES);
 
+    private ReceivedMessage message;
+    private NamedRecords named;
     private UnsafeBuffer results;
     private boolean isNeeded;
-    private boolean isPrepared;
     /** Frames of the current group that may name a record. */
     private int mayBeKnown;
 
@@ -78,13 +72,13 @@ final class OldRecords {
         Arrays.fill(origins, NOBODY);
     }
 
-    /** Whether some of the commands may need old records. */
-    boolean mayBeNeeded(final UnsafeBuffer commands, final int count) {
+    /** Returns true if some commands of the message may need old records. */
+    private boolean mayBeNeeded() {
         isNeeded = false;
         recalls.begin(named, probe);
-        message.wrap(commands, recalls.upTo() == 0 ? 0 : count); // 0 = all records are in memory
-        for (int i = 0; i < message.count() && !isNeeded; i++) {
-            named.visit(message, i);
+        final int count = recalls.upTo() == 0 ? 0 : message.window.count(); // 0 = all records are in memory
+        for (int i = 0; i < count && !isNeeded; i++) {
+            named.visit(message.window, i);
         }
         return isNeeded;
     }
@@ -98,17 +92,18 @@ final class OldRecords {
      * Applies batches of a message after the records that they need. One pass is usually enough. It repeats batches
      * whose records have left memory again meanwhile, because very many holds expired.
      *
-     * @param isNew          true = apply all batches; false = only those that the ledger refused because records are missing
      * @param target         receives the results, each at the index of its command
      * @param withReferences false = it may leave out the results of references
      */
-    void apply(
-        final UnsafeBuffer commands, final MessageBatches batches, final boolean isNew, final UnsafeBuffer target,
-        final boolean withReferences) {
+    void apply(final ReceivedMessage received, final UnsafeBuffer target, final boolean withReferences) {
+        final MessageBatches batches = received.batches;
         results = target;
-        isPrepared = false;
-        message.wrap(commands, batches.start(batches.count()));
-        boolean isFirst = isNew;
+        message = received;
+        named = received.named;
+        boolean isFirst = mayBeNeeded();
+        if (!isFirst) {
+            applyUnchanged();
+        }
         boolean isComplete = false;
         while (!isComplete) {
             isComplete = true;
@@ -116,7 +111,7 @@ final class OldRecords {
             for (int batch = 0; batch < batches.count(); batch++) {
                 if (isFirst || ResultFrame.resultCode(target, batches.start(batch) * ResultFrame.BYTES) == NEEDED) {
                     final int end = batches.start(batch + 1);
-                    add(commands, batches.start(batch), withReferences ? end : batches.firstReference(batch), end, upTo);
+                    add(batches.start(batch), withReferences ? end : batches.firstReference(batch), end, upTo);
                     isComplete = false;
                 }
             }
@@ -125,12 +120,15 @@ final class OldRecords {
         }
     }
 
-    private void add(final UnsafeBuffer commands, final int first, final int answeredEnd, final int end, final long upTo) {
-        if (!isPrepared) {
-            isPrepared = true;
-            preparer.prepare(message, 0, message.count(), recalls.hasOlderRecords(), messageIds);
-            recalls.findFloors(message, floors);
-        }
+    private void applyUnchanged() {
+        final int count = message.window.count();
+        recalls.frameIdsOf(message.commands, message.hasIds(recalls.hasOlderRecords()) ? message.ids : null);
+        handler.apply(commandWindow.wrap(message.commands, count), resultWindow.wrap(results, count));
+        recalls.frameIdsOf(entry.buffer(), entryIds);
+    }
+
+    private void add(final int first, final int answeredEnd, final int end, final long upTo) {
+        message.deriveIds(recalls.history(), recalls.hasOlderRecords());
         isNeeded = false;
         recalls.begin(named, reader);
         for (int group = first; group < end; group += IdSieve.GROUP) {
@@ -144,20 +142,20 @@ final class OldRecords {
         if (isNeeded || named.areLegsMissing()) {
             addRecall(upTo);
         }
-        entryIds.replace(entry.count(), end - first, messageIds, first);
+        entryIds.replace(entry.count(), end - first, message.ids, first);
         for (int i = first; i < answeredEnd; i++) {
             origins[entry.count() + i - first] = i;
         }
-        entry.addAll(commands, first << CommandFrame.SHIFT, end - first);
+        entry.addAll(message.commands, first << CommandFrame.SHIFT, end - first);
         endBatch();
     }
 
     private void applyInPlace(final int first, final int answeredEnd, final int end, final long upTo) {
         flush();
         addRecall(upTo);
-        entryIds.replace(first + 1, end - first, messageIds, first);
-        recalls.frameIdsOf(inPlace.commands, entryIds);
-        inPlace.apply(entry.buffer(), first, answeredEnd, end, handler);
+        entryIds.replace(first + 1, end - first, message.ids, first);
+        recalls.frameIdsOf(message.withSpareFrame, entryIds);
+        inPlace.apply(message.withSpareFrame, entry.buffer(), first, answeredEnd, end, handler);
         recalls.frameIdsOf(entry.buffer(), entryIds);
         entry.clear();
     }
@@ -168,10 +166,10 @@ final class OldRecords {
 
     /** A frame with new or young ids can only show that its batch needs a {@code recall}. So it is skipped once that is known. */
     private void addRecords(final int first, final int end) {
-        mayBeKnown = recalls.sift(message, first, end, messageIds, floors);
+        mayBeKnown = message.mayBeKnown(recalls, first, end);
         for (int i = first; i < end; i++) {
             if (!isNeeded || (mayBeKnown >>> (i - first) & 1) != 0) {
-                named.visit(message, i, messageIds, i);
+                named.visit(message.window, i, message.ids, i);
             }
         }
     }

@@ -28,7 +28,7 @@ public final class LogCatchUp {
         final IdleStrategy idle = new BackoffIdleStrategy();
         long reached = position;
         long reachedNs = System.nanoTime();
-        try (LogTail tail = new LogTail(archive, log, position, new LogReader(applier, principals))) {
+        try (LogTail tail = new LogTail(archive, log, position, new LogReader(applier, header -> {}, principals))) {
             while (reached < end) {
                 idle.idle(tail.poll());
                 if (tail.readPosition() > reached) {

@@ -13,6 +13,7 @@ import io.aeron.logbuffer.Header;
 import io.suanpan.replication.service.CommandApplier;
 import io.suanpan.replication.service.MessageSender;
 import io.suanpan.replication.service.Principal;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -28,12 +29,15 @@ final class LogReader implements FragmentHandler, MessageSender {
     private final SessionCloseEventDecoder closed = new SessionCloseEventDecoder();
     private final NewLeadershipTermEventDecoder term = new NewLeadershipTermEventDecoder();
     private final CommandApplier applier;
+    /** Gets the header of each message before the applier does, and may change it. */
+    private final Consumer<Header> preview;
     private final Long2LongHashMap principals;
     private long principal;
 
     /** Continues from a state, with the principals of its open sessions by session id. Keeps that map, and changes it. */
-    LogReader(final CommandApplier applier, final Long2LongHashMap principals) {
+    LogReader(final CommandApplier applier, final Consumer<Header> preview, final Long2LongHashMap principals) {
         this.applier = applier;
+        this.preview = preview;
         this.principals = principals;
     }
 
@@ -64,8 +68,10 @@ final class LogReader implements FragmentHandler, MessageSender {
             case SessionMessageHeaderDecoder.TEMPLATE_ID -> {
                 message.wrapAndApplyHeader(buffer, offset, messageHeader);
                 principal = principals.getOrDefault(message.clusterSessionId(), Principal.NODE); // without a session, a member sent it
+                final long position = header.position();
+                preview.accept(header);
                 applier.onMessage(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH,
-                    message.timestamp(), header.position(), this);
+                    message.timestamp(), position, this);
             }
             case SessionOpenEventDecoder.TEMPLATE_ID -> {
                 opened.wrapAndApplyHeader(buffer, offset, messageHeader);

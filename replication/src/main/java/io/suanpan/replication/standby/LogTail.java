@@ -62,10 +62,11 @@ final class LogTail implements AutoCloseable {
     }
 
     private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        assembler.onFragment(buffer, offset, length, header);
+        final long end = header.position(); // first, because the handler may change the header
         isInMessage = (header.flags() & FrameDescriptor.END_FRAG_FLAG) == 0;
+        assembler.onFragment(buffer, offset, length, header);
         if (!isInMessage) {
-            position = header.position();
+            position = end;
         }
     }
 

@@ -1,7 +1,6 @@
 package io.suanpan.replication.standby;
 
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.logbuffer.Header;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.host.CommandSource;
 import io.suanpan.engine.host.LedgerHost;
@@ -16,7 +15,6 @@ import io.suanpan.replication.recording.RestartPoint;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
@@ -96,7 +94,7 @@ public final class Standby implements CommandSource, AutoCloseable {
         restartPosition = begun.position();
         backup.keepFrom(restartPosition);
         long lookedNs = System.nanoTime();
-        try (LogTail tail = new LogTail(archive, log, begun.position(), this::onMessage)) {
+        try (LogTail tail = new LogTail(archive, log, begun.position(), begun.reader())) {
             while (!closing) {
                 final int fragments = tail.poll();
                 begun.preview().poll();
@@ -111,13 +109,9 @@ public final class Standby implements CommandSource, AutoCloseable {
             }
             secure(start.snapshotUpTo(appliedPosition), idle);
         } finally {
+            begun.preview().close();
             begun.feed().close();
         }
-    }
-
-    private void onMessage(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        begun.reader().onFragment(buffer, offset, length, header);
-        begun.preview().onApplied(header);
     }
 
     /** Lets the next start begin at a snapshot that was applied. Only then may older parts of log and history be deleted. */

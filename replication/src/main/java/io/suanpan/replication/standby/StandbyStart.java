@@ -154,6 +154,7 @@ final class StandbyStart {
         feed.start(ledger.sequence(), ledger.digest());
         final CommandApplier applier = new CommandApplier(ledger, feed, host.progress(), host.results(),
             new LoggedSettings(context.ledger()));
-        return new Begun(new LogReader(applier, principals), new LogPreview(ledger, host.reader()), feed, history, expiry, position);
+        final LogPreview preview = new LogPreview(applier, host.reader());
+        return new Begun(new LogReader(applier, preview::onNext, principals), preview, feed, history, expiry, position);
     }
 }

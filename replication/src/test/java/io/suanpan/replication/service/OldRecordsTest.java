@@ -21,6 +21,7 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.MapHistory;
@@ -51,6 +52,8 @@ class OldRecordsTest {
     private HistoryMember other = new HistoryMember(100, KEEP_FOR_S);
     private long messages;
     private boolean packs;
+    /** Preparation of the next message from an earlier time; null = there is none. */
+    private CommandApplier.Prepared early;
 
     private static Command open(final long id) {
         return Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build();
@@ -64,11 +67,13 @@ class OldRecordsTest {
         return Command.of(Operation.REFUND).id(id).reference(Id128.of(original)).amount(amount).build();
     }
 
-    /** Sends a message to both members, which give the same answer. */
+    /** Sends a message to both members, which give the same answer. Only one of them prepares it on another thread. */
     private List<Result> send(final List<List<Command>> batches) {
         final UnsafeBuffer plain = Messages.of(++messages, batches);
         final UnsafeBuffer message = packs ? Messages.packed(plain) : plain;
         one.history.force(); // the other one writes as late as it may
+        one.applier.prepared(early == null ? one.prepare(message) : early);
+        early = null;
         final List<UnsafeBuffer> answers = new ArrayList<>();
         for (final HistoryMember member : List.of(one, other)) {
             final Hearing hearing = new Hearing(Principal.ANYONE);
@@ -180,6 +185,46 @@ class OldRecordsTest {
         payOthers(3_000_000);
         assertRefusedAfterNewOrders(1);
         assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+    }
+
+    /** The filters have said "new" before the first payment was made, and that has left memory since. */
+    @Test
+    void shouldNotTrustFiltersThatWereAskedTooEarly() {
+        one = new HistoryMember(80_000, 0);
+        other = new HistoryMember(80_000, 0);
+        send(List.of(List.of(open(1), open(2))));
+        payOthers(1_000_000);
+        payOthers(2_000_000);
+        final List<List<Command>> repeat = List.of(transfers(1, 7));
+        final CommandApplier.Prepared stale = one.prepare(Messages.of(1_000, repeat));
+        send(List.of(List.of(transfer(7))));
+        LongStream.of(3_000_000, 4_000_000, 5_000_000).forEach(this::payOthers);
+
+        messages = 999;
+        early = stale;
+        assertEquals(ResultCode.EXISTS, send(repeat).get(6).code());
+        assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+    }
+
+    /** A leader can lose its lead, so that the next one puts another message at the same position. */
+    @Test
+    void shouldNotApplyAPreparedMessageThatTheLogLacks() {
+        send(List.of(List.of(open(1), open(2))));
+        early = one.prepare(Messages.of(messages + 1, transfer(8)));
+
+        send(List.of(List.of(transfer(7))));
+
+        assertEquals(ResultCode.NOT_FOUND, read(8).code());
+    }
+
+    @Test
+    void shouldCheckAPreparedMessageAgainAfterTheRulesHaveChanged() {
+        packs = true;
+        one.ledger.rules(RulesVersion.V2);
+        early = one.prepare(Messages.packed(Messages.of(1, open(1))));
+        one.ledger.rules(RulesVersion.NEWEST);
+
+        assertEquals(List.of(ResultCode.OK), codes(send(List.of(List.of(open(1))))));
     }
 
     /** The other form of the number brings back only the first leg. */

@@ -223,13 +223,13 @@ public final class Recalls {
      */
     public int sift(final FrameWindow commands, final int first, final int end, final FrameIds frameIds, final NumberFloors floors) {
         sieve.take(commands, first, end, frameIds, books.retention.pastNs());
-        final boolean isWhole = hasAllButYoung(); // first: the history has at least so much when it is asked
+        final boolean isWhole = areYoungAfter(history.written()); // first: the history has at least so much when it is asked
         return sieve.inHistory(history, floors, first, Long.MAX_VALUE, true) | (isWhole ? 0 : sieve.inMemory(books.ids));
     }
 
-    /** Whether the history has a row for each record in memory that does not {@linkplain #staysWithLegs stay with its legs}. */
-    private boolean hasAllButYoung() {
-        return keepsAll() && sparesYoungLegs() && history.written() >= books.retention.lastPast(FURTHER + FIRST_LEG_AFTER);
+    /** Returns true if each record in memory after an ordinal {@linkplain #staysWithLegs stays with its legs}, and none is forgotten. */
+    public boolean areYoungAfter(final long ordinal) {
+        return keepsAll() && sparesYoungLegs() && ordinal >= books.retention.lastPast(FURTHER + FIRST_LEG_AFTER);
     }
 
     private boolean keepsAll() {
@@ -254,9 +254,14 @@ public final class Recalls {
         return isYoung(asked);
     }
 
-    /** Finds the floors of some frames in this ledger's history. */
-    public void findFloors(final FrameWindow frames, final NumberFloors floors) {
-        floors.take(history, frames);
+    /** History in which {@link #findNeeded} searches. */
+    public RecordHistory history() {
+        return history;
+    }
+
+    /** See {@link Retention#pastNs()}. */
+    public long pastNs() {
+        return books.retention.pastNs();
     }
 
     /** Number of records that {@link #findNeeded} has read from the history. No part of the state. */

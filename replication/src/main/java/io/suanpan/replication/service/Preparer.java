@@ -1,0 +1,162 @@
+package io.suanpan.replication.service;
+
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.host.HistoryReader;
+import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.books.Retention;
+import io.suanpan.engine.ledger.recall.IdSieve;
+import io.suanpan.engine.ledger.recall.NamedRecords;
+import io.suanpan.engine.ledger.recall.Recalls;
+import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.replication.wire.IngressMessage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+/**
+ * Thread that turns one message at a time into a {@link ReceivedMessage}, and brings its old records into the history's cache. The ledger's
+ * thread calls all methods, and never waits for it. Allocates only when it grows, and for records that it reads.
+ */
+final class Preparer implements AutoCloseable {
+    /** The thread owns all other fields while it is {@link #WORKING}, and the ledger's thread does otherwise. */
+    private enum State {
+        FREE, WAITING, WORKING, READY
+    }
+
+    private final HistoryReader reader;
+    private final AtomicReference<State> state = new AtomicReference<>(State.FREE);
+    private final Thread thread = new Thread(this::run, "suanpan-preparer");
+    private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+    private final IngressMessage message = new IngressMessage();
+    private final long[] record = new long[RecordHistory.ROW];
+    private final IntToLongFunction found = word -> record[word];
+    private final NamedRecords.Visitor finder = this::find;
+    private final Consumer<RecordHistory> searcher = this::search;
+
+    private ReceivedMessage received = new ReceivedMessage(1);
+    private int length;
+    // The ledger as it was when the message was passed on.
+    private RulesVersion rules;
+    private boolean hasOlderRecords;
+    private long pastNs;
+    private long upTo;
+    private RecordHistory history;
+    private volatile boolean isClosed;
+
+    Preparer(final HistoryReader reader) {
+        this.reader = reader;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Forgets the last message, so that it can take another. Returns false if the thread still works on it. */
+    boolean clear() {
+        final State now = state.get();
+        if (now == State.WORKING || !state.compareAndSet(now, State.FREE)) {
+            return false;
+        }
+        length = 0;
+        return true;
+    }
+
+    /** Adds a part of the next message. */
+    void append(final DirectBuffer buffer, final int offset, final int count) {
+        bytes.putBytes(length, buffer, offset, count);
+        length += count;
+    }
+
+    /** Lets the thread begin with the whole message. */
+    void begin(final Ledger ledger) {
+        final Recalls recalls = ledger.recalls();
+        rules = ledger.rules();
+        if (recalls != null) {
+            hasOlderRecords = recalls.hasOlderRecords();
+            pastNs = recalls.pastNs();
+            upTo = recalls.upTo();
+        }
+        state.set(State.WAITING);
+        LockSupport.unpark(thread);
+    }
+
+    boolean isReady() {
+        return state.get() == State.READY;
+    }
+
+    /** Returns the result once, if it is ready and belongs to these bytes; otherwise null. It is valid until the next {@link #begin}. */
+    ReceivedMessage take(final DirectBuffer buffer, final int offset, final int count) {
+        final boolean isUsable = isReady() && count == length && hasBytes(buffer, offset);
+        return clear() && isUsable ? received : null;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        LockSupport.unpark(thread);
+    }
+
+    /** A ready message is longer than a word. */
+    private boolean hasBytes(final DirectBuffer buffer, final int offset) {
+        final int last = length - Long.BYTES;
+        long differing = bytes.getLong(last) ^ buffer.getLong(offset + last);
+        for (int at = 0; at < last; at += Long.BYTES) {
+            differing |= bytes.getLong(at) ^ buffer.getLong(offset + at);
+        }
+        return differing == 0;
+    }
+
+    private void run() {
+        while (!isClosed) {
+            if (state.compareAndSet(State.WAITING, State.WORKING)) {
+                state.set(prepare() ? State.READY : State.FREE);
+            } else {
+                LockSupport.park();
+            }
+        }
+    }
+
+    private boolean prepare() {
+        if (message.wrap(bytes, 0, length).refusal() != null) {
+            return false;
+        }
+        if (message.count() > received.capacity()) {
+            received = new ReceivedMessage(BitUtil.findNextPositivePowerOfTwo(message.count()));
+        }
+        try {
+            received.read(message, rules);
+            return received.operations() == 0 || reader.read(searcher);
+        } catch (final RuntimeException e) {
+            return false; // the ledger's thread gets the same error, and reports it
+        }
+    }
+
+    private void search(final RecordHistory open) {
+        history = open;
+        received.deriveIds(history, hasOlderRecords);
+        if (upTo == 0) { // all records are in memory
+            return;
+        }
+        received.sift(history, pastNs);
+        for (int batch = 0; batch < received.batches.count(); batch++) {
+            received.named.begin(rules, hasOlderRecords, finder, found);
+            for (int group = received.batches.start(batch); group < received.batches.start(batch + 1); group += IdSieve.GROUP) {
+                for (int rest = received.sifted(group); rest != 0; rest &= rest - 1) {
+                    final int index = group + Integer.numberOfTrailingZeros(rest);
+                    received.named.visit(received.window, index, received.ids, index);
+                }
+            }
+        }
+    }
+
+    private int find(final long idLo, final long idHi) {
+        if (!Retention.mayBePast(idLo, idHi, pastNs) || history.find(idLo, idHi, received.named.floor(), upTo, record) <= 0) {
+            return RecordRows.UNKNOWN;
+        }
+        received.named.onOld();
+        return RecordRows.lead(record, 0);
+    }
+}
