@@ -347,7 +347,7 @@ public final class BenchVerb extends Verb {
         if (cluster.snapshot) {
             return SnapshotStallRun.run(settings.population(), settings.shape(), members, snapshots.compression);
         }
-        return cluster.drill ? FailoverDrill.stopLeader(settings, members, cluster.silent) : BenchRun.run(settings,
+        return cluster.drill ? FailoverDrill.stopLeader(settings, members, cluster.failure()) : BenchRun.run(settings,
             (run, logs) -> LocalTarget.start(members, cluster.together, cluster.ipc), LogSource::journal, progress);
     }
 

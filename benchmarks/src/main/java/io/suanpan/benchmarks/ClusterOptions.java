@@ -2,6 +2,7 @@ package io.suanpan.benchmarks;
 
 import static io.suanpan.benchmarks.BenchOptions.require;
 
+import io.suanpan.benchmarks.cluster.FailoverDrill;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.node.cli.VerbException;
@@ -50,6 +51,10 @@ final class ClusterOptions {
         description = "With --failover-drill: freezes the leader with SIGSTOP instead, like a machine that falls silent.")
     boolean silent;
 
+    @Option(names = "--planned-stop", hidden = true,
+        description = "With --failover-drill: stops the leader with SIGTERM instead, as a planned restart does.")
+    boolean planned;
+
     @Option(names = "--cluster-snapshot", hidden = true,
         description = "Measures how long a cluster of --members in this process applies no commands while it takes a snapshot. Uses "
             + "--accounts, --retained and --snapshot-compression.")
@@ -82,8 +87,16 @@ final class ClusterOptions {
             "remove --members, --failover-drill and --cluster-snapshot");
         require(!noJournals || together || snapshot, "--no-member-journals", "needs --together, because nodes always keep a journal");
         require(!silent || drill, "--silent-leader", "needs --failover-drill");
+        require(!planned || (drill && !silent), "--planned-stop", "needs --failover-drill, without --silent-leader");
         require(!ipc || members == 1, "--ipc", "needs --members 1");
         require(members == 0 || members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");
+    }
+
+    FailoverDrill.Failure failure() {
+        if (planned) {
+            return FailoverDrill.Failure.STOP;
+        }
+        return silent ? FailoverDrill.Failure.SILENCE : FailoverDrill.Failure.KILL;
     }
 
     MemberSettings settings(final RunSettings run, final Path directory) {

@@ -16,6 +16,7 @@ import io.suanpan.replication.client.ClusterClientStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,6 +38,21 @@ public final class FailoverDrill {
     private final FailoverMeter meter = new FailoverMeter();
     private final Report report = new Report("failover");
 
+    /** Ways in which a leader ends. */
+    public enum Failure {
+        KILL("KILL"),
+        /** It is frozen, so that its connections stay open. */
+        SILENCE("STOP"),
+        /** It is asked to stop. */
+        STOP("TERM");
+
+        private final String signal;
+
+        Failure(final String signal) {
+            this.signal = signal;
+        }
+    }
+
     /** Prepares a drill with a load that has a rate. It opens the accounts that are missing. */
     FailoverDrill(final ClusterClient cluster, final Population population, final LoadShape shape, final long seed) {
         this.cluster = cluster;
@@ -46,12 +62,8 @@ public final class FailoverDrill {
         this.seed = seed;
     }
 
-    /**
-     * Starts members in processes of their own, stops their leader, and also checks the state of the remaining members.
-     *
-     * @param isSilent true = the leader is frozen, so that its connections stay open; false = it is killed
-     */
-    public static Report stopLeader(final RunSettings settings, final MemberSettings members, final boolean isSilent)
+    /** Starts members in processes of their own, stops their leader, and also checks the state of the remaining members. */
+    public static Report stopLeader(final RunSettings settings, final MemberSettings members, final Failure failure)
         throws IOException, InterruptedException {
         try (LocalCluster cluster = LocalCluster.start(members, false); ClusterClient client = cluster.connect(false);
             GatewayProbe gateway = new GatewayProbe(members, leader(client))) {
@@ -60,9 +72,13 @@ public final class FailoverDrill {
             try {
                 report = new FailoverDrill(client, settings.population(), settings.shape(), settings.seed()).run(() -> {
                     stopped.add(leader(client));
-                    gateway.sendAfter(() -> cluster.signal(stopped.get(0), isSilent ? "STOP" : "KILL"));
+                    gateway.begin();
+                    cluster.signal(stopped.get(0), failure.signal);
+                    if (failure == Failure.STOP) {
+                        cluster.awaitEnd(stopped.get(0));
+                    }
                 }, SECONDS_BEFORE, SECONDS_AFTER, PATIENCE_S);
-                report.put("tcp_recovery_ms", gateway.recoveryMs()).put("failure", isSilent ? "silence" : "kill");
+                report.put("tcp_recovery_ms", gateway.longestMs()).put("failure", failure.name().toLowerCase(Locale.ROOT));
             } finally {
                 stopped.forEach(cluster::kill);
             }

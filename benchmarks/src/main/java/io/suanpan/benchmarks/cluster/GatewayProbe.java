@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  */
 final class GatewayProbe implements AutoCloseable {
     private final SuanpanClient client;
-    private CompletableFuture<Long> recoveryNs;
+    private CompletableFuture<Long> longestNs;
+    private volatile boolean isEnding;
 
     /** Connects, and waits for a first answer. */
     GatewayProbe(final MemberSettings members, final int leader) {
@@ -22,16 +23,23 @@ final class GatewayProbe implements AutoCloseable {
         client.execute(Account.read(1));
     }
 
-    /** Lets the leader fail, and sends a request. */
-    void sendAfter(final Runnable fault) {
-        final long faultNs = System.nanoTime();
-        fault.run();
-        recoveryNs = client.submit(Account.read(1)).thenApply(account -> System.nanoTime() - faultNs);
+    /** Begins to send one request after the other, on another thread. */
+    void begin() {
+        longestNs = CompletableFuture.supplyAsync(() -> {
+            long longest = 0;
+            while (!isEnding) {
+                final long startNs = System.nanoTime();
+                client.execute(Account.read(1));
+                longest = Math.max(longest, System.nanoTime() - startNs);
+            }
+            return longest;
+        });
     }
 
-    /** Time from the fault to the next answer. Waits for it. */
-    long recoveryMs() {
-        return TimeUnit.NANOSECONDS.toMillis(recoveryNs.join());
+    /** Ends the requests, and returns the longest wait for an answer. */
+    long longestMs() {
+        isEnding = true;
+        return TimeUnit.NANOSECONDS.toMillis(longestNs.join());
     }
 
     @Override

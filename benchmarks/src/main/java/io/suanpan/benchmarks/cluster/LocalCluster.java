@@ -131,6 +131,11 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
+    /** Waits until a member that has its own process has ended. */
+    void awaitEnd(final int id) {
+        await(() -> !processes.process(id).isAlive(), BETWEEN_LOOKS_NS);
+    }
+
     /** Kills a member that has its own process. */
     void kill(final int id) {
         processes.process(id).destroyForcibly();

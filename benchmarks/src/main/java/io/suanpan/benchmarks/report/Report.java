@@ -285,7 +285,9 @@ public final class Report {
                 + Math.round(100 * number("share_of_transfers")) + " % of the rate of plain transfers";
             case "crossing" -> Unit.NONE.text(number("tps")) + " crossings/s, beside " + Unit.NONE.text(number("inside_per_s"))
                 + " payments/s inside one ledger";
-            case "failover" -> "answers again " + Unit.MILLISECONDS.text(number("recovery_ms")) + " after the leader "
+            case "failover" -> "stop".equals(members().get("failure"))
+                ? "no answers for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader stopped"
+                : "answers again " + Unit.MILLISECONDS.text(number("recovery_ms")) + " after the leader "
                 + ("silence".equals(members().get("failure")) ? "fell silent" : "was killed");
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));

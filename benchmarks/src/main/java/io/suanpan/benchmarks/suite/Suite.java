@@ -122,6 +122,7 @@ public enum Suite {
         failover                            --accounts 100000 --failover-drill
         failover-fast                       --accounts 100000 --failover-drill --timeouts fast
         failover-fast-silent                --accounts 100000 --failover-drill --timeouts fast --silent-leader
+        failover-planned                    --accounts 100000 --failover-drill --planned-stop
         """);
 
     private final String table;
