@@ -6,14 +6,16 @@
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <netdb.h>
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-enum { SYNC_MS, NAME_MS, SENT_LOST_PERCENT, RECEIVED_LOST_PERCENT, SYMPTOMS };
+enum { SYNC_MS, NAME_MS, SENT_LOST_PERCENT, RECEIVED_LOST_PERCENT, JOURNAL_MS, SYMPTOMS };
 static const int USUAL_BUFFER_BYTES = 212992;
 static const volatile int *symptoms;
 
@@ -45,6 +47,20 @@ int fsync(const int file) {
 int fdatasync(const int file) {
     delay(SYNC_MS);
     return syscall(SYS_fdatasync, file);
+}
+
+/* The journal writes into mapped files, where no call could hang. So its threads hang in their next sleep. */
+int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex, const struct timespec *end) {
+    static int (*next)(pthread_cond_t *, pthread_mutex_t *, const struct timespec *);
+    char name[16];
+    if (next == NULL) {
+        void *const newer = dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
+        next = newer != NULL ? newer : dlsym(RTLD_NEXT, "pthread_cond_timedwait");
+    }
+    if (symptoms[JOURNAL_MS] > 0 && prctl(PR_GET_NAME, name) == 0 && strcmp(name, "suanpan-journal") == 0) {
+        delay(JOURNAL_MS);
+    }
+    return next(condition, mutex, end);
 }
 
 ssize_t sendto(const int socket, const void *bytes, const size_t count, const int flags, const struct sockaddr *to, const socklen_t size) {

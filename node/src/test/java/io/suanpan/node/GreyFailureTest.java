@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Campaign.LONG)
 class GreyFailureTest extends OrdersThroughFailures {
     private static final String SETTINGS = "node.standstill-timeout = 0 s, journal.roll-bytes = 64 MiB, cluster.mtu-bytes = 1408\n";
-    private static final Set<Illness> END_A_LEAD = Set.of(Illness.SLOW_DISK, Illness.HUNG_DISK, Illness.MUTE, Illness.DEAF);
+    private static final Set<Illness> HANGS = Set.of(Illness.HUNG_DISK, Illness.HUNG_JOURNAL);
     /** Large batches of about 350 KB. A follower that misses so many is beyond Aeron's buffers, and must catch up from the archive. */
     private static final int BEYOND_BUFFERS = 32;
     private static final int BEYOND_WINDOW = 3;
@@ -53,7 +53,7 @@ class GreyFailureTest extends OrdersThroughFailures {
         return false;
     }
 
-    /** Both hung disks, and two other faults; with {@code -Dsuanpan.times=10}, all of them. */
+    /** Both hung disks, and two other faults; with {@code -Dsuanpan.times=11}, all of them. */
     @Test
     void shouldPayWhileOneNodeIsIll() throws IOException {
         startCluster();
@@ -96,12 +96,12 @@ class GreyFailureTest extends OrdersThroughFailures {
             case FOLLOWER -> members().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
             case STANDBY -> standby;
         };
-        final boolean givesWay = fault.role == Role.LEADER && END_A_LEAD.contains(fault.illness);
+        final boolean givesWay = fault.role == Role.LEADER && fault.illness != Illness.NO_NAMES;
         final long endNs = System.nanoTime() + LEAST_ILL_NS;
         setAside(sick);
         try {
             machines.get(sick).suffer(fault.illness);
-            pay(fault.toString(), fault.equals(new Fault(Role.FOLLOWER, Illness.HUNG_DISK)) ? BEYOND_BUFFERS : BEYOND_WINDOW,
+            pay(fault.toString(), fault.role == Role.FOLLOWER && HANGS.contains(fault.illness) ? BEYOND_BUFFERS : BEYOND_WINDOW,
                 () -> System.nanoTime() - endNs > 0 && (!givesWay || leader().isPresent()));
         } finally {
             nodes.add(sick);

@@ -31,6 +31,7 @@ final class SickMachine {
         NONE(0, 0, 0, 0),
         SLOW_DISK(1_500, 0, 0, 0),
         HUNG_DISK(EVER, 0, 0, 0),
+        HUNG_JOURNAL(0, 0, 0, 0),
         STARVED(0, 0, 0, 0),
         LOSSY(0, 0, 5, 5),
         MUTE(0, 0, 100, 0),
@@ -72,8 +73,9 @@ final class SickMachine {
 
     /** Replaces the current illness. */
     void suffer(final Illness illness) throws IOException {
-        Files.write(symptoms, ByteBuffer.allocate(4 * Integer.BYTES).order(ByteOrder.nativeOrder()).putInt(illness.syncMs)
-            .putInt(illness.nameMs).putInt(illness.sentLostPercent).putInt(illness.receivedLostPercent).array(), StandardOpenOption.WRITE);
+        Files.write(symptoms, ByteBuffer.allocate(5 * Integer.BYTES).order(ByteOrder.nativeOrder()).putInt(illness.syncMs)
+            .putInt(illness.nameMs).putInt(illness.sentLostPercent).putInt(illness.receivedLostPercent)
+            .putInt(illness == Illness.HUNG_JOURNAL ? EVER : 0).array(), StandardOpenOption.WRITE);
         if (starver != null) {
             starver.getOutputStream().close();
             starver.onExit().join();

@@ -13,6 +13,7 @@ import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -53,6 +55,7 @@ public final class RosterKeeper implements AutoCloseable {
 
     private LogDirectory lock;
     private RosterPort port;
+    private Probes probes;
     private Roster stored;
     private ClusterFiles.Reached reached;
     private long markedTerm;
@@ -179,6 +182,18 @@ public final class RosterKeeper implements AutoCloseable {
         thread = new Thread(this::run, "suanpan-roster");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** Begins to compare the health of the members, after {@link #watch}. The leader's id is negative while it is unknown. */
+    public void probe(final IntSupplier leaderId, final long heartbeatTimeoutNs) {
+        try {
+            if (roster.members().size() > 1) {
+                probes = new Probes(roster, port.address(), member, leaderId, heartbeatTimeoutNs);
+                port.answerProbes(probes::pulse);
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot open a UDP port for probes of the other members: " + e.getMessage(), e);
+        }
     }
 
     private void run() {
@@ -341,7 +356,7 @@ public final class RosterKeeper implements AutoCloseable {
     @Override
     public void close() {
         closing.countDown();
-        CloseHelper.close(port);
+        CloseHelper.closeAll(probes, port);
         if (thread != null) {
             ThreadEnd.await(thread);
         }

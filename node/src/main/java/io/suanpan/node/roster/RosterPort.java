@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * UDP port at which a member tells its {@link Standing}, also before it votes. A question has four bytes and a number; the answer has
- * that number and the standing. No packet changes anything. Thread-safe.
+ * that number and the standing. It also answers probes with its {@link Pulse}. No question changes anything. Thread-safe.
  */
 final class RosterPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RosterPort.class);
@@ -36,6 +36,8 @@ final class RosterPort implements AutoCloseable {
 
     private final DatagramSocket socket;
     private final Thread thread;
+
+    private volatile Supplier<Pulse> pulse;
 
     /**
      * Opens the port of a member.
@@ -54,22 +56,43 @@ final class RosterPort implements AutoCloseable {
         thread.start();
     }
 
+    /** Begins to answer probes. */
+    void answerProbes(final Supplier<Pulse> value) {
+        pulse = value;
+    }
+
+    InetAddress address() {
+        return socket.getLocalAddress();
+    }
+
     private void answer(final Supplier<Standing> standing) {
-        final byte[] question = new byte[QUESTION_BYTES + 1];
+        final byte[] question = new byte[Pulse.QUESTION_BYTES + 1];
         while (!socket.isClosed()) {
             final DatagramPacket packet = new DatagramPacket(question, question.length);
             try {
                 socket.receive(packet);
-                final Standing now = standing.get();
-                if (now != null && packet.getLength() == QUESTION_BYTES && ByteBuffer.wrap(question).getInt() == QUESTION) {
-                    final byte[] text = RosterCodec.encode(now);
-                    packet.setData(ByteBuffer.allocate(1 + text.length).put(question[Integer.BYTES]).put(text).array());
+                final byte[] answer = answerTo(ByteBuffer.wrap(question, 0, packet.getLength()), standing);
+                if (answer != null) {
+                    packet.setData(answer);
                     socket.send(packet);
                 }
             } catch (final IOException | RuntimeException e) {
                 LOG.debug("No answer was sent: {}", e.getMessage()); // the other member asks again
             }
         }
+    }
+
+    /** Null = there is no answer. */
+    private byte[] answerTo(final ByteBuffer question, final Supplier<Standing> standing) {
+        if (question.limit() == Pulse.QUESTION_BYTES && question.getInt() == Pulse.QUESTION && pulse != null) {
+            return pulse.get().answer(question.getLong());
+        }
+        final Standing now = question.limit() == QUESTION_BYTES && question.getInt() == QUESTION ? standing.get() : null;
+        if (now == null) {
+            return null;
+        }
+        final byte[] text = RosterCodec.encode(now);
+        return ByteBuffer.allocate(1 + text.length).put(question.get()).put(text).array();
     }
 
     /** Whether a member has a loopback address, and the system says that no process has its port. A slow member only stays silent. */

@@ -87,6 +87,7 @@ public final class MemberRole extends NodeRole {
         node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), run.onFault());
         opened.accept(node);
         roster.watch(node.member(), () -> awayMs = 0);
+        roster.probe(node::leaderId, node.context().timeouts().heartbeatTimeoutNs());
         final TableRows rows = node.ledger().sizes().rows();
         run.report().data(run.data());
         run.report().member(node.context());

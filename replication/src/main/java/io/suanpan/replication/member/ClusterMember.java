@@ -5,6 +5,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverClock;
@@ -53,6 +54,7 @@ public final class ClusterMember implements AutoCloseable {
     private MemberUpkeep self;
     private Upkeep upkeep;
     private LeaderWatch leaderWatch;
+    private Ballots ballots;
     private volatile boolean givesWay;
 
     private ClusterMember(final ClusterMemberContext context) {
@@ -109,6 +111,7 @@ public final class ClusterMember implements AutoCloseable {
         if (RestoreMark.exists(context.directory())) {
             service.onPosition(new RestoredStart(context.directory(), parts, consensus));
         }
+        ballots = new Ballots(consensus, context.timeouts(), context.members().size(), service::leaderMemberId);
         files.createVotes();
         consensusModule = ConsensusModule.launch(consensus);
         counters = MemberCounters.of(consensusModule.context(), archive.context());
@@ -125,6 +128,7 @@ public final class ClusterMember implements AutoCloseable {
     /** The media driver would give up a consensus module that is silent for too long. */
     private void onConsensusCycle() {
         consensusCycles.lazySet(consensusCycles.getPlain() + 1);
+        ballots.onCycle();
         if (givesWay) {
             final long endNs = System.nanoTime() + Math.min(context.timeouts().awayNs(), driverClock().silenceNs() * 3 / 4);
             while (givesWay && System.nanoTime() - endNs < 0) {
@@ -225,6 +229,14 @@ public final class ClusterMember implements AutoCloseable {
         return self.requestSnapshot();
     }
 
+    /** Notes that a majority finds the leader of a term ill. If that is this member, it gives way. Any thread. */
+    @Internal
+    public void onFoundIll(final long illTerm) {
+        if (leaderWatch != null && illTerm == term()) {
+            leaderWatch.onFoundIll();
+        }
+    }
+
     /** Upkeep of this member's disk, running until this is closed. */
     public Upkeep upkeep() {
         return upkeep;
@@ -283,7 +295,6 @@ public final class ClusterMember implements AutoCloseable {
     public void close() {
         service.expectClose();
         CloseHelper.closeAll(leaderWatch, () -> givesWay = false, upkeep, consensusModule, container, service::awaitSnapshot, host, archive,
-            driver,
-            journal == null ? null : journal::close, files);
+            driver, journal == null ? null : journal::close, files);
     }
 }

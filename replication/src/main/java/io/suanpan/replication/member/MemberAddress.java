@@ -35,7 +35,6 @@ public record MemberAddress(String host, int basePort) {
 
     private static final int LAST_PORT = 65_535;
     private static final int ETHERNET_MTU_BYTES = 1_408;
-    private static final int LEAST_MTU_BYTES = 1_024;
     /** Headers of IPv6 and UDP. */
     private static final int HEADER_BYTES = 48;
     private static final int LOOPBACK_MTU_BYTES = 65_504;
@@ -161,7 +160,7 @@ public record MemberAddress(String host, int basePort) {
         try {
             final InetAddress address = LastAddresses.OF_THIS_PROCESS.of(host);
             final NetworkInterface own = address == null ? null : NetworkInterface.getByInetAddress(address);
-            return own == null ? ETHERNET_MTU_BYTES : Math.max(LEAST_MTU_BYTES, (own.getMTU() - HEADER_BYTES) & -Integer.SIZE);
+            return own == null ? ETHERNET_MTU_BYTES : Math.max(NetworkContext.LEAST_MTU_BYTES, (own.getMTU() - HEADER_BYTES) & -Integer.SIZE);
         } catch (final SocketException e) {
             return ETHERNET_MTU_BYTES;
         }

@@ -18,7 +18,7 @@ import org.agrona.concurrent.IdleStrategy;
 /** Network settings of a member: its media driver and its streams. Concluded with {@link ClusterMemberContext}. */
 public final class NetworkContext extends Context<NetworkContext> {
     private static final int LEAST_TERM_BYTES = 16 << 20;
-    private static final int LEAST_MTU_BYTES = 1_024;
+    static final int LEAST_MTU_BYTES = 1_024;
     private static final int MOST_MTU_BYTES = 65_504;
     /** The largest message is an eighth of a term. */
     private static final int TERM_PARTS = 8;

@@ -1,6 +1,7 @@
 package io.suanpan.replication.upkeep;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
@@ -10,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a leader give way if its own disk holds up the cluster. Aeron commits nothing that the leader has not written, and a leader with a
- * hung disk still sends heartbeats. So this stops the heartbeats until the others have elected a leader, as a pause of the process would.
+ * Lets a leader give way if its own disk holds up the cluster, or if a majority finds it ill. Aeron commits nothing that the leader has
+ * not written, and an ill leader still sends heartbeats. So this stops them until the others have elected a leader.
  *
  * <p>It has its own thread, which never uses the disk.
  */
@@ -29,6 +30,7 @@ public final class LeaderWatch implements Agent, AutoCloseable {
     private final LongSupplier commitPosition;
     private final Runnable fallSilent;
     private final AgentRunner runner;
+    private final AtomicBoolean isFoundIll = new AtomicBoolean();
 
     /** End of the log at the last look. */
     private long due;
@@ -53,8 +55,14 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         AgentRunner.startOnThread(runner);
     }
 
+    /** Notes that a majority finds this leader ill now. Any thread. */
+    public void onFoundIll() {
+        isFoundIll.set(true);
+    }
+
     @Override
     public int doWork() {
+        final boolean isIll = isFoundIll.getAndSet(false);
         if (!member.leads() || !member.hasJoined() || System.nanoTime() - calmUntilNs < 0) {
             due = 0;
             lateness = 0;
@@ -62,13 +70,14 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         }
         final boolean isLate = commitPosition.getAsLong() < due;
         lateness = Math.max(0, isLate ? lateness + 1 : lateness - 1);
-        if (isLate && lateness > LOOKS && !Followers.areMajorityAhead(member)) {
+        if (!isIll && isLate && lateness > LOOKS && !Followers.areMajorityAhead(member)) {
             lateness -= DOUBT;
         }
-        if (lateness >= 2 * LOOKS) {
+        if (isIll || lateness >= 2 * LOOKS) {
             calmUntilNs = System.nanoTime() + CALM_NS;
             fallSilent.run(); // first, because the log's file can be on the same disk
-            LOG.warn("This leader writes the log more slowly than a majority of the members, so it gives way. Check its disk");
+            LOG.warn(isIll ? "A majority finds that this leader answers late or applies nothing, so it gives way. Check its CPU, network and disks"
+                : "This leader writes the log more slowly than a majority of the members, so it gives way. Check its disk");
         }
         due = logEnd.getAsLong();
         return 0;
