@@ -17,6 +17,7 @@ import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.past.PastBooks;
+import io.suanpan.backoffice.past.PastStates;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.backoffice.trial.RulesTrial;
 import io.suanpan.engine.Suanpan;
@@ -119,8 +120,8 @@ class OrderJournalTest {
         final SavedReplays saved = new SavedReplays(data);
         saved.write(replay);
 
-        for (final EventReplay each : List.of(replay, saved.load(files, saved.list().get(0)),
-            EventReplay.fromSnapshot(files, new SnapshotCatalog(data), saved.list().get(0).file()))) {
+        final PastStates past = new PastStates(files, new SnapshotCatalog(data));
+        for (final EventReplay each : List.of(replay, EventReplay.open(past, saved, any -> true), EventReplay.open(past, null, any -> true))) {
             assertEquals("shop B paid, shop B cancelled", states(each, Long.MAX_VALUE));
         }
     }

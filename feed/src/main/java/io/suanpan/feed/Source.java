@@ -13,14 +13,9 @@ import io.suanpan.journal.JournalTail;
 import io.suanpan.journal.LostPlaceException;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.LineageNote;
+import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.replication.member.ClusterFiles;
-import io.suanpan.snapshot.file.CatalogEntry;
-import io.suanpan.snapshot.file.SnapshotCatalog;
-import io.suanpan.snapshot.format.SnapshotException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -44,7 +39,6 @@ final class Source implements AutoCloseable {
     private JournalTail tail;
     private long baseSequence;
     private long baseDigest;
-    private boolean isOwnBase;
     private List<BookEvent> rest = List.of();
     private boolean hasWarned;
 
@@ -71,13 +65,9 @@ final class Source implements AutoCloseable {
         replay = null; // the heap has room for one ledger
         rest = List.of();
         final long first = firstSequence();
-        isOwnBase = own != null && loadAny(own.list(), start, first, snapshot -> own.load(files, snapshot));
-        final SnapshotCatalog ofNode = SnapshotRange.catalog(files.directory());
-        if (!isOwnBase && !loadAny(ofNode.list(), start, first, snapshot -> EventReplay.fromSnapshot(files, ofNode, snapshot.file()))) {
-            if (first > 1) {
-                throw gap("the journal begins at sequence " + first + ", and there is no snapshot between that and the feed's place");
-            }
-            replay = EventReplay.fromBeginning(files);
+        replay = EventReplay.open(JournalChoice.states(files), own, start::follows);
+        if (replay == null) {
+            throw gap("the journal begins at sequence " + first + ", and there is no snapshot between that and the feed's place");
         }
         baseSequence = ledger().sequence();
         baseDigest = ledger().digest();
@@ -87,7 +77,7 @@ final class Source implements AutoCloseable {
     /** A new node has no file yet. */
     private long firstSequence() throws InterruptedException {
         while (true) {
-            final long first = files.list().stream().findFirst().map(JournalFile::firstSequence).orElse(JournalFile.UNKNOWN);
+            final long first = JournalChoice.states(files).firstSequence();
             if (first != JournalFile.UNKNOWN) {
                 return first;
             }
@@ -96,24 +86,6 @@ final class Source implements AutoCloseable {
             }
             pause("The journal has no entries yet");
         }
-    }
-
-    private interface Loader {
-        EventReplay load(CatalogEntry snapshot) throws IOException;
-    }
-
-    private boolean loadAny(final List<CatalogEntry> snapshots, final Start start, final long first, final Loader loader) {
-        for (final CatalogEntry snapshot : snapshots) {
-            try {
-                if (snapshot.fault() == null && snapshot.sequence() >= first - 1 && start.follows(snapshot.header().facts())) {
-                    replay = loader.load(snapshot);
-                    return true;
-                }
-            } catch (final SnapshotException | IOException | UncheckedIOException e) {
-                LOG.warn("Cannot use {}, so the feed starts earlier: {}", snapshot.file(), e.getMessage());
-            }
-        }
-        return false;
     }
 
     /** Replays up to a start, or on to a later cursor. Returns the place before the first event of the feed. */
@@ -255,7 +227,7 @@ final class Source implements AutoCloseable {
 
     /** Whether that state is the feed's own. */
     boolean isOwnBase() {
-        return isOwnBase;
+        return replay.isFromSaved();
     }
 
     /** File of the last entry that was read; null = none. */

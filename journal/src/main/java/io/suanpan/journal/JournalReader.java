@@ -42,7 +42,7 @@ public final class JournalReader implements AutoCloseable {
 
     private JournalReader(final List<JournalFile> files, final Path ringFile, final long from, final long to) {
         this.files = files;
-        walk = new JournalWalk(files);
+        walk = new JournalWalk(files, from > 1 ? from : Long.MIN_VALUE);
         this.ringFile = ringFile;
         this.from = from;
         this.to = to;

@@ -2,20 +2,12 @@ package io.suanpan.analytics.tables;
 
 import io.suanpan.backoffice.events.DayCutEvent;
 import io.suanpan.backoffice.events.EventReplay;
-import io.suanpan.backoffice.events.SavedReplays;
+import io.suanpan.backoffice.past.PastStates;
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.file.JournalFile;
 import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.VerbException;
-import io.suanpan.snapshot.file.CatalogEntry;
-import io.suanpan.snapshot.file.SnapshotCatalog;
-import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotFacts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Place in a journal from which rows are wanted.
@@ -36,24 +28,13 @@ public record Start(ParquetFolder folder, Day after, int from) {
 
     /** Creates a replay from the newest state before this place. */
     EventReplay load(final JournalFiles files) {
-        final long first = files.list().stream().findFirst().map(JournalFile::firstSequence).orElse(1L);
-        final SavedReplays own = folder.states();
-        final SnapshotCatalog ofNode = JournalChoice.snapshots(files);
-        final List<CatalogEntry> saved = own.list();
-        for (final CatalogEntry snapshot : Stream.concat(saved.stream(), ofNode.list().stream())
-            .filter(snapshot -> snapshot.fault() == null && snapshot.sequence() >= first - 1 && follows(snapshot.header().facts()))
-            .sorted(Comparator.comparingLong(CatalogEntry::sequence).reversed()).toList()) {
-            try {
-                return saved.contains(snapshot) ? own.load(files, snapshot) : EventReplay.fromSnapshot(files, ofNode, snapshot.file());
-            } catch (final SnapshotException | IOException | UncheckedIOException e) {
-                // It is damaged, or was deleted meanwhile. An earlier state gives the same rows.
-            }
-        }
-        if (first > 1) {
-            throw VerbException.failed("the journal begins at sequence " + first + ", and has no state before " + text()
+        final PastStates states = JournalChoice.states(files);
+        final EventReplay replay = EventReplay.open(states, folder.states(), this::follows);
+        if (replay == null) {
+            throw VerbException.failed("the journal begins at sequence " + states.firstSequence() + ", and has no state before " + text()
                 + ". Add the earlier files with --archive" + (after == null ? ", or name a later book date with --from" : ""), null);
         }
-        return EventReplay.fromBeginning(files);
+        return replay;
     }
 
     private boolean follows(final SnapshotFacts state) {

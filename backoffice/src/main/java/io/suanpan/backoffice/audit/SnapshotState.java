@@ -1,18 +1,17 @@
 package io.suanpan.backoffice.audit;
 
+import io.suanpan.backoffice.past.PastStates;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournaledParameters;
-import io.suanpan.journal.file.JournalFile;
 import io.suanpan.snapshot.SnapshotLoader;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.snapshot.file.SnapshotFile;
 import io.suanpan.snapshot.format.SnapshotException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.SortedMap;
 
 /** State in a snapshot, in any directory. */
@@ -47,11 +46,16 @@ public final class SnapshotState implements StateSource {
      * @throws AuditFailedException if no snapshot reaches its beginning
      */
     public static StateSource oldest(final SnapshotCatalog catalog, final JournalFiles files) {
-        final long first = files.list().stream().mapToLong(JournalFile::firstSequence).findFirst().orElse(0);
-        return first <= 1 ? null : catalog.list().stream().filter(entry -> entry.fault() == null && entry.sequence() >= first - 1)
-            .min(Comparator.comparingLong(CatalogEntry::sequence)).map(entry -> new SnapshotState(catalog, entry.file(), files))
-            .orElseThrow(() -> new AuditFailedException(
-                "the journal begins at sequence " + first + ". Add the earlier files with --archive", null));
+        final PastStates states = new PastStates(files, catalog);
+        final long first = states.firstSequence();
+        if (first <= 1) {
+            return null;
+        }
+        final CatalogEntry oldest = states.oldest();
+        if (oldest == null) {
+            throw new AuditFailedException("the journal begins at sequence " + first + ". Add the earlier files with --archive", null);
+        }
+        return new SnapshotState(catalog, oldest.file(), files);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.suanpan.backoffice.events;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.DurableFiles;
-import io.suanpan.journal.JournalFiles;
 import io.suanpan.snapshot.StillState;
 import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -44,10 +42,10 @@ public final class SavedReplays {
         return catalog.list();
     }
 
-    /** Creates a replay after the last command of a snapshot. */
-    public EventReplay load(final JournalFiles files, final CatalogEntry snapshot) throws IOException {
-        final Map<Id128, String> references = new HashMap<>();
-        final Map<Id128, OrderName> orders = new HashMap<>();
+    /** Gives a replay the order numbers of the holds that are open in its snapshot. */
+    static void readHolds(final CatalogEntry snapshot, final EventReplay replay) throws IOException {
+        final Map<Id128, String> references = replay.holdReferences();
+        final Map<Id128, OrderName> orders = replay.holdOrders();
         try (DataInputStream in = new DataInputStream(
             new BufferedInputStream(new GZIPInputStream(Files.newInputStream(holdsOf(snapshot.file())))))) {
             for (int kind = in.read(); kind >= 0; kind = in.read()) { // the end compares the checksum
@@ -58,9 +56,6 @@ public final class SavedReplays {
                 }
             }
         }
-        final EventReplay replay = EventReplay.fromSnapshot(files, catalog, snapshot.file(), references);
-        replay.holdOrders().putAll(orders);
-        return replay;
     }
 
     /** Writes the state of a replay, beside the others. */

@@ -1,5 +1,7 @@
 package io.suanpan.backoffice.export;
 
+import io.suanpan.backoffice.past.PastFailedException;
+import io.suanpan.backoffice.past.PastStates;
 import io.suanpan.backoffice.postings.BrokenChainException;
 import io.suanpan.backoffice.postings.Movement;
 import io.suanpan.backoffice.postings.PostingReplay;
@@ -7,17 +9,17 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.file.Sha256;
+import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournalReader;
-import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryView;
+import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,13 +35,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Replays a journal and writes its postings. There is one line for each side of each selected posting, including
+ * Writes the postings of a journal. There is one line for each side of each selected posting, including
  * expiries of holds, then a total for each ledger and a footer. An output without its footer is incomplete. A complete
  * export is equal byte for byte for all journals with the same commands, however the commands were grouped into
  * entries.
  *
- * <p>Uses the memory of the ledger and one set of balances per account, for a journal of any length. For one use, on
- * one thread.
+ * <p>Uses the memory of the ledger and one set of balances per account, for a journal of any length. The replay
+ * begins at the last state before the selection. For one use, on one thread.
  */
 public final class PostingExport {
     /** Names of the members of every line, in order; the header of CSV. */
@@ -73,21 +75,26 @@ public final class PostingExport {
         this.unopened = new HashSet<>(accounts);
     }
 
+    /** Writes the export of a standalone node's journal. */
+    public ExportSummary run(final JournalFiles files, final LineFormat format, final OutputStream out) throws IOException {
+        return run(new PastStates(files, new SnapshotCatalog(files.directory())), format, out);
+    }
+
     /**
      * Writes the export.
      *
-     * @param files  files of the journal, with archives if it has any
+     * @param states journal and snapshots, with archives if there are any
      * @param format format of the lines
      * @param out    receives the lines; not closed
      * @throws IOException           if it cannot be written
      * @throws ExportFailedException if the journal is damaged or incomplete, or its postings do not add up
      * @throws BadSelectionException if the journal does not have the requested range or account
      */
-    public ExportSummary run(final JournalFiles files, final LineFormat format, final OutputStream out) throws IOException {
+    public ExportSummary run(final PastStates states, final LineFormat format, final OutputStream out) throws IOException {
         final MessageDigest sha256 = Sha256.start();
         lines = format.open(new BufferedOutputStream(new DigestOutputStream(out, sha256), BUFFER_BYTES));
-        try (JournalReader reader = JournalReader.open(files, 1, Long.MAX_VALUE)) {
-            final Ledger ledger = replay(reader, files);
+        try {
+            final Ledger ledger = replay(states);
             selection.requireSeen(ledger.bookDate());
             requireAccounts();
             writeTotals();
@@ -102,23 +109,34 @@ public final class PostingExport {
                 sum == null ? HexFormat.of().formatHex(sha256.digest()) : sum);
         } catch (final UncheckedIOException e) {
             throw e.getCause();
-        } catch (final DamagedJournalException | BrokenChainException e) {
+        } catch (final DamagedJournalException | BrokenChainException | PastFailedException e) {
             throw new ExportFailedException(e.getMessage(), e);
         }
     }
 
-    private Ledger replay(final JournalReader reader, final JournalFiles files) {
-        if (reader.firstSequence() > 1) {
-            throw new ExportFailedException("the journal begins at sequence " + reader.firstSequence()
+    private Ledger replay(final PastStates states) {
+        final PostingReplay replay = states.open(false, start -> selection.follows(states.snapshots(), start),
+            start -> new PostingReplay(states, start, this::onMovement));
+        if (replay == null) {
+            throw new ExportFailedException("the journal begins at sequence " + states.firstSequence()
                 + ". Add the earlier files with --archive", null);
         }
-        final PostingReplay replay = new PostingReplay(LedgerContext.of(JournaledParameters.read(files)), empty -> {}, this::onMovement);
+        replayed = replay.ledger();
+        selection.onStart(replayed.bookDate());
+        unopened.removeIf(new AccountWalk(replayed)::find);
+        try (JournalReader reader = JournalReader.open(states.files(), replayed.sequence() + 1, Long.MAX_VALUE)) {
+            return replay(reader, replay);
+        }
+    }
+
+    private Ledger replay(final JournalReader reader, final PostingReplay replay) {
         final Ledger ledger = replay.ledger();
-        replayed = ledger;
         while (!isOver(ledger) && reader.next()) {
             final EntryView entry = reader.entry();
             final FrameWindow frames = entry.frames();
-            selection.onEntry(frames);
+            if (!replay.isReporting() && selection.onEntry(frames)) {
+                replay.report(this::isWanted);
+            }
             noteOpenings(frames);
             try {
                 replay.apply(entry, frames);
@@ -152,16 +170,17 @@ public final class PostingExport {
         }
     }
 
+    private boolean isWanted(final Posting posting) {
+        return selection.includes(posting)
+            && (accounts.isEmpty() || accounts.contains(posting.debit().accountId()) || accounts.contains(posting.credit().accountId()));
+    }
+
     private void onMovement(final Movement movement) {
         final Posting posting = movement.posting();
-        if (!selection.includes(posting)) {
-            return;
-        }
         try {
-            final long before = lineCount;
             write(movement, true, posting.debit().accountId());
             write(movement, false, posting.credit().accountId());
-            postings += lineCount > before ? 1 : 0;
+            postings++;
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,6 +4,9 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.books.Posting;
+import io.suanpan.snapshot.file.CatalogEntry;
+import io.suanpan.snapshot.file.SnapshotCatalog;
+import io.suanpan.snapshot.starts.ReplayStarts;
 import java.io.IOException;
 
 /** Range of the journal to export, by book date or by time. Used for one export. */
@@ -20,8 +23,14 @@ public abstract sealed class Selection {
         return new OfTime(fromNs, toNs);
     }
 
-    /** Reads an entry before its commands are applied. */
-    void onEntry(final FrameWindow frames) {}
+    /** Returns true if a snapshot has no selected posting. */
+    abstract boolean follows(SnapshotCatalog catalog, CatalogEntry snapshot);
+
+    /** Notes the book date at which the replay begins. */
+    void onStart(final int bookDate) {}
+
+    /** Reads an entry before its commands are applied. Returns false if neither it nor an earlier one has a selected posting. */
+    abstract boolean onEntry(FrameWindow frames);
 
     abstract boolean includes(Posting posting);
 
@@ -41,15 +50,26 @@ public abstract sealed class Selection {
 
         OfBookDate(final int date) {
             this.date = date;
-            this.named = date == 0;
         }
 
         @Override
-        void onEntry(final FrameWindow frames) {
+        boolean follows(final SnapshotCatalog catalog, final CatalogEntry snapshot) {
+            final int bookDate = snapshot.header().facts().bookDate();
+            return bookDate < date || (bookDate == date && ReplayStarts.endsWithDayCut(catalog, snapshot));
+        }
+
+        @Override
+        void onStart(final int bookDate) {
+            named = bookDate == date;
+        }
+
+        @Override
+        boolean onEntry(final FrameWindow frames) {
             for (int i = 0; i < frames.count() && !named; i++) {
                 named = CommandFrame.operation(frames.buffer(), frames.offset(i)) == DAY_CUT
                     && CommandFrame.bookDate(frames.buffer(), frames.offset(i)) == date;
             }
+            return named;
         }
 
         @Override
@@ -87,6 +107,16 @@ public abstract sealed class Selection {
         OfTime(final long fromNs, final long toNs) {
             this.fromNs = fromNs;
             this.toNs = toNs;
+        }
+
+        @Override
+        boolean follows(final SnapshotCatalog catalog, final CatalogEntry snapshot) {
+            return snapshot.header().facts().timestamp() < Math.min(fromNs, toNs);
+        }
+
+        @Override
+        boolean onEntry(final FrameWindow frames) {
+            return CommandFrame.timestamp(frames.buffer(), frames.offset(frames.count() - 1)) >= fromNs;
         }
 
         @Override

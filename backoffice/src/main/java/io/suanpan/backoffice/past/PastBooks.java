@@ -20,9 +20,7 @@ import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
-import io.suanpan.snapshot.SnapshotChoice;
 import io.suanpan.snapshot.file.SnapshotCatalog;
-import io.suanpan.snapshot.format.SnapshotException;
 import java.util.SortedMap;
 import java.util.function.Function;
 
@@ -61,20 +59,19 @@ public final class PastBooks implements Submitter, AutoCloseable {
                 throw new PastFailedException(files.directory() + ": has no journal", null);
             }
             context.ledger(ledger.apply(JournaledParameters.read(files)));
-            final SnapshotChoice choice = new SnapshotChoice(snapshots, context.ledger().parameters(),
-                facts -> until.includes(facts.sequence(), facts.timestamp()));
-            while (true) {
-                final PastLog log = new PastLog(files, until, progress);
-                try {
-                    final Suanpan engine = Suanpan.open(context.commandLog(log).warnings(unused -> {}).state(fresh -> {
-                        choice.load(fresh);
+            final PastStates states = new PastStates(files, snapshots);
+            final PastBooks books = states.open(true, start -> until.includes(start.sequence(), start.header().facts().timestamp()),
+                start -> {
+                    final PastLog log = new PastLog(files, until, progress);
+                    return new PastBooks(Suanpan.open(context.commandLog(log).warnings(unused -> {}).state(fresh -> {
+                        states.load(start, fresh, context.ledger().parameters());
                         log.startsAt(fresh.sequence(), fresh.timestamp());
-                    }));
-                    return new PastBooks(engine, log, until);
-                } catch (final SnapshotException e) {
-                    choice.refuse(e);
-                }
+                    })), log, until);
+                });
+            if (books == null) {
+                throw PastLog.beginsLater(states.firstSequence());
             }
+            return books;
         } catch (final DirectoryInUseException | DamagedJournalException | ReplayException | StateException e) {
             throw new PastFailedException(e.getMessage(), e);
         }

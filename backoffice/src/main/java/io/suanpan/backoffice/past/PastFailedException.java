@@ -4,7 +4,8 @@ package io.suanpan.backoffice.past;
 public final class PastFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    PastFailedException(final String message, final Throwable cause) {
+    /** Creates it; the cause can be null. */
+    public PastFailedException(final String message, final Throwable cause) {
         super(message, cause);
     }
 }

@@ -72,9 +72,13 @@ final class PastLog extends NoLog {
     private void requireFollows(final JournalReader reader) {
         final long first = reader.entry().firstSequence();
         if (first != lastSequence + 1) {
-            throw new PastFailedException("the journal begins at sequence " + first + ", and no usable snapshot"
-                + " goes back so far. Add the earlier files with --archive", null);
+            throw beginsLater(first);
         }
+    }
+
+    static PastFailedException beginsLater(final long firstSequence) {
+        return new PastFailedException("the journal begins at sequence " + firstSequence + ", and no usable snapshot"
+            + " goes back so far. Add the earlier files with --archive", null);
     }
 
     private static String ringHint(final JournalReader reader) {

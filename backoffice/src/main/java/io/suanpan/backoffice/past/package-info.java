@@ -1,4 +1,4 @@
-/** Past states of the books, from the files of a stopped node. Read-only. Main thread. */
+/** Past states of the books from the files of a node, and the choice of the state at which a replay begins. Read-only. Main thread. */
 @Internal
 package io.suanpan.backoffice.past;
 

@@ -1,5 +1,7 @@
 package io.suanpan.backoffice.postings;
 
+import io.suanpan.backoffice.past.PastFailedException;
+import io.suanpan.backoffice.past.PastStates;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
@@ -9,38 +11,88 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.books.Posting;
+import io.suanpan.engine.ledger.books.PostingListener;
+import io.suanpan.journal.JournalFiles;
+import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.EntryView;
+import io.suanpan.snapshot.file.CatalogEntry;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Ledger that applies the entries of a journal, checks each posting against the balances before it, and reports it. Single thread. */
 public final class PostingReplay {
     private final Ledger ledger;
     private final Consumer<Movement> listener;
+    private final JournalFiles files;
+    private final SortedMap<String, String> parameters;
     private final BalanceChain balances;
     private final HoldReferences references = new HoldReferences();
     private final LedgerReplay replay;
-
+    private boolean isReporting;
+    private Predicate<Posting> wanted = posting -> true;
+    /** Null = the numbers of the open holds are known, as far as they can be. */
+    private EarlierHolds earlier;
     private FrameWindow frames;
     private long firstSequence;
 
     /**
-     * Creates the ledger.
+     * Creates the ledger. It checks and reports no postings before one of the methods {@code report}.
      *
-     * @param state    loads a state into the new ledger, or does nothing
+     * @param snapshot its state; null = it is empty
      * @param listener receives each posting while the ledger applies its entry
      */
-    public PostingReplay(final LedgerContext context, final Consumer<Ledger> state, final Consumer<Movement> listener) {
+    public PostingReplay(final PastStates states, final CatalogEntry snapshot, final Consumer<Movement> listener) {
         this.listener = listener;
-        ledger = new Ledger(context, this::onPosting);
-        state.accept(ledger);
+        files = states.files();
+        final LedgerContext context = LedgerContext.of(JournaledParameters.read(files));
+        parameters = context.parameters();
+        ledger = new Ledger(context, new PostingListener() {
+            @Override
+            public void onPosting(final Posting posting) {
+                follow(posting);
+            }
+
+            @Override
+            public boolean isListening() {
+                return isReporting;
+            }
+        });
+        states.load(snapshot, ledger, parameters);
         final AccountWalk lookup = new AccountWalk(ledger);
         balances = new BalanceChain(id -> lookup.find(id) ? lookup.ordinal() : 0);
+        replay = new LedgerReplay(ledger);
+    }
+
+    /** Reports all postings from the next entry on. The caller supplies the numbers of the open holds. */
+    public void report() {
+        isReporting = true;
         final AccountWalk all = new AccountWalk(ledger);
         while (all.next()) {
             balances.start(all);
         }
-        replay = new LedgerReplay(ledger);
+    }
+
+    /** Reports some postings from the next entry on, exactly as a replay from the first command would. */
+    public void report(final Predicate<Posting> some) {
+        report();
+        wanted = some;
+        earlier = new EarlierHolds(files, ledger, references);
+    }
+
+    public boolean isReporting() {
+        return isReporting;
+    }
+
+    /** Takes the numbers of all open holds from the journal, as far as that still has them. */
+    public void findHoldReferences() {
+        new EarlierHolds(files, ledger, references).findAll();
+    }
+
+    /** Parameters that a snapshot of the ledger must have. */
+    public SortedMap<String, String> parameters() {
+        return parameters;
     }
 
     public Ledger ledger() {
@@ -72,13 +124,35 @@ public final class PostingReplay {
         return replay.results();
     }
 
-    private void onPosting(final Posting posting) {
+    private void follow(final Posting posting) {
         balances.follow(posting);
+        final boolean isWanted = wanted.test(posting);
+        if (earlier != null) {
+            findHold(posting, isWanted);
+        }
+        final String reference = references.of(posting);
+        final OrderName order = references.orderOf(posting);
+        if (!isWanted) {
+            return;
+        }
         final boolean isHold = posting.kind() == Operation.HOLD && !posting.expired();
         final int command = frames.offset((int) (posting.sequence() - firstSequence));
-        listener.accept(new Movement(posting, references.of(posting), balances.pending(), balances.posted(),
+        listener.accept(new Movement(posting, reference, balances.pending(), balances.posted(),
             isHold && posting.order() == null ? CommandFrame.flags(frames.buffer(), command) : 0,
-            posting.order() != null ? posting.order().timeoutS() : isHold ? CommandFrame.timeoutS(frames.buffer(), command) : 0,
-            references.orderOf(posting)));
+            posting.order() != null ? posting.order().timeoutS() : isHold ? CommandFrame.timeoutS(frames.buffer(), command) : 0, order));
+    }
+
+    /** A call has its own number. The fees of another capture take that of its hold, and can be wanted alone. */
+    private void findHold(final Posting posting, final boolean isWanted) {
+        if (posting.order() == null && (isWanted || posting.kind() == Operation.CAPTURE)) {
+            final long missing = earlier.find(posting.reference());
+            if (missing > 0) {
+                throw new PastFailedException("the posting at sequence " + posting.sequence() + " needs its hold at sequence " + missing
+                    + ", and the journal begins later. Add the earlier files with --archive", null);
+            }
+        }
+        if (posting.endsHold()) {
+            earlier.onEnded(posting.reference());
+        }
     }
 }

@@ -42,7 +42,12 @@ public final class JournalWalk implements AutoCloseable {
      * @param files files of the journal, oldest first. The walk begins with the first
      */
     public JournalWalk(final List<JournalFile> files) {
-        this(files, Window.Source.one(DocumentScanner.WINDOW_BYTES), Long.MIN_VALUE);
+        this(files, Long.MIN_VALUE);
+    }
+
+    /** Creates a walk that only compares the checksums and links of the entries before a sequence. */
+    public JournalWalk(final List<JournalFile> files, final long firstNeeded) {
+        this(files, Window.Source.one(DocumentScanner.WINDOW_BYTES), firstNeeded);
     }
 
     /** Creates a walk with windows that the caller manages. */

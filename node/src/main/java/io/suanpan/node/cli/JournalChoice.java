@@ -1,8 +1,8 @@
 package io.suanpan.node.cli;
 
+import io.suanpan.backoffice.past.PastStates;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.replication.member.SnapshotRange;
-import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -31,8 +31,8 @@ public final class JournalChoice {
         return new JournalFiles(data, archives, 0);
     }
 
-    /** Snapshots of the node that has written a journal, in any role. */
-    public static SnapshotCatalog snapshots(final JournalFiles files) {
-        return SnapshotRange.catalog(files.directory());
+    /** States at which a replay of a journal can begin, for a node in any role. */
+    public static PastStates states(final JournalFiles files) {
+        return new PastStates(files, SnapshotRange.catalog(files.directory()));
     }
 }

@@ -56,6 +56,12 @@ public final class SnapshotCatalog {
         return SnapshotFile.open(file, recordings);
     }
 
+    /** Opens the bytes that a snapshot has as a plain file. */
+    @Internal
+    public SnapshotBytes bytes(final Path file) throws IOException {
+        return recordings == null ? SnapshotBytes.of(file) : recordings.open(file);
+    }
+
     /** Reads a snapshot completely. Returns its entry, with a fault if it is damaged. */
     @Internal
     public CatalogEntry checked(final CatalogEntry entry) {

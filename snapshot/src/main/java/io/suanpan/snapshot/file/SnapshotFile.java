@@ -1,11 +1,13 @@
 package io.suanpan.snapshot.file;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.snapshot.format.HeaderCodec;
 import io.suanpan.snapshot.format.PageDecoder;
 import io.suanpan.snapshot.format.PageWalk;
 import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotHeader;
 import io.suanpan.snapshot.format.SnapshotLayout;
+import io.suanpan.snapshot.format.TableLength;
 import io.suanpan.snapshot.format.Trailer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -181,6 +183,24 @@ public final class SnapshotFile implements AutoCloseable {
                 at += decoder.check(chunk, at, offset + at);
             }
         });
+    }
+
+    /** Reads one word of a table; 0 = there is no such table. It walks through all pages, and decodes only one. */
+    @Internal
+    public long word(final String table, final int index) {
+        final int number = header.tables().stream().map(TableLength::name).toList().indexOf(table);
+        final ByteBuffer buffer = ByteBuffer.allocateDirect(CHUNK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        final PageDecoder page = new PageDecoder(header, path.toString());
+        final long[] word = new long[1];
+        forEachChunk(() -> buffer, (chunk, offset) -> {
+            for (int at = 0; at < chunk.limit(); at += PageDecoder.length(chunk, at)) {
+                if (PageDecoder.has(chunk, at, number, index)) {
+                    page.decode(chunk, at, offset + at);
+                    word[0] = page.words()[index - page.from()];
+                }
+            }
+        });
+        return word[0];
     }
 
     /** Receiver of complete pages. */

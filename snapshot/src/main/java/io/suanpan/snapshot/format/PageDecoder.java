@@ -75,6 +75,18 @@ public final class PageDecoder {
         return length;
     }
 
+    /** Size in bytes of the page's record at a place. */
+    public static int length(final ByteBuffer bytes, final int at) {
+        return SnapshotLayout.PAGE_HEADER_BYTES + bytes.getInt(at + SnapshotLayout.PAYLOAD_BYTES_OFFSET);
+    }
+
+    /** Returns true if the page at a place has a word of a table. */
+    public static boolean has(final ByteBuffer bytes, final int at, final int table, final int word) {
+        final int index = word - bytes.getInt(at + SnapshotLayout.FROM_OFFSET);
+        return bytes.getInt(at + SnapshotLayout.TABLE_OFFSET) == table && index >= 0
+            && index < bytes.getInt(at + SnapshotLayout.WORDS_OFFSET);
+    }
+
     /** Number of the page's table, from 0. */
     public int table() {
         return table;

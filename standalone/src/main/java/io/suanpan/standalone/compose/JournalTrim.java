@@ -17,6 +17,8 @@ import io.suanpan.journal.retention.JournalRetention;
 import io.suanpan.journal.retention.RetentionPlan;
 import io.suanpan.journal.retention.RetentionRules;
 import io.suanpan.snapshot.file.Recordings;
+import io.suanpan.snapshot.file.SnapshotCatalog;
+import io.suanpan.snapshot.starts.ReplayStarts;
 import io.suanpan.standalone.config.StandaloneSettings;
 import io.suanpan.standalone.notes.FeedNotes;
 import io.suanpan.standalone.notes.Task;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -37,12 +40,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Archives the closed journal files of a running node, if configured, and deletes the oldest. A file is archived as soon as it
  * closes. Files are deleted after each snapshot, as far as the settings, the snapshots and the archive allow. Archiving takes time, so it
- * has its own thread. Failures are logged, counted, and tried again.
+ * has its own thread. Failures are logged, counted, and tried again. The same thread keeps the starts of past dates.
  */
 public final class JournalTrim implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalTrim.class);
     private static final long MIB = 1 << 20;
     private static final long LOOK_MS = 1_000;
+    private static final long STARTS_LOOK_MS = 10_000;
+    private static final long LEAST_FREE_BYTES = 4L << 30;
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Path data;
@@ -56,6 +61,8 @@ public final class JournalTrim implements AutoCloseable {
     private final Path archive;
     private final long archiveAfterMs;
     private final long warnBytes;
+    private final StartsUpkeep starts;
+    private final AtomicBoolean isBegun = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor runner = new ScheduledThreadPoolExecutor(1, JournalTrim::thread,
         new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicLong archived = new AtomicLong();
@@ -71,10 +78,16 @@ public final class JournalTrim implements AutoCloseable {
 
     /** Recorded snapshots at the last run. */
     private List<Path> recordings = List.of();
+    /** The same at the last look for starts. */
+    private List<Path> recordingsOfStarts = List.of();
 
     /** Thrown to end an archiving run within a file when the node closes. */
     private static final class Closing extends RuntimeException {
         private static final long serialVersionUID = 1L;
+    }
+
+    private interface StartsStep {
+        void run() throws IOException;
     }
 
     /** Creates the trim of a data directory. Without an archive in the settings, files are deleted by the rules alone. */
@@ -89,6 +102,9 @@ public final class JournalTrim implements AutoCloseable {
         queue = data.resolve(JournalContext.QUEUE_DIRECTORY);
         retention = new JournalRetention(queue, rules).archives(archive == null ? List.of() : List.of(archive));
         changes = new DirectoryChanges(queue, System::nanoTime);
+        final long neededBytes = Math.max(Math.max(warnBytes, settings.disk().reserveBytes()), settings.snapshot().freeBytes());
+        starts = new StartsUpkeep(data, archive, deletes(),
+            Math.max(LEAST_FREE_BYTES, 2 * Math.min(neededBytes, Long.MAX_VALUE / 2)), ReplayStarts.LEAST_SEQUENCES);
     }
 
     /**
@@ -103,16 +119,41 @@ public final class JournalTrim implements AutoCloseable {
         if (trim.isWanted()) {
             trim.everySecond(() -> trim.look(journaled, recorded));
         }
+        trim.watchStarts(() -> {
+            final List<Path> now = journaled.getAsLong() > 0 ? recorded.list() : List.of();
+            if (!now.equals(trim.recordingsOfStarts)) {
+                trim.recordingsOfStarts = now;
+                trim.starts.run(new SnapshotCatalog(data, recorded), trim::requireOpen);
+            }
+        });
         return trim;
     }
 
     /** Starts to archive the files of a standalone node. Its journal closes an old file only while its thread is awake. */
     void watch(final Runnable wakeJournal) {
+        watchStarts(() -> {});
         if (archive != null) {
             everySecond(() -> {
                 wakeJournal.run();
                 archiveClosed();
             });
+        }
+    }
+
+    private void watchStarts(final StartsStep look) {
+        final var unused = runner.scheduleWithFixedDelay(() -> onStarts(() -> {
+            starts.makeRoom();
+            look.run();
+        }), STARTS_LOOK_MS, STARTS_LOOK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private static void onStarts(final StartsStep step) {
+        try {
+            step.run();
+        } catch (final Closing e) {
+            LOG.debug("The node copies the snapshot after its next start");
+        } catch (final IOException | RuntimeException e) {
+            LOG.warn("Cannot keep a snapshot for past dates, so their exports replay more: {}", e.toString());
         }
     }
 
@@ -135,8 +176,12 @@ public final class JournalTrim implements AutoCloseable {
 
     /** Starts archiving and deleting files, on its own thread. */
     void begin() {
-        if (isWanted() && runner.getQueue().size() <= (archive == null ? 0 : 1)) {
-            runner.execute(this::run);
+        if (!isBegun.getAndSet(true)) {
+            runner.execute(() -> {
+                isBegun.set(false);
+                onStarts(() -> starts.run(new SnapshotCatalog(data), this::requireOpen));
+                run();
+            });
         }
     }
 

@@ -11,13 +11,16 @@ public final class BookDates {
     /** Eleven years of daily cuts. */
     public static final int REMEMBERED = 1 << 12;
 
+    /** Names of the table and of the number of cuts in a state. */
+    public static final String NAME = "book_dates";
+    public static final String CUTS = "book_dates.cuts";
     private static final int ROW = 2;
     private static final int SEQUENCE = 0;
     private static final int DATE = 1;
 
     private final UndoLog undo;
     private final long[] words = new long[REMEMBERED * ROW];
-    public final StateTable state = new StateTable("book_dates", words, 0);
+    public final StateTable state = new StateTable(NAME, words, 0);
     private long cuts;
     private int current;
     private int first;
@@ -27,13 +30,13 @@ public final class BookDates {
     }
 
     public void note(final StateScalars scalars) {
-        scalars.put("book_dates.cuts", cuts);
+        scalars.put(CUTS, cuts);
         scalars.put("book_dates.current", current);
         scalars.put("book_dates.first", first);
     }
 
     public void restore(final StateScalars scalars) {
-        cuts = scalars.get("book_dates.cuts", Long.MAX_VALUE);
+        cuts = scalars.get(CUTS, Long.MAX_VALUE);
         current = (int) scalars.get("book_dates.current", Integer.MAX_VALUE);
         first = (int) scalars.get("book_dates.first", Integer.MAX_VALUE);
     }
@@ -81,6 +84,11 @@ public final class BookDates {
             }
         }
         return low == oldest ? 0 : (int) words[place(low - 1) + DATE];
+    }
+
+    /** Word of the table that has the sequence of the last of some cuts. */
+    public static int wordOfLastSequence(final long cuts) {
+        return place(cuts - 1) + SEQUENCE;
     }
 
     private static int place(final long cut) {

@@ -36,6 +36,7 @@ public final class PostingFeed {
     private Map<Long, String> references = Map.of();
     /** Index of the first leg of its entry, for each command of the window; its own index if it is no later leg. */
     private int[] firstLegs;
+    private boolean isListening;
     private boolean inChain;
     private long leastExpiry;
     /** Call on an order that makes the next postings with a role, and the id of the first. */
@@ -52,7 +53,8 @@ public final class PostingFeed {
     /** Starts an entry. Its commands cause the following postings. */
     public void startEntry(final FrameWindow window) {
         commands = window;
-        if (listener != null) {
+        isListening = listener != null && listener.isListening();
+        if (isListening) {
             references = PaymentFrames.bySequence(window);
             firstLegs = new int[window.count()];
             int first = 0;
@@ -66,7 +68,7 @@ public final class PostingFeed {
 
     /** Notes the call on an order that makes the next postings, by the index of its number. */
     public void startCall(final int number, final long idLo, final long idHi) {
-        if (listener != null) {
+        if (isListening) {
             call = OrderCodec.decode(commands, number);
             callId = new Id128(idHi, idLo);
         }
@@ -74,7 +76,7 @@ public final class PostingFeed {
 
     /** Reports the posting of a command, after its record and both accounts were changed. */
     public void onRecord(final int at) {
-        if (listener != null && records.debitOrdinal(at) != 0) {
+        if (isListening && records.debitOrdinal(at) != 0) {
             add(posting(at, false, id(at, RecordTable.ID_LO),
                 OrderMarks.hasScope(records, at) ? Id128.ZERO : id(at, RecordTable.REFERENCE_LO),
                 records.words[at + RecordTable.AMOUNT], records.bookDate(at), records.words[at + RecordTable.TIMESTAMP],
@@ -89,7 +91,7 @@ public final class PostingFeed {
 
     /** Reports an expired hold, after both accounts were changed. */
     public void onExpiry(final int at, final long remaining, final long expiry, final int bookDate) {
-        if (listener != null) {
+        if (isListening) {
             final long time = Math.max(expiry, leastExpiry);
             add(posting(at, true, Id128.ZERO, id(at, RecordTable.ID_LO), remaining, bookDate, time, firstSequenceFrom(time)));
         }

@@ -12,4 +12,9 @@ public interface PostingListener {
      * @param posting posting, and the balances after it
      */
     void onPosting(Posting posting);
+
+    /** Asked before each entry; false = it gets none of its postings, and the ledger runs at full speed. */
+    default boolean isListening() {
+        return true;
+    }
 }

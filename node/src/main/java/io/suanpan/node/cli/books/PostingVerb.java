@@ -51,7 +51,7 @@ abstract class PostingVerb extends Verb {
         try (ProgressReport progress = progress("reading")) {
             final PostingExport export = new PostingExport(selection, accounts, progress);
             if (out.equals(STANDARD_OUTPUT)) {
-                export.run(files, format(), new FileOutputStream(FileDescriptor.out));
+                export.run(JournalChoice.states(files), format(), new FileOutputStream(FileDescriptor.out));
             } else {
                 writeFile(export, files);
             }
@@ -68,7 +68,7 @@ abstract class PostingVerb extends Verb {
 
     private void writeFile(final PostingExport export, final JournalFiles files) throws IOException {
         try (WholeFile file = new WholeFile(Path.of(out))) {
-            final ExportSummary summary = export.run(files, format(), file.stream());
+            final ExportSummary summary = export.run(JournalChoice.states(files), format(), file.stream());
             file.complete();
             out().printf(Locale.ROOT, "%s: %,d lines of %,d postings, %s, sha256 %s%n",
                 out, summary.lines(), summary.postings(), summary.complete() ? "complete" : "more postings may follow", summary.sha256());

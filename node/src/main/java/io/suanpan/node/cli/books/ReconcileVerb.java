@@ -110,7 +110,7 @@ public final class ReconcileVerb extends Verb {
         final Selection selection = Selection.ofBookDate(matching.epochDay());
         try (ProgressReport progress = progress("reading the journal");
             OutputStream out = Files.newOutputStream(file)) {
-            new PostingExport(selection, Set.of(matching.account()), progress).run(files, LineFormat.CSV, out);
+            new PostingExport(selection, Set.of(matching.account()), progress).run(JournalChoice.states(files), LineFormat.CSV, out);
         }
         return file;
     }
