@@ -2,47 +2,57 @@ package io.suanpan.analytics.tables;
 
 import io.suanpan.backoffice.events.PaymentEvent;
 import io.suanpan.backoffice.postings.Movement;
-import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.ledger.OrderView;
 import io.suanpan.engine.ledger.books.Posting;
+import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 
-/** Roles of the postings in one chain of payments, and the fees of each merchant in it. */
+/** Roles of the postings in one chain of payments, and the fees of each merchant in it. Reusable. */
 final class ChainSales {
-    private final Map<Id128, Role> roles = new HashMap<>();
-    /** Fees, by the first sale of each payment, merchant and code. */
-    private final Map<Id128, Long> fees = new HashMap<>();
     /** Sale that bears a merchant's next fees: its first one in its last payment. */
-    private final Map<Long, Posting> bearers = new HashMap<>();
+    private Map<Long, Leg> bearers = new HashMap<>(2);
 
-    ChainSales(final List<PaymentEvent> chain) {
-        chain.forEach(this::add);
+    /** Posting of a payment. Its fees are final at the end of the chain. */
+    static final class Leg {
+        final Movement movement;
+        final Posting posting;
+        /** Null = a command with an id has made this refund, reversal or change of a hold. */
+        Role role;
+        /** Whether it is the first sale of its payment, merchant and code. Only that has fees. */
+        boolean hasFees;
+        long fees;
+
+        private Leg(final Movement movement) {
+            this.movement = movement;
+            posting = movement.posting();
+        }
+
+        long debit() {
+            return posting.debit().accountId();
+        }
+
+        long credit() {
+            return posting.credit().accountId();
+        }
     }
 
-    /** Null = a command with an id has made this refund, reversal or change of a hold. */
-    Role role(final Posting posting) {
-        return roles.get(posting.id());
-    }
-
-    /** Null = the posting is not the first sale of its payment, merchant and code. */
-    Long fees(final Posting posting) {
-        return fees.get(posting.id());
-    }
-
-    private void add(final PaymentEvent payment) {
-        final List<Posting> paid = new ArrayList<>();
-        for (final Movement leg : payment.legs()) {
+    /** Adds the next payment of the chain, and returns its legs. */
+    List<Leg> add(final PaymentEvent payment) {
+        final List<Movement> made = payment.legs();
+        final List<Leg> legs = new ArrayList<>(made.size());
+        final List<Leg> paid = new ArrayList<>(made.size());
+        for (int i = 0; i < made.size(); i++) {
+            final Leg leg = new Leg(made.get(i));
+            legs.add(leg);
             if (payment.isCall()) {
-                roles.put(leg.posting().id(), Role.ofCall(leg.posting(), payment.order()));
+                leg.role = Role.ofCall(leg.posting, payment.order());
             }
-            if (leg.posting().kind() == Operation.TRANSFER || leg.posting().kind() == Operation.CAPTURE) {
-                paid.add(leg.posting());
+            if (leg.posting.kind() == Operation.TRANSFER || leg.posting.kind() == Operation.CAPTURE) {
+                paid.add(leg);
             }
         }
         if (!payment.isCall() && !paid.isEmpty()) {
@@ -53,53 +63,73 @@ final class ChainSales {
         }
         addSales(paid);
         if (payment.operation() == Operation.CAPTURE_ORDER) {
-            payment.legs().stream().map(Movement::posting).filter(leg -> leg.kind() == Operation.REFUND && role(leg) == Role.FEE)
-                .filter(leg -> bearers.containsKey(leg.credit().accountId()))
-                .forEach(leg -> fees.merge(bearers.get(leg.credit().accountId()).id(), -leg.amount(), Long::sum));
+            legs.stream().filter(leg -> leg.posting.kind() == Operation.REFUND && leg.role == Role.FEE && bearers.containsKey(leg.credit()))
+                .forEach(leg -> bearers.get(leg.credit()).fees -= leg.posting.amount());
         }
+        return legs;
     }
 
-    /** As the ledger reads an entry: a leg is no sale if another one credits its debit account. */
-    private void giveRoles(final List<Posting> legs, final OrderView order) {
-        final Set<Long> credited = new HashSet<>();
-        legs.forEach(leg -> credited.add(leg.credit().accountId()));
-        final List<Posting> sales = new ArrayList<>(legs);
-        sales.removeIf(leg -> legs.get(0).ruleVersion() != 0 || credited.contains(leg.debit().accountId()));
-        final Set<Long> parties = new HashSet<>();
-        for (final Posting sale : sales.isEmpty() ? legs.subList(0, 1) : sales) {
-            roles.put(sale.id(), Role.SALE);
-            parties.add(sale.debit().accountId());
-            parties.add(sale.credit().accountId());
+    /** Begins another chain. */
+    void clear() {
+        bearers = new HashMap<>(2);
+    }
+
+    /** First of some legs that passes a test; null = none. A payment has too few legs for a table. */
+    private static Leg first(final List<Leg> legs, final Predicate<Leg> test) {
+        for (int i = 0; i < legs.size(); i++) {
+            if (test.test(legs.get(i))) {
+                return legs.get(i);
+            }
         }
-        for (final Posting leg : legs) {
-            final boolean isFee = (order != null && order.record().ledger() == leg.ledger()) ? order.fees().contains(leg.id())
-                : parties.contains(leg.debit().accountId());
-            roles.putIfAbsent(leg.id(), isFee ? Role.FEE : Role.FEE_SHARE);
+        return null;
+    }
+
+    /** The ledger gives commands with ids no roles. As it reads an entry, a leg is no sale if another one credits its debit account. */
+    private static void giveRoles(final List<Leg> legs, final OrderView order) {
+        boolean hasSale = false;
+        for (final Leg leg : legs) {
+            if (legs.get(0).posting.ruleVersion() == 0 && first(legs, other -> other.credit() == leg.debit()) == null) {
+                leg.role = Role.SALE;
+                hasSale = true;
+            }
+        }
+        if (!hasSale) {
+            legs.get(0).role = Role.SALE;
+        }
+        for (final Leg leg : legs) {
+            if (leg.role == null) {
+                final boolean isFee = (order != null && order.record().ledger() == leg.posting.ledger())
+                    ? order.fees().contains(leg.posting.id())
+                    : first(legs, sale -> sale.role == Role.SALE && (sale.debit() == leg.debit() || sale.credit() == leg.debit())) != null;
+                leg.role = isFee ? Role.FEE : Role.FEE_SHARE;
+            }
         }
     }
 
     /** A linked transfer also stays a sale of its receiver: only the codes tell a fee from a purchase after a top-up. */
-    private void chargeIfLinkedFee(final Posting transfer) {
-        final Posting sale = bearers.get(transfer.debit().accountId());
-        if (sale != null && sale.code() != transfer.code() && transfer.amount() < sale.amount()) {
-            fees.merge(sale.id(), transfer.amount(), Long::sum);
+    private void chargeIfLinkedFee(final Leg transfer) {
+        final Leg sale = bearers.get(transfer.debit());
+        if (sale != null && sale.posting.code() != transfer.posting.code() && transfer.posting.amount() < sale.posting.amount()) {
+            sale.fees += transfer.posting.amount();
         }
     }
 
-    private void addSales(final List<Posting> legs) {
-        final Map<Long, Posting> firsts = new HashMap<>();
-        final Set<List<Long>> counted = new HashSet<>();
-        for (final Posting leg : legs) {
-            if (role(leg) == Role.SALE && counted.add(List.of(leg.credit().accountId(), (long) leg.code()))) {
-                firsts.putIfAbsent(leg.credit().accountId(), leg);
-                fees.put(leg.id(), 0L);
+    private void addSales(final List<Leg> legs) {
+        for (final Leg leg : legs) {
+            if (leg.role == Role.SALE) {
+                leg.hasFees = first(legs,
+                    sale -> sale.hasFees && sale.credit() == leg.credit() && sale.posting.code() == leg.posting.code()) == null;
+                bearers.put(leg.credit(), firstSale(legs, leg.credit()));
+            } else if (leg.role == Role.FEE) {
+                final Leg sale = firstSale(legs, leg.debit());
+                if (sale != null) {
+                    sale.fees += leg.posting.amount();
+                }
             }
         }
-        for (final Posting leg : legs) {
-            if (role(leg) == Role.FEE && firsts.containsKey(leg.debit().accountId())) {
-                fees.merge(firsts.get(leg.debit().accountId()).id(), leg.amount(), Long::sum);
-            }
-        }
-        bearers.putAll(firsts);
+    }
+
+    private static Leg firstSale(final List<Leg> legs, final long merchant) {
+        return first(legs, sale -> sale.role == Role.SALE && sale.credit() == merchant);
     }
 }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.TimeZone;
-import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 
@@ -37,7 +36,6 @@ public final class Duck implements AutoCloseable {
         settings.setProperty("temp_directory", temporary.toAbsolutePath().toString());
         connection = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
         run("set timezone = 'UTC'; set calendar = 'gregorian'"); // both would follow the machine
-        run("set checkpoint_threshold = '1TB'"); // a checkpoint would compress rows that are soon dropped
     }
 
     /** Text as a literal of SQL. */
@@ -71,10 +69,6 @@ public final class Duck implements AutoCloseable {
     /** Creates a statement, which the caller closes. */
     public Statement statement() throws SQLException {
         return connection.createStatement();
-    }
-
-    DuckDBAppender appender(final String schema, final String table) throws SQLException {
-        return connection.createAppender(schema, table);
     }
 
     @Override

@@ -1,12 +1,13 @@
 package io.suanpan.analytics.tables;
 
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.ledger.OrderView;
+import io.suanpan.engine.ledger.books.OrderPosting;
 import io.suanpan.engine.ledger.books.Posting;
-import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.books.PostingRole;
+import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.Locale;
 
-/** Role of a posting or a hold in its payment. */
+/** Value of the column {@code role}. For a call on an order, it is a {@link PostingRole} without its direction. */
 enum Role {
     /** From a payer to a merchant, or back. */
     SALE,
@@ -25,13 +26,15 @@ enum Role {
 
     /** Role of a posting that a call on an order has made. */
     static Role ofCall(final Posting posting, final OrderView order) {
-        final Operation call = posting.order().call();
-        return switch (posting.order().role()) {
-            case Roles.SALE -> call == Operation.DISPUTE_ORDER || call == Operation.CLOSE_DISPUTE ? DISPUTE : SALE;
-            case Roles.DISPUTE_FEE -> DISPUTE_FEE;
-            case Roles.COVER -> COVER;
-            default -> (call == Operation.FAIL_REFUND && order.feeRoles().contains(posting.order().role()))
-                || order.fees().contains(posting.id()) || order.fees().contains(posting.reference()) ? FEE : FEE_SHARE;
+        final OrderPosting call = posting.order();
+        return switch (PostingRole.of(call.role(), call.step(), false)) { // a role here is the same in both directions
+            case SALE, REFUND, FAILED_REFUND -> SALE;
+            case CHARGEBACK -> DISPUTE;
+            case DISPUTE_FEE -> DISPUTE_FEE;
+            case COVER -> COVER;
+            case FEE, FEE_RETURN, FAILED_FEE_RETURN, PASSED_ON, NONE ->
+                (call.call() == Operation.FAIL_REFUND && order.feeRoles().contains(call.role())) || order.fees().contains(posting.id())
+                    || order.fees().contains(posting.reference()) ? FEE : FEE_SHARE;
         };
     }
 }

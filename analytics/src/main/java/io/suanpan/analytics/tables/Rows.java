@@ -1,33 +1,32 @@
 package io.suanpan.analytics.tables;
 
+import io.suanpan.analytics.parquet.Column;
+import io.suanpan.analytics.parquet.ParquetFile;
 import io.suanpan.engine.command.Id128;
-import io.suanpan.engine.ledger.OrderView;
+import io.suanpan.engine.ledger.orders.OrderView;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
-import java.util.List;
-import org.duckdb.DuckDBAppender;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** Rows of one table on their way into files. They wait in a table of DuckDB. */
-final class Rows implements AutoCloseable {
-    private static final String SCHEMA = "waiting";
+/** Rows of one table on their way into files. They wait in memory, already encoded. */
+final class Rows {
     private static final long NS_PER_US = 1_000;
 
-    private final Duck duck;
     private final Table table;
-    private final String name;
-    private DuckDBAppender appender;
+    private final SortedMap<Long, ParquetFile> files = new TreeMap<>();
+    /** File of the last row, and its ledger; null = none. */
+    private ParquetFile file;
+    private long ledger;
+    private int column;
     private long count;
 
-    Rows(final Duck duck, final Table table) throws SQLException {
-        this.duck = duck;
+    Rows(final Table table) {
         this.table = table;
-        name = SCHEMA + '.' + table.text();
-        duck.run("create schema if not exists " + SCHEMA);
-        create();
     }
 
     /** Rows that wait. */
@@ -35,122 +34,127 @@ final class Rows implements AutoCloseable {
         return count;
     }
 
-    Rows begin() throws SQLException {
-        appender.beginRow();
+    /** Begins a row of a table that has one file for all ledgers. */
+    Rows begin() {
+        return beginIn(0);
+    }
+
+    /** Begins a row with its ledger. */
+    Rows begin(final int itsLedger) {
+        return table.layout == Table.Layout.BY_LEDGER_AND_DATE ? beginIn(Integer.toUnsignedLong(itsLedger)) : begin().unsigned(itsLedger);
+    }
+
+    Rows number(final long value) {
+        next().number(value);
         return this;
     }
 
-    Rows number(final long value) throws SQLException {
-        appender.append(value);
+    Rows number(final BigInteger value) {
+        next().sum(value);
         return this;
     }
 
-    Rows number(final BigInteger value) throws SQLException {
-        appender.append(new BigDecimal(value));
-        return this;
-    }
-
-    Rows unsigned(final int value) throws SQLException {
+    Rows unsigned(final int value) {
         return number(Integer.toUnsignedLong(value));
     }
 
-    Rows numberIf(final boolean isKnown, final long value) throws SQLException {
+    Rows numberIf(final boolean isKnown, final long value) {
         return isKnown ? number(value) : none();
     }
 
-    Rows flag(final boolean value) throws SQLException {
-        appender.append(value);
+    Rows flag(final boolean value) {
+        next().flag(value);
         return this;
     }
 
     /** Adds a text; null or empty = none. */
-    Rows text(final String value) throws SQLException {
+    Rows text(final String value) {
         if (value == null || value.isEmpty()) {
             return none();
         }
-        appender.append(value);
+        next().text(value);
         return this;
     }
 
-    Rows id(final Id128 value) throws SQLException {
-        if (value.equals(Id128.ZERO)) {
+    Rows id(final Id128 value) {
+        if ((value.hi() | value.lo()) == 0) {
             return none();
         }
-        appender.appendUUID(value.hi(), value.lo());
+        final Column target = next();
+        if (value.equals(target.lastValue())) {
+            target.repeat();
+        } else {
+            target.text(value, value.toString().getBytes(StandardCharsets.ISO_8859_1));
+        }
         return this;
     }
 
     /** Adds two columns: a time in microseconds, which every reader knows, and the exact timestamp. 0 = none. */
-    Rows time(final long timestamp) throws SQLException {
-        if (timestamp == 0) {
-            return none().none();
-        }
-        appender.appendEpochMicros(timestamp / NS_PER_US);
-        return number(timestamp);
+    Rows time(final long timestamp) {
+        return timestamp == 0 ? none().none() : number(timestamp / NS_PER_US).number(timestamp);
     }
 
-    Rows userData(final Id128 bits128, final long bits64, final int bits32) throws SQLException {
+    Rows userData(final Id128 bits128, final long bits64, final int bits32) {
         return id(bits128).number(bits64).unsigned(bits32);
     }
 
     /** Adds two columns: the scope and the number of an order; null = none. */
-    Rows order(final OrderView order) throws SQLException {
+    Rows order(final OrderView order) {
         return order == null ? none().none() : text(order.scope()).text(order.number());
     }
 
-    Rows role(final Role role) throws SQLException {
+    Rows role(final Role role) {
         return role == null ? none() : text(role.text);
     }
 
-    void end() throws SQLException {
-        appender.endRow();
+    void end() {
+        file.endRow();
         count++;
     }
 
-    /** Ledgers of the rows that wait. */
-    List<Long> ledgers() throws SQLException {
-        appender.flush();
-        return count == 0 ? List.of() : duck.list("select distinct ledger from " + name + " order by 1", row -> row.getLong(1));
+    /** Ledgers of the rows that wait, in order. */
+    Set<Long> ledgers() {
+        return files.keySet();
     }
 
     /** Writes the rows of one ledger, without that column. */
-    void write(final long ledger, final Path file) throws SQLException, IOException {
-        copy(" where ledger = " + ledger, file);
+    void write(final long ofLedger, final Path target) throws IOException {
+        Files.createDirectories(target.getParent());
+        fileOf(ofLedger).write(target);
     }
 
-    /** Writes all rows, and forgets them. */
-    void write(final Path file) throws SQLException, IOException {
-        appender.flush();
-        copy("", file);
+    /** Writes all rows of a table that has one file, and forgets them. */
+    void write(final Path target) throws IOException {
+        write(0, target);
         clear();
     }
 
     /** Forgets the rows that were written. */
-    void clear() throws SQLException {
-        close(); // cheaper than deleting them
-        create();
-    }
-
-    private void create() throws SQLException {
-        duck.run("create table " + name + " (" + table.written() + ")");
-        appender = duck.appender(SCHEMA, table.text());
+    void clear() {
+        files.clear();
+        file = null;
         count = 0;
     }
 
-    private void copy(final String where, final Path file) throws SQLException, IOException {
-        Files.createDirectories(file.getParent());
-        duck.run("copy (select " + table.toFile() + " from " + name + where + ") to " + Duck.literal(file.toAbsolutePath())
-            + " (format parquet, compression zstd, compression_level 1, parquet_version v2)");
-    }
-
-    private Rows none() throws SQLException {
-        appender.appendNull();
+    private Rows beginIn(final long ofLedger) {
+        if (file == null || ledger != ofLedger) {
+            file = fileOf(ofLedger);
+            ledger = ofLedger;
+        }
+        column = 0;
         return this;
     }
 
-    @Override
-    public void close() throws SQLException {
-        appender.close();
-        duck.run("drop table " + name);
+    private ParquetFile fileOf(final long ofLedger) {
+        return files.computeIfAbsent(ofLedger, first -> new ParquetFile(table.newColumns()));
+    }
+
+    private Column next() {
+        return file.column(column++);
+    }
+
+    private Rows none() {
+        next().none();
+        return this;
     }
 }

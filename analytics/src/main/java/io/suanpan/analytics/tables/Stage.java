@@ -17,6 +17,9 @@ import java.util.function.Function;
  * readers ignore, until they agree with the ledger's own sums.
  */
 final class Stage implements AutoCloseable {
+    /** Declines can name any ledger, and each takes the memory of a file. */
+    private static final int MOST_LEDGERS = 1_000;
+
     private final Duck duck;
     private final ParquetFolder folder;
     private final int partRows;
@@ -33,13 +36,13 @@ final class Stage implements AutoCloseable {
      *
      * @param partRows rows of all tables after which files are written
      */
-    Stage(final Duck duck, final ParquetFolder folder, final int partRows) throws SQLException, IOException {
+    Stage(final Duck duck, final ParquetFolder folder, final int partRows) throws IOException {
         this.duck = duck;
         this.folder = folder;
         this.partRows = partRows;
         folder.deleteWork();
         for (final Table table : Table.values()) {
-            rows.put(table, new Rows(duck, table));
+            rows.put(table, new Rows(table));
             if (table.summed != null) {
                 dated.add(rows.get(table));
             }
@@ -62,7 +65,7 @@ final class Stage implements AutoCloseable {
         for (final Rows table : dated) {
             count += table.count();
         }
-        if (count >= partRows) {
+        if (count >= partRows || rows(Table.DECLINES).ledgers().size() > MOST_LEDGERS) {
             writeParts();
         }
     }
@@ -96,7 +99,7 @@ final class Stage implements AutoCloseable {
     }
 
     /** Writes the one file of a table, or of its current book date, and moves it into the folder. */
-    void writeWhole(final Table table) throws SQLException, IOException {
+    void writeWhole(final Table table) throws IOException {
         final String file = ParquetFolder.file(table, 0, date, 0);
         rows(table).write(folder.work().resolve(file));
         folder.accept(file);
@@ -145,13 +148,7 @@ final class Stage implements AutoCloseable {
     }
 
     @Override
-    public void close() throws SQLException, IOException {
-        try {
-            for (final Rows table : rows.values()) {
-                table.close();
-            }
-        } finally {
-            folder.deleteWork();
-        }
+    public void close() throws IOException {
+        folder.deleteWork();
     }
 }

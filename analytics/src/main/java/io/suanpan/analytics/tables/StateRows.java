@@ -43,7 +43,7 @@ final class StateRows {
             stage.writeIfFull();
         }
         for (final TrialBalanceRecord sums : cut.totals()) {
-            stage.rows(Table.TRIAL_BALANCES).begin().unsigned(sums.ledger()).number(sums.code()).number(sums.debitsPending())
+            stage.rows(Table.TRIAL_BALANCES).begin(sums.ledger()).number(sums.code()).number(sums.debitsPending())
                 .number(sums.debitsPosted()).number(sums.creditsPending()).number(sums.creditsPosted()).end();
         }
     }
@@ -68,7 +68,7 @@ final class StateRows {
     }
 
     /** Adds the accounts and names as they are now. */
-    void addCurrent() throws SQLException {
+    void addCurrent() {
         final AccountWalk account = new AccountWalk(ledger);
         while (account.next()) {
             final Names names = LedgerNames.ofAccount(ledger, account.id());
@@ -91,8 +91,8 @@ final class StateRows {
             : (flags & AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS) != 0 ? "credits_must_not_exceed_debits" : null;
     }
 
-    private Rows balances(final Table table, final AccountWalk account, final Balances balances) throws SQLException {
-        return stage.rows(table).begin().unsigned(account.ledger()).number(account.id()).number(account.code()).number(balances.version())
+    private Rows balances(final Table table, final AccountWalk account, final Balances balances) {
+        return stage.rows(table).begin(account.ledger()).number(account.id()).number(account.code()).number(balances.version())
             .number(balances.debitsPending()).number(balances.debitsPosted()).number(balances.creditsPending())
             .number(balances.creditsPosted()).number(balances.creditsPosted() - balances.debitsPosted());
     }

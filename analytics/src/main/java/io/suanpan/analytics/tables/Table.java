@@ -1,7 +1,10 @@
 package io.suanpan.analytics.tables;
 
+import io.suanpan.analytics.parquet.Column;
+import io.suanpan.analytics.parquet.ColumnType;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -9,25 +12,25 @@ import java.util.stream.Stream;
 public enum Table {
     /** Each movement of posted money, once. */
     POSTINGS(Layout.BY_LEDGER_AND_DATE, "amount",
-        Table.MOVEMENT + ", kind varchar, transfer_id uuid, leg bigint, reference_id uuid, key_number bigint, " + Table.ORDER
+        Table.MOVEMENT + ", kind varchar, transfer_id varchar, leg bigint, reference_id varchar, key_number bigint, " + Table.ORDER
             + ", role varchar, fees bigint, step varchar"),
     /** Each payment that has posted money, with its fees. */
     PAYMENTS(Layout.BY_LEDGER_AND_DATE, "amount",
-        Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id uuid, rule varchar, rule_version bigint, "
+        Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id varchar, rule varchar, rule_version bigint, "
             + Table.ORDER),
     /** Each refund and reversal of posted money. */
     REFUNDS(Layout.BY_LEDGER_AND_DATE, "amount",
-        Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, original_id uuid, " + Table.ORDER),
+        Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, original_id varchar, " + Table.ORDER),
     /** Each change of a hold. */
     HOLD_CHANGES(Layout.BY_LEDGER_AND_DATE, "pending",
-        Table.MOVEMENT + ", kind varchar, hold_id uuid, pending bigint, ends_hold boolean, timeout_s bigint, " + Table.ORDER
+        Table.MOVEMENT + ", kind varchar, hold_id varchar, pending bigint, ends_hold boolean, timeout_s bigint, " + Table.ORDER
             + ", role varchar"),
     /** Each declined payment. */
     DECLINES(Layout.BY_LEDGER_AND_DATE, "amount",
-        Table.MOVEMENT + ", operation varchar, reason varchar, leg bigint, available bigint, reference_id uuid, " + Table.ORDER),
+        Table.MOVEMENT + ", operation varchar, reason varchar, leg bigint, available bigint, reference_id varchar, " + Table.ORDER),
     /** An order after each command that has named and changed it. In a chain, {@code as_of_sequence} is the end of that. */
     ORDER_CHANGES(Layout.BY_LEDGER_AND_DATE, "amount", "sequence bigint, as_of_sequence bigint, time timestamptz, timestamp bigint, "
-        + "scope varchar, number varchar, state varchar, reason varchar, attempt bigint, payment_id uuid, code bigint, payer bigint, "
+        + "scope varchar, number varchar, state varchar, reason varchar, attempt bigint, payment_id varchar, code bigint, payer bigint, "
         + "payee bigint, amount bigint, reserved bigint, captured bigint, fee bigint, net bigint, refunded bigint, fee_refunded bigint, "
         + "disputed bigint, charged_back bigint"),
     /** Each account at the close of each book date. */
@@ -47,11 +50,11 @@ public enum Table {
     /** Names of ledgers and codes as they are now. */
     NAMES(Layout.WHOLE, null, "subject varchar, number bigint, name varchar");
 
-    /** Type of an id until it is written: texts are slow on their way into DuckDB. */
-    private static final String ID = " uuid";
-    private static final String USER_DATA = "user_data_128 uuid, user_data_64 ubigint, user_data_32 bigint";
+    /** Columns with few different texts. */
+    private static final Set<String> WORDS = Set.of("kind", "role", "step", "operation", "rule", "reason", "state", "guard");
+    private static final String USER_DATA = "user_data_128 varchar, user_data_64 ubigint, user_data_32 bigint";
     private static final String ORDER = "scope varchar, order_number varchar";
-    private static final String MOVEMENT = "sequence bigint, time timestamptz, timestamp bigint, payment_id uuid, reference varchar, "
+    private static final String MOVEMENT = "sequence bigint, time timestamptz, timestamp bigint, payment_id varchar, reference varchar, "
         + "code bigint, debit_account_id bigint, credit_account_id bigint, amount bigint, " + USER_DATA;
     private static final String BALANCES = "account_id bigint, code bigint, version bigint, debits_pending bigint, debits_posted bigint, "
         + "credits_pending bigint, credits_posted bigint, balance bigint";
@@ -78,26 +81,32 @@ public enum Table {
     }
 
     /** Names and types of the values that a writer gives for each row, in order. */
-    String written() {
+    private String written() {
         return layout == Layout.BY_LEDGER_AND_DATE ? "ledger bigint, " + stored : stored;
     }
 
     /** Names and types of the columns that a query sees. */
     List<String> columns() {
-        return List.of((layout == Layout.WHOLE ? written() : "book_date date, " + written()).replace(ID, " varchar").split(", "));
+        return List.of((layout == Layout.WHOLE ? written() : "book_date date, " + written()).split(", "));
     }
 
     /** Columns of a file for {@code read_parquet}. Those that the file of an earlier release lacks are null. */
     String fileSchema() {
-        return Stream.of(stored.replace(ID, " varchar").split(", ")).map(column -> column.split(" ", 2))
+        return Stream.of(stored.split(", ")).map(column -> column.split(" ", 2))
             .map(column -> "'" + column[0] + "': {name: '" + column[0] + "', type: '" + column[1] + "', default_value: null}")
             .collect(Collectors.joining(", ", "map {", "}"));
     }
 
-    /** Expressions that make the columns of a file from the values of a writer. An id is a number if it has only 64 bits. */
-    String toFile() {
-        return Stream.of(stored.split(", ")).map(column -> (column.endsWith(ID)
-            ? "if(@ < '00000000-0000-0001-0000-000000000000'::uuid, @::uhugeint::varchar, @::varchar) as @" : "@")
-            .replace("@", column.split(" ", 2)[0])).collect(Collectors.joining(", "));
+    /** Creates the columns of a file. */
+    List<Column> newColumns() {
+        return Stream.of(stored.split(", ")).map(column -> column.split(" ", 2)).map(column -> new Column(column[0], switch (column[1]) {
+            case "bigint" -> ColumnType.NUMBER;
+            case "ubigint" -> ColumnType.UNSIGNED;
+            case "timestamptz" -> ColumnType.TIME;
+            case "varchar" -> WORDS.contains(column[0]) ? ColumnType.WORD : ColumnType.TEXT;
+            case "decimal(38,0)" -> ColumnType.SUM;
+            case "boolean" -> ColumnType.FLAG;
+            default -> throw new IllegalStateException(text() + ": no type " + column[1]);
+        })).toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.events;
 
-import io.suanpan.engine.ledger.OrderView;
+import io.suanpan.engine.ledger.orders.OrderView;
 
 /** Event in the books. Every replay of the same commands gives the same events, in the order of sequence and index. */
 public sealed interface BookEvent

@@ -5,7 +5,7 @@ import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.ledger.OrderView;
+import io.suanpan.engine.ledger.orders.OrderView;
 
 /**
  * Payment or call on an order that was declined. Dry runs and repeats of an earlier answer are none.

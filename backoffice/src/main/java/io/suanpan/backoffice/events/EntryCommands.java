@@ -11,17 +11,15 @@ import io.suanpan.engine.wire.ReferenceFrames;
 import io.suanpan.text.CommandWriter;
 import io.suanpan.text.JsonBytes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Copy of the commands of a journal entry, which its events share. One thread at a time. */
 final class EntryCommands {
     private final UnsafeBuffer frames;
     private final int count;
-    /** Offsets of references and details, by the indexes of their commands; null until the first command is written. */
-    private Map<Integer, List<Integer>> attached;
+    /** For a command, and for each of its references and details, the index of the next one; 0 = none. Null until one is written. */
+    private int[] attached;
     // Indexes of the first and the last change in the chain that was written last.
     private int chainFirst;
     private int chainLast = -1;
@@ -59,9 +57,10 @@ final class EntryCommands {
     }
 
     private void writeCommand(final int index, final JsonBytes json) {
-        final List<Integer> details = new ArrayList<>();
+        final List<Integer> details = new ArrayList<>(1);
         CommandWriter.writeMembers(frames, offset(index), json.startObject());
-        for (final int part : attachedTo(index)) {
+        for (int i = nextAttached(index); i != 0; i = nextAttached(i)) {
+            final int part = offset(i);
             if (Extension.REFERENCE.isAt(frames, part)) {
                 json.name(Field.REFERENCE.text()).escaped(ReferenceFrames.text(frames, part));
             } else {
@@ -72,16 +71,18 @@ final class EntryCommands {
         json.endObject();
     }
 
-    private List<Integer> attachedTo(final int index) {
+    private int nextAttached(final int index) {
         if (attached == null) {
-            attached = new HashMap<>();
-            for (int i = 0; i < count; i++) {
+            attached = new int[count];
+            for (int i = count - 1; i > 0; i--) {
                 if (operation(i) == Operation.REFERENCE && !Extension.BOUNDS.isAt(frames, offset(i))) {
-                    attached.computeIfAbsent(i - ReferenceFrames.distance(frames, offset(i)), command -> new ArrayList<>()).add(offset(i));
+                    final int command = i - ReferenceFrames.distance(frames, offset(i));
+                    attached[i] = attached[command];
+                    attached[command] = i;
                 }
             }
         }
-        return attached.getOrDefault(index, List.of());
+        return attached[index];
     }
 
     private void findChain(final int member) {

@@ -10,12 +10,11 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PaymentFrames;
-import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.OrderView;
+import io.suanpan.engine.ledger.orders.OrderView;
 import io.suanpan.engine.wire.ReferenceFrames;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +75,7 @@ final class EntryEvents {
             return 1;
         }
         if (operation.layout() == Operation.Layout.ORDER) {
-            addCall(first);
+            addCall(first, operation);
             return 1;
         }
         final boolean isDone = results.resultCode(first) == ResultCode.OK.number();
@@ -111,23 +110,24 @@ final class EntryEvents {
         events.add(new ExpiryEvent(sequence, nextIndex(sequence), movement, isInPayment, orders.ofHold(movement)));
     }
 
-    private void addCall(final int at) {
-        final Result result = results.result(at);
-        if (result.replayed() || result.code() == ResultCode.RECALL_NEEDED) {
+    private void addCall(final int at, final Operation operation) {
+        final ResultCode code = ResultCode.ofNumber(results.resultCode(at));
+        if ((ResultFrame.marks(results.frames().buffer(), results.frames().offset(at)) & ResultFrame.REPLAYED) != 0
+            || code == ResultCode.RECALL_NEEDED) {
             return;
         }
         final long sequence = sequence(at);
         final OrderView order = orders.ofCall(at, results.isOrder(at));
         final EventRequest request = new EventRequest(copy, at, 1);
         final List<Movement> own = takeUpTo(sequence);
-        if (result.code() != ResultCode.OK) {
-            events.add(new DeclineEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at), false, result.code(), 0,
-                result.figures(), order, request));
+        if (code != ResultCode.OK) {
+            events.add(new DeclineEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at), false, code, 0,
+                results.result(at).figures(), order, request));
         } else if (own.isEmpty()) {
-            events.add(new OrderChangeEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at), result.amount(),
-                order, request));
+            events.add(new OrderChangeEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at),
+                results.result(at).amount(), order, request));
         } else {
-            events.add(new PaymentEvent(sequence, nextIndex(sequence), result.operation(), own.get(0).posting().paymentId(), false, own,
+            events.add(new PaymentEvent(sequence, nextIndex(sequence), operation, own.get(0).posting().paymentId(), false, own,
                 order, request));
         }
     }

@@ -10,9 +10,9 @@ import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderState;
-import io.suanpan.engine.ledger.OrderView;
 import io.suanpan.engine.ledger.OrderWatch;
 import io.suanpan.engine.ledger.books.Posting;
+import io.suanpan.engine.ledger.orders.OrderView;
 import io.suanpan.engine.ledger.recall.NumberUse;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.OrderFrames;
@@ -55,6 +55,9 @@ final class EntryOrders {
     void onApplied(final int count) {
         final UnsafeBuffer buffer = commands.buffer();
         final int last = commands.offset(Math.max(0, count - 1));
+        if (watch.takeNewOrder() && count == seenCommands + 1) {
+            afterCommands[seenCommands++] = watch.readNew(CommandFrame.sequence(buffer, last));
+        }
         for (; seenCommands < count; seenCommands++) {
             final int offset = commands.offset(seenCommands);
             if (numbers[seenCommands] != 0 && mayChangeOrder(buffer, offset)) {

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.events;
 
 import io.suanpan.backoffice.postings.Movement;
-import io.suanpan.engine.ledger.OrderView;
+import io.suanpan.engine.ledger.orders.OrderView;
 
 /**
  * Hold that has expired.

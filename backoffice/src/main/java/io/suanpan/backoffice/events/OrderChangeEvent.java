@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.events;
 
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.ledger.OrderView;
+import io.suanpan.engine.ledger.orders.OrderView;
 
 /**
  * Call that has changed an order without a posting: a lost dispute, or a cancellation that had nothing to give back.

@@ -4,9 +4,9 @@ import io.suanpan.backoffice.postings.Movement;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
-import io.suanpan.engine.ledger.OrderView;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.List;
 
 /**
@@ -36,8 +36,15 @@ public record PaymentEvent(long sequence, int index, Operation operation, Id128 
 
     /** Amount of leg 1; of a call, that of all legs between payers and payees. */
     public long amount() {
-        return !isCall() ? first().posting().amount()
-            : movements.stream().map(Movement::posting).filter(leg -> leg.order().role() == Roles.SALE).mapToLong(Posting::amount).sum();
+        if (!isCall()) {
+            return first().posting().amount();
+        }
+        long sum = 0;
+        for (int i = 0; i < movements.size(); i++) {
+            final Posting leg = movements.get(i).posting();
+            sum += leg.order().role() == Roles.SALE ? leg.amount() : 0;
+        }
+        return sum;
     }
 
     /** As in the answer: a call has the time of its last posting. */

@@ -31,6 +31,19 @@ public final class AccountWords {
         return page < pages.size() ? pages.get(page)[(ordinal & PAGE_MASK) * words + word] : 0;
     }
 
+    /** Array with the words of an account, from its {@link #offset} on. */
+    long[] page(final int ordinal) {
+        final int page = ordinal >>> PAGE_SHIFT;
+        while (page >= pages.size()) {
+            pages.add(new long[words << PAGE_SHIFT]);
+        }
+        return pages.get(page);
+    }
+
+    int offset(final int ordinal) {
+        return (ordinal & PAGE_MASK) * words;
+    }
+
     /**
      * Sets a word.
      *
@@ -39,10 +52,6 @@ public final class AccountWords {
      * @param value   new value
      */
     public void set(final int ordinal, final int word, final long value) {
-        final int page = ordinal >>> PAGE_SHIFT;
-        while (page >= pages.size()) {
-            pages.add(new long[words << PAGE_SHIFT]);
-        }
-        pages.get(page)[(ordinal & PAGE_MASK) * words + word] = value;
+        page(ordinal)[offset(ordinal) + word] = value;
     }
 }

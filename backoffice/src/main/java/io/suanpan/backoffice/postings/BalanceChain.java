@@ -79,8 +79,10 @@ public final class BalanceChain {
      * @param accountId id of the same account
      */
     public Balances balances(final int ordinal, final long accountId) {
-        return new Balances(accountId, last.at(ordinal, VERSION), last.at(ordinal, DEBITS_PENDING), last.at(ordinal, DEBITS_POSTED),
-            last.at(ordinal, CREDITS_PENDING), last.at(ordinal, CREDITS_POSTED));
+        final long[] words = last.page(ordinal);
+        final int at = last.offset(ordinal);
+        return new Balances(accountId, words[at + VERSION], words[at + DEBITS_PENDING], words[at + DEBITS_POSTED],
+            words[at + CREDITS_PENDING], words[at + CREDITS_POSTED]);
     }
 
     private Balances step(final Posting posting, final Balances after) {
@@ -94,11 +96,13 @@ public final class BalanceChain {
     }
 
     private void put(final int ordinal, final Balances balances) {
-        last.set(ordinal, VERSION, balances.version());
-        last.set(ordinal, DEBITS_PENDING, balances.debitsPending());
-        last.set(ordinal, DEBITS_POSTED, balances.debitsPosted());
-        last.set(ordinal, CREDITS_PENDING, balances.creditsPending());
-        last.set(ordinal, CREDITS_POSTED, balances.creditsPosted());
+        final long[] words = last.page(ordinal);
+        final int at = last.offset(ordinal);
+        words[at + VERSION] = balances.version();
+        words[at + DEBITS_PENDING] = balances.debitsPending();
+        words[at + DEBITS_POSTED] = balances.debitsPosted();
+        words[at + CREDITS_PENDING] = balances.creditsPending();
+        words[at + CREDITS_POSTED] = balances.creditsPosted();
     }
 
     private static BrokenChainException broken(final Posting posting, final String how) {

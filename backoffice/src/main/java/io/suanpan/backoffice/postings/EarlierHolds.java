@@ -99,7 +99,7 @@ final class EarlierHolds {
             if (Extension.ORDER_NUMBER.isAt(buffer, entry.offset(i))) {
                 final long call = CommandFrame.sequence(buffer, entry.offset(i)) - ReferenceFrames.distance(buffer, entry.offset(i));
                 for (final Id128 id : holds.getOrDefault(call, List.of())) {
-                    final OrderName order = OrderName.of(OrderCodec.decode(entry, i).order());
+                    final OrderName order = OrderName.of(OrderCodec.terms(entry, i));
                     target.open().put(id, order.number());
                     target.orders().put(id, order);
                 }

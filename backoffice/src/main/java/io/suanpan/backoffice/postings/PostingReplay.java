@@ -34,6 +34,8 @@ public final class PostingReplay {
     private Predicate<Posting> wanted = posting -> true;
     /** Null = the numbers of the open holds are known, as far as they can be. */
     private EarlierHolds earlier;
+    /** Sequence of a hold of the current payment that the journal lacks; 0 = none. */
+    private long missingHold;
     private FrameWindow frames;
     private long firstSequence;
 
@@ -144,12 +146,15 @@ public final class PostingReplay {
 
     /** A call has its own number. The fees of another capture take that of its hold, and can be wanted alone. */
     private void findHold(final Posting posting, final boolean isWanted) {
+        if (!posting.expired() && posting.id().equals(posting.paymentId())) {
+            missingHold = 0;
+        }
         if (posting.order() == null && (isWanted || posting.kind() == Operation.CAPTURE)) {
-            final long missing = earlier.find(posting.reference());
-            if (missing > 0) {
-                throw new PastFailedException("the posting at sequence " + posting.sequence() + " needs its hold at sequence " + missing
-                    + ", and the journal begins later. Add the earlier files with --archive", null);
-            }
+            missingHold = Math.max(missingHold, earlier.find(posting.reference()));
+        }
+        if (isWanted && missingHold > 0) {
+            throw new PastFailedException("the posting at sequence " + posting.sequence() + " needs its hold at sequence " + missingHold
+                + ", and the journal begins later. Add the earlier files with --archive", null);
         }
         if (posting.endsHold()) {
             earlier.onEnded(posting.reference());

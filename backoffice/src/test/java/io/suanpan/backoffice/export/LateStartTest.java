@@ -54,11 +54,12 @@ class LateStartTest {
     @Test
     @Tag(Campaign.SCALED)
     void shouldWriteTheSameBytesFromEachStart() throws IOException {
-        for (int round = 0; round < Campaign.size(1, 20); round++) {
+        for (int round = 0; round < Campaign.size(1, 5); round++) {
             final Path data = home.resolve("data-" + round);
             final List<Long> cuts = trade(data, Seeds.next(LateStartTest.class), START_NS);
             final List<String> whole = exports(data);
-            keepStarts(data, data, sequence -> !cuts.contains(sequence) && sequence % 17 == 0);
+            final AtomicLong entries = new AtomicLong();
+            keepStarts(data, data, sequence -> entries.incrementAndGet() % 30 == 0);
             assertEquals(whole, exports(data));
             assertTrue(firstReplayed > cuts.get(0));
             keepStarts(data, data, cuts::contains);

@@ -1,10 +1,11 @@
 package io.suanpan.engine.command;
 
-import io.suanpan.engine.sbe.OrderStepRowDecoder;
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
 import io.suanpan.engine.sbe.OrderEventRowDecoder;
 import io.suanpan.engine.sbe.OrderPartyRowDecoder;
 import io.suanpan.engine.sbe.OrderResultDecoder;
+import io.suanpan.engine.sbe.OrderStepRowDecoder;
 import io.suanpan.engine.sbe.OrderTermsRowDecoder;
 import io.suanpan.engine.sbe.PartyExtensionEncoder;
 import io.suanpan.engine.wire.Extension;
@@ -41,15 +42,25 @@ public final class OrderCodec {
     public static Command decode(final FrameWindow frames, final int number) {
         final UnsafeBuffer buffer = frames.buffer();
         final int index = number - ReferenceFrames.distance(buffer, frames.offset(number));
-        final List<Integer> extensions = new ArrayList<>();
+        return decode(buffer, frames.offset(index)).toBuilder().order(terms(frames, number)).build();
+    }
+
+    /** Reads only the terms of that call. */
+    @Internal
+    public static OrderTerms terms(final FrameWindow frames, final int number) {
+        final int index = number - ReferenceFrames.distance(frames.buffer(), frames.offset(number));
+        final List<Integer> extensions = new ArrayList<>(1);
         for (int i = number; extendsSame(frames, i, index); i++) {
             extensions.add(frames.offset(i));
         }
-        return decode(buffer, frames.offset(index)).toBuilder().order(terms(buffer, frames.offset(index), extensions)).build();
+        return terms(frames.buffer(), frames.offset(index), extensions);
     }
 
     /** Reads the terms of the call at an offset, given the offsets of its extensions. */
     public static OrderTerms terms(final UnsafeBuffer buffer, final int offset, final List<Integer> extensions) {
+        if (extensions.size() == 1 && Extension.ORDER_NUMBER.isAt(buffer, extensions.get(0))) {
+            return plainTerms(buffer, offset, ReferenceFrames.text(buffer, extensions.get(0)));
+        }
         final List<List<Party>> sides = List.of(new ArrayList<>(), new ArrayList<>());
         final ByteBuffer metadata = ByteBuffer.allocate(OrderFrames.METADATA_BYTES);
         String number = "";
@@ -73,9 +84,12 @@ public final class OrderCodec {
             .debitAccountId(CommandFrame.debitAccountId(buffer, offset)).creditAccountId(CommandFrame.creditAccountId(buffer, offset))
             .amount(CommandFrame.amount(buffer, offset)).code(CommandFrame.code(buffer, offset))
             .timeoutS(CommandFrame.timeoutS(buffer, offset)).rule(RuleNames.read(buffer, offset))
-            .order(new OrderTerms(OrderFrames.scope(buffer, offset), "", "", (int) Field.ORDER_ATTEMPT.lo(buffer, offset), List.of(),
-                List.of(), Field.FEE.lo(buffer, offset), Map.of(), Field.STEP_PAYEE.lo(buffer, offset)))
-            .build();
+            .order(plainTerms(buffer, offset, "")).build();
+    }
+
+    private static OrderTerms plainTerms(final UnsafeBuffer buffer, final int offset, final String number) {
+        return new OrderTerms(OrderFrames.scope(buffer, offset), number, "", (int) Field.ORDER_ATTEMPT.lo(buffer, offset), List.of(),
+            List.of(), Field.FEE.lo(buffer, offset), Map.of(), Field.STEP_PAYEE.lo(buffer, offset));
     }
 
     /** Returns true if the frame at an index exists, and is an extension of a command. Allocates nothing. */
@@ -172,6 +186,9 @@ public final class OrderCodec {
     }
 
     private static Map<String, String> metadata(final ByteBuffer bytes) {
+        if (bytes.position() == 0) {
+            return Map.of();
+        }
         final String[] items = new String(bytes.array(), bytes.arrayOffset(), bytes.position(), StandardCharsets.UTF_8)
             .split(String.valueOf(OrderFrames.END_OF_ITEM), -1);
         final Map<String, String> metadata = new TreeMap<>();

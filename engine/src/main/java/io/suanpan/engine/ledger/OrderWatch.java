@@ -9,6 +9,7 @@ import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ public final class OrderWatch {
     private final CommandBatch lookup = CommandBatch.onHeap(2);
     private final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(lookup.buffer(), 2);
     private final ResultBatch results = new ResultBatch();
+    private long paidQuickly;
 
     /**
      * Watches a ledger from now on.
@@ -36,6 +38,18 @@ public final class OrderWatch {
         this.ledger = ledger;
         ledger.watcher = listener;
         results.frames().wrap(new UnsafeBuffer(new byte[ResultFrame.BYTES]), 1);
+    }
+
+    /** Returns true if the quick path has paid an order since the last question. */
+    public boolean takeNewOrder() {
+        final long before = paidQuickly;
+        paidQuickly = ledger.paidQuickly();
+        return paidQuickly != before;
+    }
+
+    /** Reads that order without a search, if its command was the only one since then. */
+    public OrderView readNew(final long sequence) {
+        return ledger.judge.orders.showNew(sequence);
     }
 
     /** Reads an order after the command with a sequence and a timestamp. An empty scope is none. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -57,7 +58,7 @@ class StartsUpkeepTest {
     void shouldFollowTheJournal(final boolean deletes, final boolean archives, final String inData, final String inArchive) throws Exception {
         final Path archive = home.resolve("archive");
         final StartsUpkeep upkeep = new StartsUpkeep(data(), archives ? archive : null, deletes, 0, MANY);
-        play("pscspppppppps1s1s", archives ? "journal.archive-to = archive" : "", upkeep);
+        play("pscspppppppps1s1s", archives ? "journal.archive-to = \"" + archive + '"' : "", upkeep);
         final List<JournalFile> files = JournalFiles.of(data()).list();
         for (final JournalFile file : files.subList(0, files.size() - 1)) {
             Files.delete(file.path());
@@ -69,7 +70,7 @@ class StartsUpkeepTest {
     private void play(final String script, final String more, final StartsUpkeep upkeep) throws Exception {
         final StandaloneSettings settings = StandaloneSettings.read(Files.writeString(home.resolve("node.conf"), more + """
 
-            ledger { accounts = 10, transfers = 100, holds = 10, closings = 10 }, history.enabled = false
+            ledger { accounts = 10, transfers = 100, holds = 10, closings = 10, velocities = 10, groups = 10 }, history.enabled = false
             node { entry-commands = 2048, page-rows = 8192, ring-commands = 16384 }
             journal { block-bytes = 4 MiB, roll-bytes = 64 KiB, touch-bytes = 64 KiB }
             snapshot { free-bytes = 0, at-day-cut = false, at-shutdown = false, copied-bytes = 16 MiB }
@@ -87,6 +88,7 @@ class StartsUpkeepTest {
                     }
                 }
             }
+            Await.until("a file is archived", () -> upkeep.archive() == null || node.trim().archived() > 0);
         }
     }
 

@@ -1,16 +1,17 @@
 package io.suanpan.engine.ledger.books;
 
-import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Balances;
-import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderCodec;
+import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.PaymentFrames;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.wire.ReferenceFrames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +41,8 @@ public final class PostingFeed {
     private boolean inChain;
     private long leastExpiry;
     /** Call on an order that makes the next postings with a role, and the id of the first. */
-    private Command call;
+    private Operation call;
+    private OrderTerms terms;
     private Id128 callId;
 
     public PostingFeed(final AccountTable accounts, final RecordTable records, final FeeRules rules, final PostingListener listener) {
@@ -69,9 +71,16 @@ public final class PostingFeed {
     /** Notes the call on an order that makes the next postings, by the index of its number. */
     public void startCall(final int number, final long idLo, final long idHi) {
         if (isListening) {
-            call = OrderCodec.decode(commands, number);
+            final int index = number - ReferenceFrames.distance(commands.buffer(), commands.offset(number));
+            call = Operation.ofNumber(CommandFrame.operation(commands.buffer(), commands.offset(index)));
+            terms = OrderCodec.terms(commands, number);
             callId = new Id128(idHi, idLo);
         }
+    }
+
+    /** Terms of that call. */
+    public OrderTerms terms() {
+        return terms;
     }
 
     /** Reports the posting of a command, after its record and both accounts were changed. */
@@ -130,7 +139,7 @@ public final class PostingFeed {
         final int bookDate, final long timestamp, final long sequence) {
         final int rule = records.kind(at) == TRANSFER || records.kind(at) == CAPTURE ? records.timeoutS(at) : FeeRules.NONE;
         final OrderPosting order = expired || records.role(at) == Roles.NONE ? null
-            : new OrderPosting(call.operation(), call.order(), records.role(at), OrderEvent.Kind.ofNumber(OrderMarks.step(records, at)),
+            : new OrderPosting(call, terms, records.role(at), OrderEvent.Kind.ofNumber(OrderMarks.step(records, at)),
                 records.kind(at) == Operation.HOLD.number() || records.kind(at) == Operation.INCREMENT.number() ? records.timeoutS(at) : 0);
         final String text = order == null ? references.getOrDefault(sequence, "")
             : Operations.isOnRefund(order.call().number()) ? order.terms().stepNumber() : order.terms().number();
@@ -156,7 +165,8 @@ public final class PostingFeed {
     }
 
     private Id128 id(final int at, final int word) {
-        return new Id128(records.words[at + word + 1], records.words[at + word]);
+        final long hi = records.words[at + word + 1];
+        return hi == 0 ? Id128.of(records.words[at + word]) : new Id128(hi, records.words[at + word]);
     }
 
     private Balances balances(final int ordinal) {

@@ -3,9 +3,12 @@ package io.suanpan.engine.ledger.orders;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderState;
+import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
@@ -29,6 +32,9 @@ import io.suanpan.engine.wire.KeyFrames;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ResultDraft;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -109,6 +115,26 @@ final class NewOrders {
         post(buffer, call);
         answer(buffer, call).copyTo(results, result);
         return true;
+    }
+
+    /** Shows the order that it has just paid, as a lookup would. Only a replay asks. Allocates. */
+    OrderView view(final OrderTerms call, final long sequence) {
+        final Id128[] ids = new Id128[count];
+        final Integer[] roles = new Integer[count];
+        int found = 0;
+        for (int i = 1; i < count; i++) {
+            if (fees.base(legs[i].role - Roles.SALE) == 0) {
+                ids[found] = new Id128(legs[i].idHi, legs[i].idLo);
+                roles[found++] = legs[i].role;
+            }
+        }
+        final Move sale = legs[0];
+        final OrderRecord order = new OrderRecord(OrderState.PAID, 1, accounts.rows[sale.debit + AccountTable.ID],
+            accounts.rows[sale.credit + AccountTable.ID], ledger, sale.code, sale.amount, 0, sale.amount, deducted + onTop,
+            sale.amount - deducted, 0, 0, 0, 0, rule == FeeRules.NONE ? 0 : books.feeRules.version(rule), "", List.of(), List.of(),
+            Map.of(), List.of(), 0, sale.amount - deducted, 0);
+        return new OrderView(call.scope(), call.number(), sequence, order, null, new Id128(sale.idHi, sale.idLo),
+            Set.of(Arrays.copyOf(ids, found)), Set.of(Arrays.copyOf(roles, found)));
     }
 
     private boolean planSale(final UnsafeBuffer buffer, final int call) {

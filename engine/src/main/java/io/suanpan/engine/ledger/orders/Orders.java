@@ -125,6 +125,11 @@ public final class Orders {
         return true;
     }
 
+    /** Shows the order that {@link #payNew} has paid with the last command, in a replay. Allocates. */
+    public OrderView showNew(final long sequence) {
+        return newOrders.view(books.feed.terms(), sequence);
+    }
+
     /** Judges a call of the open batch that changes an order, and applies it if no rule forbids it. */
     public ResultCode apply(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         isAnswered = false;

@@ -1,4 +1,4 @@
-package io.suanpan.engine.ledger;
+package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.OrderRecord;
