@@ -15,6 +15,8 @@ import org.agrona.BitUtil;
 
 /** Size of each machine of a plan. The sizes of records are those of docs/operate/plan.md. Immutable. */
 final class Machine {
+    /** CPU time of node and tool for an order, in the report of the night that {@code docs/performance.md} names. */
+    static final double NIGHT_NS = 25_000;
     private static final double HOUR_SECONDS = 3_600;
     private static final double GIB = 1 << 30;
     private static final double RESERVE = 1.25;
@@ -117,6 +119,11 @@ final class Machine {
         return dailyJournalBytes() * wish.keepDays() * capacity.leaders();
     }
 
+    /** Time of the night for one leader's day. */
+    double nightSeconds() {
+        return wish.dailyPayments() / capacity.leaders() * NIGHT_NS / 1e9 / cores();
+    }
+
     Section explainMachine() {
         final double forces = Math.min(capacity.load() / wish.legs(), 1e6 / capacity.forceUs());
         final long written = JOURNAL_BYTES + Math.round(historyBytesATransfer()) + (wish.isCluster() ? CommandFrame.BYTES : JOURNAL_BYTES);
@@ -163,6 +170,9 @@ final class Machine {
             .add("snapshot", time(snapshotUs), EXTRAPOLATED, "Tables / 1 GB/s, as on the project's machine. Payments continue meanwhile")
             .add("restart", time(snapshotUs + 1e6 * capacity.load() * HOUR_SECONDS / replayRate), EXTRAPOLATED,
                 "Tables / 1 GB/s + one hour at the peak rate / " + rate(replayRate) + " of replay")
+            .add("night", number(Math.ceil(nightSeconds() / 60)) + " min", EXTRAPOLATED, number(wish.dailyPayments() / capacity.leaders())
+                + " payments a day of each leader × " + time(NIGHT_NS / 1e3) + " of CPU time in Suanpan's own run of bench --night / "
+                + cores() + " cores, if the bill comes in as many files")
             .add("second site", bits(CommandFrame.BYTES), CALCULATED, rate(capacity.load()) + " × " + CommandFrame.BYTES
                 + " bytes, and one such machine as standby, for each leader"
                 + (wish.isCluster() ? "; " + wish.members() + " machines to take over" : ". A standby needs a cluster"))

@@ -52,7 +52,7 @@ public final class Plan {
         final Machine machine = new Machine(wish, calibration, capacity);
         return report.put("unmet", isDisturbed() || capacity.isUnshown()).put("answer", answer(machine)).put("remarks", remarks(machine))
             .put("leaders", capacity.leaders()).put("machines", machines()).put("crossing_machines", capacity.coordinators())
-            .put("cores", machine.cores())
+            .put("cores", machine.cores()).put("night_seconds", Math.round(machine.nightSeconds()))
             .put("memory_bytes", machine.memoryGib() << 30).put("disk_bytes", Math.round(machine.diskBytes()))
             .put("archive_bytes", Math.round(machine.archiveBytes())).put("head_room", capacity.headRoom())
             .put("sections", Stream.of(capacity.explain(), machine.explainMachine(), machine.explainDisk(), machine.explainOperation(),
