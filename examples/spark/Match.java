@@ -12,14 +12,15 @@ public final class Match {
 
     /** Takes the query's file, the export's folder, the book date, the channel's account, the bill, and a new folder for the result. */
     public static void main(final String[] args) throws IOException {
-        final SparkConf settings = new SparkConf();
+        final SparkConf settings = new SparkConf().set("spark.sql.datetime.java8API.enabled", "true");
         if (!settings.contains("spark.master")) { // spark-submit sets it
             settings.setMaster("local[*]").set("spark.ui.enabled", "false").set("spark.sql.shuffle.partitions", "8")
                 .set("spark.driver.bindAddress", "127.0.0.1").set("spark.driver.host", "127.0.0.1");
         }
         final SparkSession spark = SparkSession.builder().config(settings).getOrCreate();
-        spark.read().parquet(args[1] + "/book_dates").where("book_date = '" + LocalDate.parse(args[2]) + "'").collectAsList().stream()
-            .findAny().orElseThrow(() -> new IllegalArgumentException("the export lacks book date " + args[2] + "; run it first"));
+        if (spark.read().parquet(args[1] + "/book_dates").where("book_date = '" + LocalDate.parse(args[2]) + "'").isEmpty()) {
+            throw new IllegalArgumentException("the export lacks book date " + args[2] + "; run it first");
+        }
         spark.read().parquet(args[1] + "/postings").createOrReplaceTempView("postings");
         final boolean hasHolds = !spark.read().parquet(args[1] + "/totals").where("table_name = 'hold_changes'").isEmpty();
         (hasHolds ? spark.read().parquet(args[1] + "/hold_changes") : spark.table("postings").limit(0))

@@ -10,6 +10,8 @@ import io.suanpan.engine.process.Release;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.replication.member.SnapshotRange;
+import io.suanpan.snapshot.file.SnapshotCatalog;
+import io.suanpan.snapshot.starts.ReplayStarts;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +63,14 @@ class ClusterBooksTest {
             SnapshotRange.catalog(data.path(node)), Until.sequence(sequence + 1), (documents, at, bytes, total) -> {})) {
             assertTrue(books.timeNs() > 0);
         }
+    }
+
+    @Test
+    void shouldCopyARecordingIntoAPlainStart() throws Exception {
+        final SnapshotCatalog recordings = SnapshotRange.catalog(data.path("member-0"));
+        final ReplayStarts starts = new ReplayStarts(data.path("member-0"));
+        starts.add(recordings, recordings.list().get(0), 0, () -> {});
+        assertEquals(recordings.list().get(0).header(), new SnapshotCatalog(home).checked(starts.list().get(0)).header());
     }
 
     @Test
