@@ -121,7 +121,8 @@ class OrderJournalTest {
         saved.write(replay);
 
         final PastStates past = new PastStates(files, new SnapshotCatalog(data));
-        for (final EventReplay each : List.of(replay, EventReplay.open(past, saved, any -> true), EventReplay.open(past, null, any -> true))) {
+        for (final EventReplay each : List.of(replay, EventReplay.open(past, saved, any -> true),
+            EventReplay.open(past, null, any -> true))) {
             assertEquals("shop B paid, shop B cancelled", states(each, Long.MAX_VALUE));
         }
     }

@@ -107,8 +107,10 @@ class LateStartTest {
                 .parameters(ledger.parameters()))))) {
             node.execute(OrderStream.opening());
             node.execute(Shoppers.rule());
-            LongStream.rangeClosed(101, 103).forEach(id -> node.execute(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(1).code(1).build()));
-            final Command hold = Command.of(Operation.HOLD).id(1L << 50).debitAccountId(101).creditAccountId(102).amount(9).ledger(1).code(1)
+            LongStream.rangeClosed(101, 103)
+                .forEach(id -> node.execute(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(1).code(1).build()));
+            final Command hold = Command.of(Operation.HOLD).id(1L << 50).debitAccountId(101).creditAccountId(102).amount(9).ledger(1)
+                .code(1)
                 .merchantReference("oldest-hold").build();
             assertEquals(ResultCode.OK, node.execute(hold).code());
             node.execute(Collections.nCopies(2_000, hold));
@@ -119,7 +121,8 @@ class LateStartTest {
                     shoppers.onResults(node.execute(shoppers.batch()));
                 }
             }
-            assertEquals(ResultCode.OK, node.execute(Command.of(Operation.CAPTURE).id(1L << 51).reference(hold.id()).amount(1).build()).code());
+            assertEquals(ResultCode.OK,
+                node.execute(Command.of(Operation.CAPTURE).id(1L << 51).reference(hold.id()).amount(1).build()).code());
         }
         return cuts;
     }

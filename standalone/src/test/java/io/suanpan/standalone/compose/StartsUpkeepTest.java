@@ -55,7 +55,8 @@ class StartsUpkeepTest {
 
     @ParameterizedTest
     @CsvSource({"false, false, [1], []", "true, false, [], []", "true, true, [], [1]"})
-    void shouldFollowTheJournal(final boolean deletes, final boolean archives, final String inData, final String inArchive) throws Exception {
+    void shouldFollowTheJournal(final boolean deletes, final boolean archives, final String inData, final String inArchive)
+        throws Exception {
         final Path archive = home.resolve("archive");
         final StartsUpkeep upkeep = new StartsUpkeep(data(), archives ? archive : null, deletes, 0, MANY);
         play("pscspppppppps1s1s", archives ? "journal.archive-to = \"" + archive + '"' : "", upkeep);
