@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Parquet file in memory. Each column has one page in each row group. The numbers of fields are those of {@code parquet.thrift}. */
 public final class ParquetFile {
     /** Rows of a group, so that the index of a word has 16 bits. */
-    static final int GROUP_ROWS = 1 << 16;
+    private static final int GROUP_ROWS = 1 << 16;
     private static final byte[] MAGIC = ascii("PAR1");
     private static final int DATA_PAGE = 0;
     private static final int DICTIONARY_PAGE = 2;

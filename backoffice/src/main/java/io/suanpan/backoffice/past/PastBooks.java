@@ -20,6 +20,7 @@ import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.snapshot.file.CatalogEntry;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -60,18 +61,16 @@ public final class PastBooks implements Submitter, AutoCloseable {
             }
             context.ledger(ledger.apply(JournaledParameters.read(files)));
             final PastStates states = new PastStates(files, snapshots);
+            final Function<CatalogEntry, PastBooks> loader = start -> {
+                final PastLog log = new PastLog(files, until, progress);
+                return new PastBooks(Suanpan.open(context.commandLog(log).warnings(unused -> {}).state(fresh -> {
+                    states.load(start, fresh, context.ledger().parameters());
+                    log.startsAt(fresh.sequence(), fresh.timestamp());
+                })), log, until);
+            };
             final PastBooks books = states.open(true, start -> until.includes(start.sequence(), start.header().facts().timestamp()),
-                start -> {
-                    final PastLog log = new PastLog(files, until, progress);
-                    return new PastBooks(Suanpan.open(context.commandLog(log).warnings(unused -> {}).state(fresh -> {
-                        states.load(start, fresh, context.ledger().parameters());
-                        log.startsAt(fresh.sequence(), fresh.timestamp());
-                    })), log, until);
-                });
-            if (books == null) {
-                throw PastLog.beginsLater(states.firstSequence());
-            }
-            return books;
+                loader::apply);
+            return books != null ? books : loader.apply(null); // its log reports the missing beginning, if it needs that
         } catch (final DirectoryInUseException | DamagedJournalException | ReplayException | StateException e) {
             throw new PastFailedException(e.getMessage(), e);
         }

@@ -72,13 +72,9 @@ final class PastLog extends NoLog {
     private void requireFollows(final JournalReader reader) {
         final long first = reader.entry().firstSequence();
         if (first != lastSequence + 1) {
-            throw beginsLater(first);
+            throw new PastFailedException("the journal begins at sequence " + first + ", and no usable snapshot"
+                + " goes back so far. Add the earlier files with --archive", null);
         }
-    }
-
-    static PastFailedException beginsLater(final long firstSequence) {
-        return new PastFailedException("the journal begins at sequence " + firstSequence + ", and no usable snapshot"
-            + " goes back so far. Add the earlier files with --archive", null);
     }
 
     private static String ringHint(final JournalReader reader) {

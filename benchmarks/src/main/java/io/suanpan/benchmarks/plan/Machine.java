@@ -16,7 +16,7 @@ import org.agrona.BitUtil;
 /** Size of each machine of a plan. The sizes of records are those of docs/operate/plan.md. Immutable. */
 final class Machine {
     /** CPU time of node and tool for an order, in the report of the night that {@code docs/performance.md} names. */
-    static final double NIGHT_NS = 25_000;
+    static final double NIGHT_NS = 18_500;
     private static final double HOUR_SECONDS = 3_600;
     private static final double GIB = 1 << 30;
     private static final double RESERVE = 1.25;
@@ -172,7 +172,7 @@ final class Machine {
                 "Tables / 1 GB/s + one hour at the peak rate / " + rate(replayRate) + " of replay")
             .add("night", number(Math.ceil(nightSeconds() / 60)) + " min", EXTRAPOLATED, number(wish.dailyPayments() / capacity.leaders())
                 + " payments a day of each leader × " + time(NIGHT_NS / 1e3) + " of CPU time in Suanpan's own run of bench --night / "
-                + cores() + " cores, if the bill comes in as many files")
+                + cores() + " cores, if all stay busy. That needs a fast disk, and a bill in as many files")
             .add("second site", bits(CommandFrame.BYTES), CALCULATED, rate(capacity.load()) + " × " + CommandFrame.BYTES
                 + " bytes, and one such machine as standby, for each leader"
                 + (wish.isCluster() ? "; " + wish.members() + " machines to take over" : ". A standby needs a cluster"))

@@ -73,6 +73,14 @@ class PlanTest {
     }
 
     @Test
+    void shouldTimeTheNightByThePublishedRun() throws IOException {
+        assertEquals(Results.read(Path.of("../perf-reports/2027-01-02-night")).runs().get(0).number("night_cpu_ns_per_order"),
+            Machine.NIGHT_NS, 100);
+        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false), of(engine, port)).report();
+        assertEquals(185, plan.number("night_seconds")); // 80,000,000 × 18.5 µs / 8 cores
+    }
+
+    @Test
     void shouldRecommendNothingFromABusyMachine() {
         engine.put("other_cores", 1.4);
         final Report plan = plan(3, of(engine, port));
