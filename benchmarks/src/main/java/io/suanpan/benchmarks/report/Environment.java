@@ -49,7 +49,7 @@ public final class Environment {
     private static List<String> options() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(option -> !option.startsWith("--") && !option.startsWith("-Xlog") && !option.startsWith("-Dsuanpan.terminal"))
-            .toList();
+            .filter(option -> !option.startsWith("-Dsuanpan.launcher")).toList();
     }
 
     private static String disk(final Path data) {

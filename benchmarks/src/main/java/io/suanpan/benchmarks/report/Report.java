@@ -288,7 +288,7 @@ public final class Report {
             case "failover" -> "stop".equals(members().get("failure"))
                 ? "no answers for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader stopped"
                 : "answers again " + Unit.MILLISECONDS.text(number("recovery_ms")) + " after the leader "
-                + ("silence".equals(members().get("failure")) ? "fell silent" : "was killed");
+                    + ("silence".equals(members().get("failure")) ? "fell silent" : "was killed");
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
