@@ -7,6 +7,7 @@ import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
@@ -85,10 +86,10 @@ final class ChannelRows implements Movement.Source {
 
     private void pass(final StatementRow row, final String reference, final OrderName order) throws IOException {
         if (!isOfNight(row)) {
-            listener
-                .onMovement(new Movement(Id128.of(row.id()), Movement.kind(Codes.role(row), row.kind()), row.debitAccountId() == account,
-                    row.code(), row.amount(), Id128.of(row.userData128()), row.userData64(), reference,
-                    OrderSteps.disputeNumber(books, row, order), row.timestampNs(), row.sequence(), order));
+            final String kind = Movement.kind(Codes.role(row), row.step() == OrderEvent.Kind.REFUND_FAILED, row.kind());
+            listener.onMovement(new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
+                Id128.of(row.userData128()), row.userData64(), reference, OrderSteps.disputeNumber(books, row, order), row.timestampNs(),
+                row.sequence(), order));
         }
     }
 

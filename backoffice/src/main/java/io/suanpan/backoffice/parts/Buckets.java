@@ -70,6 +70,7 @@ public final class Buckets implements Closeable {
     }
 
     /** Passes on the records of a list, in their order or backwards. */
+    @SuppressWarnings("ByteBufferBackingArray") // each block has an array of its own
     public void read(final int number, final boolean isBackwards, final Reader reader) throws IOException {
         final Bucket bucket = buckets[number];
         final int stored = bucket.blocks.size() / 2;

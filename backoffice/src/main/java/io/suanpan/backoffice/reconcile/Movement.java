@@ -48,12 +48,12 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
         void onMovement(Movement movement) throws IOException;
     }
 
-    /** Kind of a posting with a role, which an operation has made. */
-    public static String kind(final PostingRole role, final String operation) {
+    /** Kind of a posting with a role, which an operation has made. All postings of a refund's failure are alike for a bill. */
+    public static String kind(final PostingRole role, final boolean isOfFailure, final String operation) {
         if (role == PostingRole.CHARGEBACK) {
             return DISPUTE;
         }
-        return role.undoesRefund() ? FAILED_REFUND : operation;
+        return isOfFailure ? FAILED_REFUND : operation;
     }
 
     /** Number by which a bill knows a posting. */

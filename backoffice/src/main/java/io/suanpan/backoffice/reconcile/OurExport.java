@@ -163,7 +163,8 @@ final class OurExport {
         final boolean isOfDispute = orderCall >= 0 && cells.text(orderCall).contains(Movement.DISPUTE);
         final OrderEvent.Kind step = STEPS.getOrDefault(orderStep < 0 ? "" : cells.text(orderStep),
             isOfDispute ? OrderEvent.Kind.DISPUTE : null);
-        return Movement.kind(PostingRole.ofStep(step, cells.text(KIND).equals("refund")), cells.text(KIND));
+        return Movement.kind(PostingRole.ofStep(step, cells.text(KIND).equals("refund")), step == OrderEvent.Kind.REFUND_FAILED,
+            cells.text(KIND));
     }
 
     private Id128 id(final int column) {

@@ -235,7 +235,8 @@ final class Paper implements MerchantRows.Reader {
         final StatementRow row = posting != null ? posting : feeLeg;
         if (row != null) {
             final long amount = posting == null ? 0 : slip.takings.change(posting);
-            html.raw("<tr><td>" + date(row) + CELL + Html.escape(number(row)) + CELL + type(row) + CELL + money(amount) + CELL + money(fee) + CELL
+            html.raw("<tr><td>" + date(row) + CELL + Html.escape(number(row)) + CELL + type(row) + CELL + money(amount) + CELL + money(fee)
+                + CELL
                 + money(amount + fee) + "</td></tr>");
             rows++;
             amounts += amount;

@@ -56,7 +56,8 @@ class PartitionsTest {
             final Partitions.Counts counts = rows.match(compared, ReconcileProgress.NONE, found::add);
             assertIterableEquals(all.stream().filter(match -> !match.isPlain()).toList(), found);
             assertEquals(all.stream().collect(
-                Collectors.toMap(match -> new Summary.Group(match.outcome(), match.kind()), Summary.Tally::of, Summary.Tally::plus)), counts.tallies);
+                Collectors.toMap(match -> new Summary.Group(match.outcome(), match.kind()), Summary.Tally::of, Summary.Tally::plus)),
+                counts.tallies);
             assertEquals(12_000, counts.rows);
         }
     }

@@ -1,15 +1,18 @@
 package io.suanpan.backoffice.settle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Statement;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
@@ -77,6 +80,18 @@ class MerchantRowsTest extends OnLedger {
         books.send(OrderCommand.pay("B", books.channel, books.account(1), 10_000).rule("agent"));
         books.night();
         assertEquals(Map.of("payments", 1_000L), books.statements(books.today.minusDays(1)).get(2));
+    }
+
+    @Test
+    void shouldHoldBackAMerchantWhoseRowsHaveAGap() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        List.of(100, 200, 300).forEach(amount -> books.pay(1, amount));
+        final LocalDate date = books.cut();
+        final Takings takings = new Takings(new Schedule(books.plan(), Runs.read(books.client, books.control), date, List.of(), Map.of()),
+            books.account(1), date, null);
+        books.client.execute(Statement.of(books.account(1)).newestFirst()).rows().stream().filter(row -> row.amount() != 200)
+            .forEach(takings::onRecent);
+        assertNotNull(takings.problem());
     }
 
     @ParameterizedTest

@@ -131,7 +131,7 @@ public final class PostingScan {
         return new Missing("the history of this node lacks records at or behind " + ordinal);
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // payments that wait for this core go first
+    /** Payments that wait for this core go first. */
     private static void giveWay(final long records) {
         if (records % STEP == STEP - 1) {
             Thread.yield();

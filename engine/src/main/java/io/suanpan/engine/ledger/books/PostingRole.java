@@ -86,11 +86,6 @@ public enum PostingRole {
         return number < ALL.length ? ALL[number] : NONE;
     }
 
-    /** Returns true if the failure of a refund has made it. */
-    public boolean undoesRefund() {
-        return this == FAILED_REFUND || this == FAILED_FEE_RETURN;
-    }
-
     /** The name in files. */
     public String text() {
         return text;
