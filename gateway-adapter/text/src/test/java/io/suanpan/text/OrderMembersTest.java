@@ -37,6 +37,8 @@ class OrderMembersTest {
         'op':'refund_order','order_number':'1'           | number: is missing
         'op':'refund_order',STEP,'amount':0              | amount: must be at least 1
         'op':'refund_order',STEP,'fees':[]               | fees: must be proportional or none
+        'op':'refund_order',STEP,'payees':[{'account':2,'amount':5}] | amount: is missing
+        'op':'refund_order',STEP,'amount':5,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot stand beside payees
         'op':'close_dispute',STEP,'outcome':'open'       | outcome: must be won or lost
         'op':'set_rule','fees':[{'kept':1}]              | fees: fee 1: kept: must be true or false
         """)
@@ -57,6 +59,16 @@ class OrderMembersTest {
         assertEquals(line, out.endArray().toString().replace('"', '\''));
         assertTrue(fault(line.replace("'k'", "'kk'")).contains("metadata: must be"));
         assertTrue(fault("[{'op':'lookup_order','number':'1'}," + line.substring(1)).contains("each number"));
+    }
+
+    @Test
+    void shouldWriteTheSharesOfARefundAsTheyWereSent() throws TextFault {
+        final String line = "{'op':'refund_order','amount':5,'payer':1,'number':'2','order_number':'1',"
+            + "'payees':[{'account':3,'amount':4},{'account':2,'amount':1}],'metadata':{'k':'v'}}";
+        parse(line);
+        final JsonBytes out = new JsonBytes(64);
+        CommandWriter.write(batch, 0, out);
+        assertEquals(line, out.toString().replace('"', '\''));
     }
 
     private String fault(final String line) {
