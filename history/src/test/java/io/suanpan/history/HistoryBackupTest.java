@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.engine.file.FileTree;
@@ -65,6 +66,7 @@ class HistoryBackupTest {
 
     @Test
     void shouldKeepFewFilesOpen() throws IOException {
+        assumeTrue(new File("/proc/self/fd").isDirectory(), "needs Linux");
         try (DiskHistory history = new DiskHistory(context("history"))) {
             appendUpTo(history, 300);
         }

@@ -4,9 +4,9 @@ import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
-import io.suanpan.journal.file.DiskBlocks;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
+import io.suanpan.journal.file.OperatingSystem;
 import io.suanpan.journal.file.StoreHeader;
 import io.suanpan.journal.queue.QueueRewrite;
 import io.suanpan.journal.queue.QueueSettings;
@@ -49,7 +49,7 @@ public record JournalBackup(long firstSequence, long lastSequence) {
         // A copy of the bytes would have Chronicle's index from one moment and the entries from another.
         QueueRewrite.copy(settings, settings.directory(), newest.path(), end(newest));
         final Path rewritten = settings.directory().resolve(newest.path().getFileName());
-        DiskBlocks.release(rewritten, end(new JournalFile(rewritten)) + QueueSettings.SLACK_BYTES);
+        OperatingSystem.current().release(rewritten, end(new JournalFile(rewritten)) + QueueSettings.SLACK_BYTES);
         copyClosed(files, settings.directory(), backup);
         final JournalBackup copy = read(JournalFile.list(settings.directory()), backup);
         if (copy.lastSequence < ringSequence) {

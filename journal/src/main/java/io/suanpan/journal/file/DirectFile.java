@@ -1,6 +1,5 @@
 package io.suanpan.journal.file;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -35,7 +34,7 @@ public final class DirectFile {
 
     private static FileChannel tryToOpen(final Path file, final StandardOpenOption use) {
         try {
-            return BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0 ? FileChannel.open(file, use, ExtendedOpenOption.DIRECT)
+            return BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0 ? OperatingSystem.current().openDirect(file, use)
                 : null;
         } catch (final IOException | UnsupportedOperationException e) {
             return null; // if the file itself is the reason, an ordinary opening reports it

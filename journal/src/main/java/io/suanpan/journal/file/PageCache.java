@@ -3,8 +3,6 @@ package io.suanpan.journal.file;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
-import jnr.ffi.LibraryLoader;
-import jnr.ffi.mapper.FunctionMapper;
 import net.openhft.posix.PosixAPI;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,9 +52,7 @@ public final class PageCache {
 
     private static Calls load() {
         try {
-            return LibraryLoader.create(Calls.class).failImmediately()
-                .mapper(new FunctionMapper.Builder().map("syncFileRange", "sync_file_range").map("fadvise", "posix_fadvise").build())
-                .load("c");
+            return OperatingSystem.current().pageCache();
         } catch (final RuntimeException | LinkageError e) {
             LOG.info("The operating system manages the journal's pages in memory; journal.cached-bytes has no effect: {}", e.toString());
             return null;

@@ -1,17 +1,15 @@
 package io.suanpan.journal.queue;
 
 import io.suanpan.engine.host.ThreadEnd;
+import io.suanpan.journal.file.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import net.openhft.chronicle.bytes.MappedBytes;
-import net.openhft.chronicle.core.OS;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueStore;
-import net.openhft.posix.MAdviseFlag;
-import net.openhft.posix.PosixAPI;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +31,7 @@ final class PageToucher implements Runnable {
     private static final int PAGE_BYTES = 4096;
     private static final int PAGES_AT_ONCE = 256;
     private static final int STEP_BYTES = 32 * PAGE_BYTES;
-    /** Since Linux 5.14. It makes pages writable, and changes no byte. */
-    private static final int MADV_POPULATE_WRITE = 23;
+    private static final OperatingSystem SYSTEM = OperatingSystem.current();
     private static final int UNMAP_BYTES = 256 << 10;
     private static final long BUSY_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -147,11 +144,7 @@ final class PageToucher implements Runnable {
 
     /** Loads the next pages together, which is quicker than a fault for each. If the kernel cannot, the touches load them. */
     private void load(final long length) {
-        if (OS.isLinux()) {
-            final long address = bytes.addressForRead(touched);
-            PosixAPI.posix().madvise(address, length, MAdviseFlag.MADV_WILLNEED);
-            PosixAPI.posix().madvise(address, length, MADV_POPULATE_WRITE);
-        }
+        SYSTEM.advise(bytes.addressForRead(touched), length, OperatingSystem.Advice.LOAD);
     }
 
     /** Asks the kernel to load a block one page at a time. The first touch has mapped the block. */
@@ -159,7 +152,7 @@ final class PageToucher implements Runnable {
         if (touched >= advised) {
             final long start = touched - touched % settings.blockBytes();
             final long address = bytes.addressForRead(touched) - (touched - start);
-            PosixAPI.posix().madvise(address, settings.blockBytes(), MAdviseFlag.MADV_RANDOM);
+            SYSTEM.advise(address, settings.blockBytes(), OperatingSystem.Advice.PAGE_BY_PAGE);
             advised = start + settings.blockBytes();
         }
     }
@@ -167,7 +160,7 @@ final class PageToucher implements Runnable {
     private void unmapFilled(final ReservedRoom room) {
         final long end = room.appended() & -UNMAP_BYTES;
         for (long start = room.unmapped() & -UNMAP_BYTES; start < end; start += UNMAP_BYTES) {
-            PosixAPI.posix().madvise(address(start), UNMAP_BYTES, MAdviseFlag.MADV_DONTNEED);
+            SYSTEM.advise(address(start), UNMAP_BYTES, OperatingSystem.Advice.UNMAP);
             room.unmapped(start + UNMAP_BYTES);
         }
     }

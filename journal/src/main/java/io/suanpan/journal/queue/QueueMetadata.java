@@ -41,7 +41,7 @@ public final class QueueMetadata {
         if (!tryToSet(file, WRITE_LOCK_OFFSET, UNLOCKED)) {
             Files.deleteIfExists(file);
         }
-        DiskBlocks.reserve(file, 0, FILE_BYTES);
+        DiskBlocks.reserve(file, 0, FILE_BYTES, 0);
     }
 
     /** Notes that the files before one were deleted: a new tailer would wait for them. Any thread, any process. */

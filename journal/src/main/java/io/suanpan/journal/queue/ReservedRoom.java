@@ -1,6 +1,7 @@
 package io.suanpan.journal.queue;
 
 import io.suanpan.journal.file.DiskBlocks;
+import io.suanpan.journal.file.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +51,7 @@ final class ReservedRoom {
 
     /** Background thread: gives back the blocks that a complete file has not used. */
     void release() throws IOException {
-        DiskBlocks.release(file, appended + QueueSettings.SLACK_BYTES);
+        OperatingSystem.current().release(file, appended + QueueSettings.SLACK_BYTES);
     }
 
     Path file() {
@@ -108,7 +109,7 @@ final class ReservedRoom {
         }
         for (long bytes = Math.min(blockBytes, limit - from);; bytes /= 2) {
             try {
-                DiskBlocks.reserve(file, from, bytes);
+                DiskBlocks.reserve(file, from, bytes, from - appended);
                 failure = null;
                 reserved = from + bytes;
                 return;

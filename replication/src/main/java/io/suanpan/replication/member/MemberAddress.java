@@ -1,5 +1,6 @@
 package io.suanpan.replication.member;
 
+import io.suanpan.journal.file.OperatingSystem;
 import io.suanpan.replication.driver.LastAddresses;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -122,7 +123,7 @@ public record MemberAddress(String host, int basePort) {
      * uses it.
      */
     public String driverDirectory() {
-        return "/dev/shm/suanpan-" + System.getProperty("user.name") + '-' + basePort;
+        return OperatingSystem.current().memoryDirectory() + "/suanpan-" + System.getProperty("user.name") + '-' + basePort;
     }
 
     private String endpoint(final int distance) {

@@ -3,6 +3,7 @@ package io.suanpan.replication.seed;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
+import io.suanpan.journal.file.OperatingSystem;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
 import io.suanpan.replication.member.ClusterMemberContext;
@@ -28,7 +29,8 @@ final class OpenedCopy implements AutoCloseable {
     OpenedCopy(final Path directory, final int segmentBytes) {
         final AeronErrors errors = new AeronErrors("copy of the log");
         final MemberParts parts = new MemberParts(new ClusterMemberContext().directory(directory).network(new NetworkContext()
-            .aeronDirectory("/dev/shm/suanpan-seed-" + ProcessHandle.current().pid())).conclude(), errors, errors::onError);
+            .aeronDirectory(OperatingSystem.current().memoryDirectory() + "/suanpan-seed-" + ProcessHandle.current().pid()))
+            .conclude(), errors, errors::onError);
         LogDirectory.repairCopy(directory);
         boolean opened = false;
         try {

@@ -18,6 +18,7 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.file.DirectoryInUseException;
+import io.suanpan.journal.file.OperatingSystem;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ class ClusterMemberTest {
     /** The driver is there before the member and after it, with a thread for each of its parts. */
     @Test
     void shouldUseAMediaDriverOfAnotherProcess() {
-        final String drivers = "/dev/shm/suanpan-test-" + ProcessHandle.current().pid();
+        final String drivers = OperatingSystem.current().memoryDirectory() + "/suanpan-test-" + ProcessHandle.current().pid();
         try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().aeronDirectoryName(drivers).dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true).threadingMode(ThreadingMode.DEDICATED).termBufferSparseFile(true)
             .spiesSimulateConnection(true));

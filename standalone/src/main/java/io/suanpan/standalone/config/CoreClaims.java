@@ -1,5 +1,6 @@
 package io.suanpan.standalone.config;
 
+import io.suanpan.journal.file.OperatingSystem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -21,7 +22,7 @@ import org.agrona.CloseHelper;
  * Thread-safe. A process has only one such object for a directory, because closing a file ends all its locks on it.
  */
 public final class CoreClaims {
-    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    private static final Path SHARED_MEMORY = OperatingSystem.current().memoryDirectory();
 
     private final Path directory;
     private final Topology topology;
