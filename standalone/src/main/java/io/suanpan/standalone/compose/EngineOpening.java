@@ -205,12 +205,17 @@ public final class EngineOpening {
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
+    private LedgerContext ledger(final SortedMap<String, String> journaled, final SnapshotCatalog catalog) {
+        final boolean isNew = journaled.isEmpty() && archives.isEmpty() && catalog.list().isEmpty();
+        return isNew ? HeapNeed.ofNewBooks(settings, Runtime.getRuntime().maxMemory()) : settings.ledger(journaled);
+    }
+
     private NodeEngine openJournaled(final SuanpanContext context) {
         requireMigrated(data);
         OwnParts.requireArchive(data, ownArchive());
         final SortedMap<String, String> journaled = JournaledParameters.read(data);
-        final LedgerContext ledger = fitting(settings.ledger(journaled));
         final SnapshotCatalog catalog = new SnapshotCatalog(data);
+        final LedgerContext ledger = fitting(ledger(journaled, catalog));
         final AtomicReference<RecordHistory> opened = new AtomicReference<>();
         final SnapshotChoice choice = new SnapshotChoice(catalog, ledger.parameters(), facts -> !fromGenesis)
             .withRestartPoint(opened::get);

@@ -2,7 +2,11 @@ package io.suanpan.standalone.compose;
 
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.history.HistoryContext;
+import io.suanpan.standalone.config.StandaloneSettings;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.LoggerFactory;
 
 /**
  * Estimate of the heap that the ledger's tables need, made before they are allocated. Without this check, a JVM with
@@ -12,6 +16,9 @@ import java.util.Locale;
 public final class HeapNeed {
     private static final int FILTER_SHARE = 3;
     private static final double MIB = 1 << 20;
+    /** Heap beside the tables without which no node runs. */
+    private static final long LEAST_SPARE_BYTES = 48L << 20;
+    private static final int MOST_HALVINGS = 5;
 
     private HeapNeed() {}
 
@@ -29,6 +36,28 @@ public final class HeapNeed {
     /** Bytes that the tables will take. */
     static long bytes(final LedgerContext ledger) {
         return ledger.sizes().bytes() + historyBytes(ledger);
+    }
+
+    /**
+     * Ledger of new standalone books. If the default tables do not fit into a heap, they shrink to half of it. Sizes in the settings stay.
+     * So do all sizes without a history, where they decide how long a payment is remembered.
+     */
+    static LedgerContext ofNewBooks(final StandaloneSettings settings, final long heapBytes) {
+        final LedgerContext usual = settings.newLedger(new TreeMap<>());
+        if (bytes(usual) + LEAST_SPARE_BYTES <= heapBytes || !usual.remembersAll()) {
+            return usual;
+        }
+        for (int halvings = 1; halvings <= MOST_HALVINGS; halvings++) {
+            final LedgerContext less = settings.newLedger(new TreeMap<>(Map.of("accounts", Integer.toString(usual.accounts() >> halvings),
+                "transfers", Integer.toString(usual.transfers() >> halvings), "holds", Integer.toString(usual.holds() >> halvings))));
+            if (bytes(less) <= heapBytes / 2) {
+                LoggerFactory.getLogger(HeapNeed.class).warn("The default tables do not fit into a heap of {} MiB. These books begin with"
+                    + " room for {} accounts, {} open holds and {} transfers in memory; suanpan grow enlarges them",
+                    Math.round(heapBytes / MIB), less.accounts(), less.holds(), less.transfers());
+                return less;
+            }
+        }
+        return usual;
     }
 
     /** Refuses tables that cannot fit into a heap. */

@@ -2,11 +2,13 @@ package io.suanpan.standalone.compose;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.history.HistoryContext;
+import io.suanpan.standalone.config.StandaloneSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +33,16 @@ class HeapNeedTest {
         assertEquals("memory: the ledger's tables need 11,403 MiB, but the heap has 1,024 MiB. Increase SUANPAN_HEAP, or reduce"
             + " ledger.accounts, closings, transfers or holds (60,000,000, 60,000,000, 1,000, 1,000)",
             refused.getMessage());
+    }
+
+    @Test
+    void shouldShrinkOnlyDefaultTablesThatDoNotFit() {
+        final long heap = 1_200L << 20;
+        assertEquals(4_000_000, HeapNeed.ofNewBooks(StandaloneSettings.defaults(), 2L << 30).transfers());
+        assertEquals(4_000_000, HeapNeed.ofNewBooks(StandaloneSettings.parse("history.enabled = false"), heap).transfers());
+        final LedgerContext small = HeapNeed.ofNewBooks(StandaloneSettings.parse("ledger.accounts = 999999"), heap);
+        assertEquals(999_999, small.accounts());
+        assertTrue(HeapNeed.bytes(small) <= heap / 2);
     }
 
     @Test
