@@ -158,6 +158,18 @@
                     <classifier>linux64</classifier>
                 </dependency>
             </dependencies>
+        </profile>
+
+        <profile>
+            <id>linux</id>
+            <activation>
+                <os>
+                    <name>linux</name>
+                </os>
+                <property>
+                    <name>!program.lib</name>
+                </property>
+            </activation>
             <build>
                 <plugins>
                     <plugin>
