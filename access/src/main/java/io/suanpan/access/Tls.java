@@ -1,5 +1,6 @@
 package io.suanpan.access;
 
+import io.suanpan.engine.api.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,9 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -34,6 +37,7 @@ public final class Tls {
     private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
     private static final String FASTEST = "TLS_AES_128_GCM_SHA256";
+    private static final int DNS_NAME = 2;
     private static final char[] IN_MEMORY = {};
     private static final TrustManager[] CLIENTS = {new AnyClient()};
 
@@ -41,6 +45,7 @@ public final class Tls {
     private final Path privateKey;
     private volatile SSLContext context;
     private volatile X509Certificate own;
+    private volatile List<String> names;
     private volatile Instant expiresAt;
     private String version;
 
@@ -102,6 +107,17 @@ public final class Tls {
         } catch (final GeneralSecurityException e) {
             throw new IOException(certificates + ": cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns true if the certificate has a host name, without a wildcard. */
+    @Internal
+    public boolean hasName(final String name) {
+        for (final String known : names) {
+            if (known.equalsIgnoreCase(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Creates a context for a client in this process, which calls a port that has this certificate. */
@@ -176,6 +192,8 @@ public final class Tls {
                 throw new IOException(privateKey + ": is not the key of " + certificate);
             }
             context = context(key, chain);
+            names = Stream.ofNullable(chain[0].getSubjectAlternativeNames()).flatMap(Collection::stream)
+                .filter(name -> name.get(0).equals(DNS_NAME)).map(name -> name.get(1).toString()).toList();
             own = chain[0];
             expiresAt = chain[0].getNotAfter().toInstant();
         } catch (final CertificateException e) {

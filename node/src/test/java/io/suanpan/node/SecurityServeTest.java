@@ -23,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,11 +78,23 @@ class SecurityServeTest {
         node.close();
     }
 
+    @Test
+    void shouldAnswerToTheNamesOfItsCertificate() throws Exception {
+        for (final String host : List.of("Ledger.example:8711", "other.example")) {
+            try (Socket socket = context(null).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), node.port())) {
+                socket.getOutputStream().write(("GET /v1/key HTTP/1.1\r\nAuthorization: Bearer " + key + "\r\nHost: " + host + "\r\n\r\n")
+                    .getBytes(StandardCharsets.UTF_8));
+                assertEquals(host.startsWith("other") ? "HTTP/1.1 421" : "HTTP/1.1 200",
+                    new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+            }
+        }
+    }
+
     private static X509Bundle certificate(final String name, final int days) throws Exception {
         final Instant from = Instant.now().minusSeconds(60).plus(Duration.ofDays(days));
         return new CertificateBuilder().subject(name).ecp256().setIsCertificateAuthority(true).notBefore(from)
             .notAfter(from.plus(Duration.ofDays(1)))
-            .addSanIpAddress("127.0.0.1").buildSelfSigned();
+            .addSanIpAddress("127.0.0.1").addSanDnsName("ledger.example").buildSelfSigned();
     }
 
     /** Context of a client that trusts the node; null = it has no certificate of its own. */

@@ -52,12 +52,12 @@ final class Commands {
         post(exchange, Map.of(), isJson(exchange.headers()));
     }
 
-    /** Runs a call on an order. A request without a body needs no type. */
+    /** Runs a call on an order. Without a body, the type says nothing; {@link OriginCheck} stops the empty form of a page. */
     void post(final Exchange exchange, final OrderPath path) {
         final HttpHeaders headers = exchange.headers();
         try {
             post(exchange, path.members(Query.of(exchange)),
-                isJson(headers) || (exchange.bodyBytes() == 0 && !headers.contains(HttpHeaderNames.CONTENT_TYPE)));
+                isJson(headers) || exchange.bodyBytes() == 0);
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));
         }

@@ -3,6 +3,7 @@ package io.suanpan.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
+import io.suanpan.access.Tls;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -22,7 +23,11 @@ final class OriginCheck {
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> origins = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
+    /** Null = the port has none. */
+    private final Tls tls;
+
     OriginCheck(final HttpContext context) {
+        tls = context.tls();
         names.addAll(context.names());
         names.add(context.host());
         names.add("localhost");
@@ -54,7 +59,7 @@ final class OriginCheck {
     private boolean isOwn(final String host) {
         final int colon = host.indexOf(':');
         final String name = colon < 0 ? host : host.substring(0, colon);
-        return host.startsWith("[") || isIpAddress(name) || names.contains(name);
+        return host.startsWith("[") || isIpAddress(name) || names.contains(name) || (tls != null && tls.hasName(name));
     }
 
     private static boolean isIpAddress(final String name) {

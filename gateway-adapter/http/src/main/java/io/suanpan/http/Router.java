@@ -160,10 +160,11 @@ final class Router implements Listener.Handler {
         }
     }
 
-    /** A POST to a resource may have no body. If it has a type, it must be that of JSON, which no HTML form can send. */
+    /** A POST to a resource may have no body. The type of a body must be that of JSON, which no HTML form can send. */
     private void answer(final Exchange exchange, final HttpResource resource, final String method) {
         final HttpHeaders headers = exchange.headers();
-        if (method.equals("POST") && headers.contains(HttpHeaderNames.CONTENT_TYPE) && !Commands.isJson(headers)) {
+        if (method.equals("POST") && exchange.bodyBytes() != 0
+            && headers.contains(HttpHeaderNames.CONTENT_TYPE) && !Commands.isJson(headers)) {
             exchange.problem(Problem.unsupportedMediaType());
             return;
         }

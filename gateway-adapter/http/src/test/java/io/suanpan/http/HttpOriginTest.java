@@ -96,6 +96,18 @@ class HttpOriginTest {
         assertEquals(status == 200 ? 1 : 0, snapshots.get());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/orders/1/cancel", SNAPSHOTS})
+    void shouldTakeAnEmptyFormFromAProgramButNotFromAPage(final String path) throws IOException {
+        final String form = "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 0\r\n"
+            + "Content-Type: application/x-www-form-urlencoded\r\n";
+        for (final String page : new String[] {"Origin: https://other.example", "Origin: null", "Sec-Fetch-Site: cross-site"}) {
+            assertTrue(client.raw(form + page + "\r\n\r\n").startsWith("HTTP/1.1 403 "), page);
+        }
+        assertEquals(0, engine.status().sequence() + snapshots.get());
+        assertTrue(client.raw(form + "\r\n").startsWith("HTTP/1.1 20"));
+    }
+
     @Test
     void shouldAnswerAClientThatNamesNoHost() throws IOException {
         final String answer = client.raw("GET /health/leader HTTP/1.0\r\n\r\n"); // the check of a load balancer
