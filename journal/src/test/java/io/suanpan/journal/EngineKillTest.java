@@ -67,6 +67,8 @@ class EngineKillTest {
                     note(line);
                 }
             }
+        } finally {
+            process.destroyForcibly();
         }
     }
 

@@ -363,7 +363,7 @@ public final class OrderCommand extends Request<Outcome> {
     /** Whole call in ASCII, with commas between its fields. Databases keep this text, so fields can only be added at its end. */
     @Internal
     public String encode() {
-        return Stream.of(operation.name(), CallTexts.of(number), CallTexts.of(stepNumber), CallTexts.of(scope), flags, (int) code,
+        return Stream.<Object>of(operation.name(), CallTexts.of(number), CallTexts.of(stepNumber), CallTexts.of(scope), flags, (int) code,
             (int) attempt, timeoutS, payer, payee, stepPayee, amount, ruleKey, fee, CallTexts.of(metadata), CallTexts.of(payers),
             CallTexts.of(payees)).map(Object::toString).collect(Collectors.joining(","));
     }

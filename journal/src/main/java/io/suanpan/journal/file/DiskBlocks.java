@@ -23,16 +23,16 @@ public final class DiskBlocks {
      * @param file   file that needs the blocks
      * @param offset first byte
      * @param bytes  number of bytes
-     * @param unused bytes that were reserved before, and are not written yet
+     * @param unwritten bytes that were reserved before, and are not written yet
      * @throws IOException if there is no room; nothing is then promised
      */
-    public static void reserve(final Path file, final long offset, final long bytes, final long unused) throws IOException {
+    public static void reserve(final Path file, final long offset, final long bytes, final long unwritten) throws IOException {
         final Path directory = file.toAbsolutePath().getParent();
         final long usable = Files.getFileStore(directory).getUsableSpace();
         // With too little room, fallocate would first take all free space of the disk, and then fail.
-        if (usable < bytes || (!OperatingSystem.current().allocate(file, offset, bytes) && usable < bytes + unused)) {
+        if (usable < bytes || (!OperatingSystem.current().allocate(file, offset, bytes) && usable < bytes + unwritten)) {
             throw new IOException("no space left for " + file + ": it needs " + bytes + " bytes, " + (usable < bytes ? usable
-                : Math.max(0, usable - unused)) + " are free");
+                : Math.max(0, usable - unwritten)) + " are free");
         }
     }
 
