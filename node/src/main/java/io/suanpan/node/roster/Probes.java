@@ -50,7 +50,8 @@ final class Probes implements Agent, AutoCloseable {
     private volatile long illTerm = -1;
 
     /** Begins to probe for a running member. The leader's id is negative while it is unknown. */
-    Probes(final Roster roster, final InetAddress own, final ClusterMember member, final IntSupplier leaderId, final long heartbeatTimeoutNs)
+    Probes(final Roster roster, final InetAddress own, final ClusterMember member, final IntSupplier leaderId,
+        final long heartbeatTimeoutNs)
         throws IOException {
         this.roster = roster;
         this.member = member;

@@ -161,7 +161,8 @@ public record MemberAddress(String host, int basePort) {
         try {
             final InetAddress address = LastAddresses.OF_THIS_PROCESS.of(host);
             final NetworkInterface own = address == null ? null : NetworkInterface.getByInetAddress(address);
-            return own == null ? ETHERNET_MTU_BYTES : Math.max(NetworkContext.LEAST_MTU_BYTES, (own.getMTU() - HEADER_BYTES) & -Integer.SIZE);
+            return own == null ? ETHERNET_MTU_BYTES
+                : Math.max(NetworkContext.LEAST_MTU_BYTES, (own.getMTU() - HEADER_BYTES) & -Integer.SIZE);
         } catch (final SocketException e) {
             return ETHERNET_MTU_BYTES;
         }

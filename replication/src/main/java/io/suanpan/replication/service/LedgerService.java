@@ -1,5 +1,6 @@
 package io.suanpan.replication.service;
 
+import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.archive.client.AeronArchive;
@@ -197,13 +198,19 @@ public final class LedgerService implements ClusteredService {
             snapshots.start(ledger, history, cluster.logPosition());
             feed.start(ledger.sequence(), ledger.digest());
             applier = new CommandApplier(ledger, feed, host.progress(), host.results(), new LoggedSettings(context.ledger()));
-            preview = new LogPreview(applier, host.reader());
+            preview = new LogPreview(applier, host.reader(), this::isOfOwnPorts);
             cluster.forEachClientSession(sessions::open);
             onStarted.run();
         } catch (final RuntimeException | Error e) {
             stop("start at log position " + cluster.logPosition(), e);
             throw e;
         }
+    }
+
+    /** Only the leader's own client uses shared memory. */
+    private boolean isOfOwnPorts(final long sessionId) {
+        final ClientSession session = role == Cluster.Role.LEADER ? cluster.getClientSession(sessionId) : null;
+        return session != null && session.responseChannel().startsWith(CommonContext.IPC_CHANNEL);
     }
 
     @Override

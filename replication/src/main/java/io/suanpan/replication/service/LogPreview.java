@@ -11,7 +11,7 @@ import io.suanpan.engine.host.HistoryReader;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.Arrays;
-import java.util.Arrays;
+import java.util.function.LongPredicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -31,10 +31,12 @@ public final class LogPreview implements AutoCloseable {
     private static final int NONE = -1;
 
     private final Ledger ledger;
+    private final LongPredicate isOfOwnPorts;
     private final Preparer[] preparers = new Preparer[PREPARERS];
     /** Position after the message of each preparer. */
     private final long[] ends = new long[PREPARERS];
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final SessionMessageHeaderDecoder session = new SessionMessageHeaderDecoder();
     private final IngressMessage message = new IngressMessage();
     private final ControlledFragmentHandler onFragment = this::onFragment;
 
@@ -44,11 +46,17 @@ public final class LogPreview implements AutoCloseable {
     private long seenPosition;
     /** Preparer that gets the further fragments of a message. */
     private int open = NONE;
+    private boolean isCached;
     private long recordsRead;
     private long expectedUpTo;
 
-    /** Begins to supply an applier. Its threads inherit the caller's cores. */
-    public LogPreview(final CommandApplier applier, final HistoryReader reader) {
+    /**
+     * Begins to supply an applier. Its threads inherit the caller's cores.
+     *
+     * @param isOfOwnPorts tells the session of this node's own ports, which have read the old records of its messages
+     */
+    public LogPreview(final CommandApplier applier, final HistoryReader reader, final LongPredicate isOfOwnPorts) {
+        this.isOfOwnPorts = isOfOwnPorts;
         ledger = applier.ledger();
         Arrays.setAll(preparers, i -> new Preparer(reader));
         applier.prepared(this::take);
@@ -92,16 +100,17 @@ public final class LogPreview implements AutoCloseable {
 
     private ReceivedMessage take(final DirectBuffer buffer, final int offset, final int length) {
         for (int i = 0; i < PREPARERS; i++) {
-            if (ends[i] == position ) {
+            if (ends[i] == position) {
                 return preparers[i].take(buffer, offset, length);
             }
         }
         return null;
     }
 
-    private ControlledFragmentHandler.Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+    private ControlledFragmentHandler.Action onFragment(final DirectBuffer buffer, final int offset, final int length,
+        final Header header) {
         int skipped = 0;
-        if ((header.flags() & FrameDescriptor.BEGIN_FRAG_FLAG) != 0 && isWorthPreparing(buffer, offset, length)) {
+        if ((header.flags() & FrameDescriptor.BEGIN_FRAG_FLAG) != 0 && examine(buffer, offset, length)) {
             skipped = AeronCluster.SESSION_HEADER_LENGTH;
             open = claim();
             if (open == NONE) {
@@ -113,20 +122,22 @@ public final class LogPreview implements AutoCloseable {
             preparers[open].append(buffer, offset + skipped, length - skipped);
             if ((header.flags() & FrameDescriptor.END_FRAG_FLAG) != 0) {
                 ends[open] = seenPosition;
-                preparers[open].begin(ledger);
+                preparers[open].begin(ledger, isCached);
                 open = NONE;
             }
         }
         return ControlledFragmentHandler.Action.CONTINUE;
     }
 
-    private boolean isWorthPreparing(final DirectBuffer buffer, final int offset, final int length) {
+    /** Reads the beginning of a message. Returns true if it is worth preparing. */
+    private boolean examine(final DirectBuffer buffer, final int offset, final int length) {
         if (length <= AeronCluster.SESSION_HEADER_LENGTH + IngressMessage.HEADER_BYTES
             || messageHeader.wrap(buffer, offset).templateId() != SessionMessageHeaderDecoder.TEMPLATE_ID) {
             return false;
         }
         final int frames = message.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, IngressMessage.HEADER_BYTES).count();
-        return frames <= MOST_FRAMES && (frames >= LEAST_FRAMES || position < expectedUpTo);
+        isCached = isOfOwnPorts.test(session.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
+        return frames <= MOST_FRAMES && (frames >= LEAST_FRAMES || (position < expectedUpTo && !isCached));
     }
 
     private int claim() {

@@ -40,6 +40,7 @@ final class Preparer implements AutoCloseable {
 
     private ReceivedMessage received = new ReceivedMessage(1);
     private int length;
+    private boolean readsRecords;
     // The ledger as it was when the message was passed on.
     private RulesVersion rules;
     private boolean hasOlderRecords;
@@ -70,8 +71,9 @@ final class Preparer implements AutoCloseable {
         length += count;
     }
 
-    /** Lets the thread begin with the whole message. */
-    void begin(final Ledger ledger) {
+    /** Lets the thread begin with the whole message, whose old records may be in the cache already. */
+    void begin(final Ledger ledger, final boolean isCached) {
+        readsRecords = !isCached;
         final Recalls recalls = ledger.recalls();
         rules = ledger.rules();
         if (recalls != null) {
@@ -141,7 +143,7 @@ final class Preparer implements AutoCloseable {
             return;
         }
         received.sift(history, pastNs);
-        for (int batch = 0; batch < received.batches.count(); batch++) {
+        for (int batch = 0; readsRecords && batch < received.batches.count(); batch++) {
             received.named.begin(rules, hasOlderRecords, finder, found);
             for (int group = received.batches.start(batch); group < received.batches.start(batch + 1); group += IdSieve.GROUP) {
                 for (int rest = received.sifted(group); rest != 0; rest &= rest - 1) {

@@ -76,7 +76,8 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         if (isIll || lateness >= 2 * LOOKS) {
             calmUntilNs = System.nanoTime() + CALM_NS;
             fallSilent.run(); // first, because the log's file can be on the same disk
-            LOG.warn(isIll ? "A majority finds that this leader answers late or applies nothing, so it gives way. Check its CPU, network and disks"
+            LOG.warn(isIll
+                ? "A majority finds that this leader answers late or applies nothing, so it gives way. Check its CPU, network and disks"
                 : "This leader writes the log more slowly than a majority of the members, so it gives way. Check its disk");
         }
         due = logEnd.getAsLong();
