@@ -289,12 +289,13 @@ public final class NightRun {
     /** Tells every settlement of a plan what the bills say. If they could not all be checked, none may pay. */
     private void withhold(final Plan of) {
         final List<Differences> own = differences.stream().filter(each -> counts(of, each.channel())).toList();
+        final LocalDate unreconciled = channels.stream().filter(each -> counts(of, each.channel())).map(ChannelNights::next)
+            .min(LocalDate::compareTo).orElse(LocalDate.MAX);
         new Withholding(
             own.stream().filter(each -> each.channel().money().ledger() == of.ledger()).flatMap(each -> each.claims().stream()).toList(),
-            channels.stream().filter(each -> counts(of, each.channel())).map(ChannelNights::next).min(LocalDate::compareTo)
-                .orElse(LocalDate.MAX),
-            isChecked ? own.stream().map(Differences::stopped).min(LocalDate::compareTo).orElse(LocalDate.MAX) : plan.firstDate())
-            .publish(books, of);
+            unreconciled,
+            isChecked ? own.stream().map(Differences::stopped).min(LocalDate::compareTo).orElse(LocalDate.MAX) : plan.firstDate(),
+            unreconciled.isAfter(last) ? LocalDate.EPOCH : last).publish(books, of);
     }
 
     private void settle(final Payouts each) {

@@ -95,7 +95,7 @@ public final class Settlement {
         requireReady(runs, date, newestFile);
         // A run that has begun, or whose file the bank has got, can no longer wait.
         if (!paysUnreconciled && runs.of(date) == null && date.isAfter(runs.sentBeforeRestore())
-            && !date.isBefore(Withholding.unreconciled(runs))) {
+            && Withholding.awaitsNight(runs, date)) {
             return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
         }
         for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that

@@ -80,12 +80,25 @@ class SharedBillTest {
         }
     }
 
+    /** Scripts of the releases run {@code settle} after a night that lacks a bill. */
     @Test
-    void shouldPayWithoutABillOnlyIfAPersonSaysSo(@TempDir final Path home) throws IOException {
+    void shouldPayByTheBooksOnRequestIfTheNightHasFoundNoBill(@TempDir final Path home) throws IOException {
         try (Shop shop = shop(home, "")) {
             sell(shop, "tea", "1", 100);
             shop.cut();
             shop.night();
+            assertEquals(0, shop.held());
+            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            assertEquals(100, settlement.run(Shop.FIRST).total());
+        }
+    }
+
+    @Test
+    void shouldPayBeforeTheNightOnlyIfAPersonSaysSo(@TempDir final Path home) throws IOException {
+        try (Shop shop = shop(home, "")) {
+            shop.night();
+            sell(shop, "tea", "1", 100);
+            shop.cut();
             final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
             assertTrue(settlement.run(Shop.FIRST).json().contains("\"outcome\":\"waits_for_night\""));
             assertEquals(0, shop.held());
