@@ -34,7 +34,7 @@ final class Preparer implements AutoCloseable {
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     private final IngressMessage message = new IngressMessage();
     private final long[] record = new long[RecordHistory.ROW];
-    private final IntToLongFunction found = word -> record[word];
+    private final IntToLongFunction found = this::foundWord;
     private final NamedRecords.Visitor finder = this::find;
     private final Consumer<RecordHistory> searcher = this::search;
 
@@ -160,5 +160,9 @@ final class Preparer implements AutoCloseable {
         }
         received.named.onOld();
         return RecordRows.lead(record, 0);
+    }
+
+    private long foundWord(final int word) {
+        return record[word];
     }
 }
